@@ -17,17 +17,14 @@ BROKEN_STATES = [  # what replaces a part of STATE, and what the message has to 
     ("dots", ["state"]),
     ({}, ["dots"]),
     ({"dots": [], "vv": {}}, ["cloud"]),
-    ({**STATE, "clouds": []}, ["clouds"]),
-    ({**STATE, 7: []}, ["7"]),
-    ({**STATE, "elements": ["x", "y"]}, ["elements"]),
+    ({"dots": [], "vv": {}, "clouds": []}, ["cloud"]),
     # not a list, not a dictionary
     ({"dots": None}, ["dots"]),
     ({"dots": {}}, ["dots"]),
     ({"dots": ""}, ["dots"]),
     ({"cloud": {}}, ["cloud"]),
     ({"cloud": 3}, ["cloud", "3"]),
-    ({"vv": []}, ["vv"]),
-    ({"vv": [["a", 1]]}, ["vv"]),
+    ({"vv": [["a", 1], ["a", 2]]}, ["vv"]),
     ({"vv": None}, ["vv"]),
     # items of the wrong form
     ({"dots": [["x", "a", 1], "xa1"]}, ["dots", "item 2", "xa1"]),
@@ -36,22 +33,14 @@ BROKEN_STATES = [  # what replaces a part of STATE, and what the message has to 
     ({"cloud": [["b", 3], ["b"]]}, ["cloud", "item 2"]),
     ({"cloud": [["b", 3], ["y", "b", 3]]}, ["cloud", "item 2"]),
     # counters
-    *(({"dots": [["x", "a", 1], ["y", "a", n]]}, ["dots", "item 2", str(n)]) for n in (-2, 0, 1.5, 1.0, True, "1")),
-    *(({"cloud": [["b", 3], ["a", n]]}, ["cloud", "item 2", str(n)]) for n in (-2, 0, 4.0, True, None)),
+    *(({"dots": [["x", "a", 1], ["y", "a", n]]}, ["dots", "item 2", str(n)]) for n in (-2, 1.5, True, "1")),
+    *(({"cloud": [["b", 3], ["a", n]]}, ["cloud", "item 2", str(n)]) for n in (-2, float("inf"), True, None)),
     *(({"vv": {"a": 1, "c": n}}, ["vv", '"c"', str(n)]) for n in (-1, 1.5, False, "2", [2])),
-    ({"vv": {"a": 2**63}}, ["vv", '"a"', str(2**63 - 1)]),
     # names
-    *(({"dots": [[name, "a", 1]]}, ["dots", "item 1", "element"]) for name in (None, 7, "", ["x"], "\ud800")),
-    *(({"dots": [["x", name, 1]]}, ["dots", "item 1", "replica"]) for name in (None, 7, "", ["a"])),
-    *(({"cloud": [["b", 3], [name, 1]]}, ["cloud", "item 2", "replica"]) for name in (7, "", {})),
-    *(({"vv": {"a": 1, name: 1}}, ["vv", "replica"]) for name in (7, "", None)),
-    # parts that do not fit together
-    ({"dots": [["x", "a", 1], ["y", "a", 1]]}, ["dots", "item 2", '"a"', "item 1"]),
-    ({"dots": [["x", "a", 1], ["x", "a", 1]]}, ["dots", "item 2", "item 1"]),
-    ({"cloud": [["b", 3], ["c", 1], ["b", 3]]}, ["cloud", "item 3", "item 1"]),
-    ({"vv": {}}, ["dots", "item 1", '"a"', "vv", "cloud"]),
-    ({"cloud": []}, ["dots", "item 2", '"b"', "3", "vv", "cloud"]),
-    ({"cloud": [["b", 2], ["b", 4]]}, ["dots", "item 2", '"b"', "3"]),
+    *(({"dots": [[name, "a", 1]]}, ["dots", "item 1", "element"]) for name in (None, ["x"])),
+    *(({"dots": [["x", name, 1]]}, ["dots", "item 1", "replica"]) for name in (None, ["a"])),
+    *(({"cloud": [["b", 3], [name, 1]]}, ["cloud", "item 2", "replica"]) for name in (7, {})),
+    *(({"vv": {"a": 1, name: 1}}, ["vv", "replica"]) for name in (7, None)),
 ]
 
 BROKEN_COLLECTIONS = [  # what replaces a part of GC, and what the message has to mention
@@ -67,24 +56,19 @@ BROKEN_COLLECTIONS = [  # what replaces a part of GC, and what the message has t
     ({"acks": {"a": {}, "b": [["a", 1]]}}, ["acks", '"b"']),
     ({"acks": {"b": 1}}, ["acks", '"b"', "1"]),
     # counters
-    *(({"tombstones": [["x", "b", n]]}, ["tombstones", "item 1", str(n)]) for n in (-2, 0, 1.5, True, "1", None)),
+    *(({"tombstones": [["x", "b", n]]}, ["tombstones", "item 1", str(n)]) for n in (-2, 1.5, True, "1", None)),
     *(({"acks": {"b": {"a": n}}}, ["acks", '"b"', '"a"', str(n)]) for n in (-1, 1.5, True, "1", None)),
     # names
-    *(({"tombstones": [[name, "a", 1]]}, ["tombstones", "item 1", "element"]) for name in (None, 7, "")),
-    *(({"tombstones": [["x", name, 1]]}, ["tombstones", "item 1", "origin"]) for name in (None, 7, "", ["a"])),
-    *(({"acks": {name: {}}}, ["acks"]) for name in (None, 7, "")),
-    *(({"acks": {"b": {name: 1}}}, ["acks", '"b"']) for name in (None, 7, "")),
-    *(({"members": ["a", "b", name]}, ["members", "3"]) for name in (None, 7, "", ["c"])),
-    *(({"departed": [name]}, ["departed", "1"]) for name in (None, 7, "", ["b"])),
+    *(({"tombstones": [[name, "a", 1]]}, ["tombstones", "item 1", "element"]) for name in (None, ["x"])),
+    ({"tombstones": [["x", "a", 1], [7, "a", 2]]}, ["tombstones", "item 2", "7", '"x"']),
+    *(({"tombstones": [["x", name, 1]]}, ["tombstones", "item 1", "origin"]) for name in (None, 7, ["a"])),
+    *(({"acks": {name: {}}}, ["acks"]) for name in (None, 7)),
+    *(({"acks": {"b": {name: 1}}}, ["acks", '"b"']) for name in (None, 7)),
+    *(({"members": ["a", "b", name]}, ["members", "3"]) for name in (None, 7, ["c"])),
+    *(({"departed": [name]}, ["departed", "1"]) for name in (None, 7, ["b"])),
     # parts that do not fit together
     ({"members": []}, ["members"]),
-    ({"members": ["a", "b", "a"]}, ["members", '"a"']),
-    ({"members": ["a", "b", "c"], "departed": ["c", "c"]}, ["departed", '"c"']),
-    ({"departed": ["z"]}, ["departed", '"z"', "members"]),
     ({"departed": ["b", "a"]}, ["departed", "members"]),
-    ({"tombstones": [["x", "z", 1]]}, ["tombstones", "item 1", '"z"', "members"]),
-    ({"tombstones": [["x", "a", 1], ["y", "a", 1]]}, ["tombstones", "item 2", '"a"', "item 1"]),
-    ({"tombstones": [["x", "a", 1], ["x", "a", 1]]}, ["tombstones", "item 2", "item 1"]),
 ]
 
 
@@ -134,6 +118,42 @@ def test_your_own_class_gets_only_valid_states_and_its_errors_are_passed_on(fami
     with pytest.raises(ZeroDivisionError):
         solve(family, fails, *right)
     refused(family, fails, *wrong)
+
+
+ACKS = {"a": {"a": 1}}
+MANY = [f"m{number}" for number in range(60)]
+DEFINED_COLLECTIONS = {  # the arguments, and what is purged
+    "two tombstones from one removal": ([["x", "a", 1], ["y", "a", 1]], ACKS, ["a"], [], ["x", "y"]),
+    "an origin that is not a member": ([["k", "n", 1]], {"a": {"n": 1}}, ["a"], [], ["k"]),
+    "a departed replica that is no longer listed": ([["x", "a", 1]], ACKS, ["a"], ["z"], ["x"]),
+    "names that are listed twice": ([["x", "a", 1]], ACKS, ["a", "a", "b"], ["b", "b"], ["x"]),
+    "sets": ({("x", "a", 1)}, ACKS, {"a", "b"}, {"b"}, ["x"]),
+    "sequence number 0": ([["x", "a", 0]], {}, ["a"], [], ["x"]),
+    "large and decimal counters": ([["x", "a", 2.0]], {"a": {"a": 2**64}}, ["a"], [], ["x"]),
+    "integers as names": ([[7, 1, 1]], {1: {1: 1}}, [1], [], [7]),
+    "empty and long names": ([["", "a", 1], ["x" * 300, "a", 1]], ACKS, ["a"], [], ["", "x" * 300]),
+    "many members": ([["x", "a", 1]], dict.fromkeys(MANY, {"a": 1}), MANY, [], ["x"]),
+    "many tombstones": ([["x", "a", 1]] * 10_001, ACKS, ["a"], [], ["x"] * 10_001),
+}
+DEFINED_STATES = {  # what replaces a part of STATE
+    "two elements with one dot": {"dots": [["x", "a", 1], ["y", "a", 1]]},
+    "a dot that is listed twice": {"dots": STATE["dots"] * 2},
+    "a cloud entry that is listed twice": {"cloud": [["b", 3], ["b", 3]]},
+    "a dot that its own context does not cover": {"cloud": []},
+    "a vector as pairs": {"vv": [["c", 2], ["a", 1]]},
+    "another key": {"elements": ["x", "y"]},
+}
+
+
+@pytest.mark.parametrize("case", DEFINED_COLLECTIONS)
+def test_every_collection_that_the_rule_defines_is_answered(case):
+    *arguments, purged = DEFINED_COLLECTIONS[case]
+    assert solve("tombstone_gc", "fixed", *arguments) == {"purged": purged, "kept": []}
+
+
+@pytest.mark.parametrize("case", DEFINED_STATES)
+def test_every_join_that_the_rule_defines_is_answered(case):
+    assert solve("causal_context", "fixed", state(DEFINED_STATES[case]), EMPTY)["elements"] == ["x", "y"]
 
 
 NAMES = st.sampled_from(["a", "b", "c", "d", "Zoë", "x y"])
