@@ -22,6 +22,7 @@ from links import ROOT
 
 TOOLS = Path(sys.prefix) / "site"  # what `make site` installs: the group `site` in pyproject.toml
 START = ["micropip", "ipython", "jedi", "comm", "ipywidgets", "crdtviz"]  # loaded before the first cell runs
+LATER = ["networkx"]  # loaded by the first cell that imports them
 # What Pyodide does not know, with what it needs.
 ADDED = {
     "comm": ["traitlets"],
@@ -79,13 +80,15 @@ def add_python(folder: Path, work: Path) -> None:
     known = lock["packages"]
     for entry in known.values():  # numpy and others: loaded from Pyodide's own address, by a cell that imports them
         entry["file_name"] = f"https://cdn.jsdelivr.net/pyodide/v{PYODIDE_VERSION}/full/{entry['file_name']}"
-    known["networkx"]["imports"].append("crdtviz.figures")  # it brings matplotlib; only the cell's imports are read
+    known["matplotlib"]["imports"].append("crdtviz.figures")  # only the cell's own imports are read
+    known["matplotlib"]["depends"].append("networkx")  # that module has merge_graph too
+    known["networkx"]["depends"] = []  # it needs other libraries only for some functions
     pinned = {normal(one.name): one.version for one in distributions(path=[str(TOOLS)])}
     for name, needs in ADDED.items():
         version = pinned.get(name) or distribution(name).version
         known[name] = {"name": name, "version": version, "depends": needs, "imports": [name]}
         known[name] |= {"install_dir": "site", "package_type": "package", "unvendored_tests": False}
-    wanted = [*START]
+    wanted = [*START, *LATER]
     for name in wanted:  # which grows
         wanted += [part for part in map(normal, known[name]["depends"]) if part not in wanted]
     found = find_wheels(work, {name: known[name]["version"] for name in wanted})

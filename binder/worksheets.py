@@ -140,6 +140,8 @@ def worksheet(lesson: Lesson) -> list[Part]:
     for section in lesson.sections:
         if any("BreakIt(" in piece.code for piece in section.pieces):  # it is played, not written
             continue
+        if any("draw_merge_graph(" in piece.code for piece in section.pieces):  # it answers the question before it
+            continue
         parts += [{"kind": "heading", "text": section.heading}] * bool(section.heading)
         for piece in section.pieces:
             if piece.kind == "text":

@@ -57,12 +57,15 @@ class NotLoaded(ImportError):
 
 
 @contextmanager
-def loading(libraries: str, line: str) -> Iterator[None]:
-    """Explain why an import of `libraries` fails in a browser. It loads them for cells with an import like `line`."""
+def loading(library: str, line: str, elsewhere: bool = True) -> Iterator[None]:
+    """Explain why an import of a library fails in a browser, which loads it for cells with an import like `line`.
+
+    elsewhere: whether the library comes from another address than the site.
+    """
     try:
         yield
     except ModuleNotFoundError:
         if sys.platform != "emscripten":
             raise
-        how = f"A cell that imports the module itself, as in `{line}`, loads them from cdn.jsdelivr.net"
-        raise NotLoaded(f"This needs {libraries}. {how}, unless your network blocks that address.") from None
+        where = " from cdn.jsdelivr.net, unless your network blocks that address" if elsewhere else ""
+        raise NotLoaded(f"This needs {library}. A cell with the line `{line}` loads it{where}.") from None

@@ -195,7 +195,7 @@ class Workshop:
         beside = [] if family.telling else ["fixed"]
         name = "yours" if family.knows(version) else version.__name__
         versions = {name: version} | {other: other for other in beside}
-        player = Player(self.family, found.schedule, replicas, versions, end=True)
+        player = Player(self.family, found.schedule, replicas, versions, end=True, graph="offered")
         self.page, self.words = player.html(), player.words()
         if any(family.roles(event).get("timestamp") == 0 for event in found.schedule):
             self.said.append("(A phone whose clock was never set says time 0.)")

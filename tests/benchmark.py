@@ -43,6 +43,8 @@ TABLE = """
 | | |
 |---|---|
 | a step | `interact`, where the kernel draws the same picture again, takes {} times as long as a player. |
+| a merge graph | From key to screen, a step takes {} ms with the graph and {} ms without; a frame lasts 17 ms. With \
+the graph, a player takes {} times as long to build. |
 | a picture | Matplotlib takes {} times as long to draw one as a player with all its steps takes to build. |
 | a hunt | Hypothesis's `find` takes {} times as long, and finds the shortest schedule for {} of our {} types. |
 | a stateful test | Hypothesis's `RuleBasedStateMachine` takes {} times as long as a hunt, and finds a fault in {} of \
@@ -71,8 +73,8 @@ ARM = """box => {
 }"""
 
 
-def build(family: str, **size: int) -> None:
-    Player(*story(family, **size)).html()
+def build(family: str, graph: bool = False, **size: int) -> None:
+    Player(*story(family, **size), graph=graph).html()
 
 
 def search(family: str, version: str = "fixed", most: int = 3, people: int = 2) -> int:
@@ -148,14 +150,15 @@ def times(slow: Callable, fast: Callable) -> float:
     return median(min(repeat(partial(slow, f), **runs)) / min(repeat(partial(fast, f), **runs)) for f in FAMILIES)
 
 
-def step() -> float:
-    """How many times as long as a player `interact` takes, from the key to the screen."""
+def step() -> list[float]:
+    """Milliseconds from the key to the screen: for a player, for `interact`, and for a player with merge graphs."""
     family, events, names = story("or_set")
     player = f"from crdtviz.player import Player\nPlayer({family!r}, {events}, {names})"
     redraw = f"lambda step=0: Player({family!r}, {events}[:step], {names}, end=True)"
+    graph = f"Player({family!r}, {events}, {names}, graph=True)"
     chance, found = Random(1), []
-    with opened(player, f"from ipywidgets import interact\ninteract({redraw}, step=(0, 10));") as page:
-        for cell, focus in ((1, "[name=step]"), (2, "[role=slider]")):
+    with opened(player, f"from ipywidgets import interact\ninteract({redraw}, step=(0, 10));", graph) as page:
+        for cell, focus in ((1, "[name=step]"), (2, "[role=slider]"), (3, "[name=step]")):
             box, waits = page.cell(cell), []
             box.locator(focus).first.focus()
             for number in range(42):  # there and back, each at a moment that no frame sets
@@ -164,15 +167,19 @@ def step() -> float:
                 page.raw.keyboard.press("ArrowLeft" if number // 10 % 2 else "ArrowRight")
                 waits.append(page.raw.evaluate("() => window.step"))
             found.append(median(waits[2:]))  # the first two warm up
-    return found[1] / found[0]
+    return found
 
 
 def main() -> None:
     """Write the table into tests/README.md and its headline into README.md, and print it."""
     hunted = partial(search, version="broken", most=5)
     lengths = {family: length for family in FAMILIES if (length := stateful(family))}
+    phones, redrawn, graphs = step()
     figures = [
-        step(),
+        redrawn / phones,
+        graphs,
+        phones,
+        times(partial(build, graph=True), build),
         times(lambda family: image(timeline(Player(*story(family)).traces).figure), build),
         times(ask, hunted),
         sum(ask(family) == hunted(family) for family in FAMILIES),
@@ -191,7 +198,7 @@ def main() -> None:
     rounded = [f"**{round(figure, figure < 10):g}**" for figure in figures]
     table = TABLE.format(*rounded)
     write_figures("bench", table)
-    write_figures("bench", HEADLINE.format(rounded[4], *rounded[2:4]), README)
+    write_figures("bench", HEADLINE.format(rounded[7], *rounded[5:7]), README)
     print(table)
 
 

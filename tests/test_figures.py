@@ -51,20 +51,16 @@ def test_what_a_type_calls_private_makes_no_states_differ():
     assert equal == [True, False]
 
 
-def test_a_lane_holds_the_words_and_marks_of_the_player_and_the_letters_of_the_graph():
+def test_a_lane_holds_the_words_and_marks_of_the_player():
     story = "add a x\nmerge a b\nrem a x\nmerge a c\nack c a\npurge a\nmerge b a"
     trace = Trace("tombstone_gc", "broken", story, ["a", "b", "c"])
-    graph = draw_merge_graph(trace)
-    drawn, lettered = ([text.get_text().strip("\u2009") for text in ax.texts] for ax in (timeline(trace), graph))
+    drawn = [text.get_text().strip("\u2009") for text in timeline(trace).texts]
     said = ["+ x", "merge", "− x", "merge", "confirm", "purge", "!", "merge", "✗"]
     assert [text for text in drawn if text in said] == said
-    letters = [letter for _, letter in merge_graph(trace).nodes("letter")]
-    assert sorted(text for text in lettered if text in letters) == sorted(letters)
 
 
-@pytest.mark.parametrize("draw", [timeline, draw_merge_graph])
-def test_wrong_is_a_word_and_not_only_a_colour(draw):
-    assert [[text.get_text() for text in draw(trace).texts].count("✗ wrong") for trace in MILK] == [1, 0]
+def test_wrong_is_a_word_and_not_only_a_colour():
+    assert [[text.get_text() for text in timeline(trace).texts].count("✗ wrong") for trace in MILK] == [1, 0]
 
 
 @pytest.mark.parametrize(("family", "replicas"), [*zip(FAMILIES, cycle(["ab", "abcde", "abc", "abcde", "abcd"]))])

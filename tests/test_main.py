@@ -222,9 +222,7 @@ def test_a_terminal_shows_how_far_a_hunt_is_until_the_answer_comes(cli, monkeypa
         ("run lww_element_set fixed list.txt --replicas ,", "replicas: name 1"),
         ("draw or_set --schedule list.txt", "--out"),
         ("draw lww_element_set --schedule list.txt --out x.gif", "x.gif"),
-        ("draw lww_element_set --schedule list.txt --out x.svg --graph", "--graph … one version"),
-        ("draw or_set homework.py:Right --schedule sets.txt --out x.svg --graph", "Right"),
-        ("draw lww_element_set broken --schedule list.txt --out x.html --graph", ".svg, .pdf or .png"),
+        ("draw lww_element_set broken --schedule list.txt --out x.gif --graph", ".svg, .pdf or .png"),
         ("draw lww_element_set --schedule list.txt --out no/x.svg", "no/x.svg"),
     ],
 )
@@ -279,7 +277,7 @@ def test_a_reader_that_leaves_a_full_disk_and_a_terminal_without_the_marks():
 
 @pytest.mark.parametrize(("ending", "head"), [("svg", b"<?xml "), ("png", b"\x89PNG"), ("pdf", b"%PDF")])
 def test_draw_writes_a_picture(cli, ending, head):
-    for more in (["broken", "--graph"], ["fixed"], []):
+    for more in (["broken", "--graph"], ["--graph"], ["fixed"], []):
         command = ["draw", "lww_element_set", *more, "--schedule", "list.txt", "--out", f"list.{ending}"]
         assert cli(*command) == (0, "", "")
         assert Path(f"list.{ending}").read_bytes().startswith(head)
@@ -288,6 +286,11 @@ def test_draw_writes_a_picture(cli, ending, head):
 def test_draw_writes_a_page_that_steps(cli):
     assert cli("draw", "lww_element_set", "--schedule", "list.txt", "--out", "list.html") == (0, "", "")
     assert Path("list.html").read_text().count('name="step"') == 5
+
+
+def test_draw_writes_a_page_with_merge_graphs_also_for_your_own_class(cli):
+    assert cli(*"draw or_set homework.py:Right --schedule sets.txt --out x.html --graph".split()) == (0, "", "")
+    assert "<svg" in Path("x.html").read_text(encoding="utf-8")
 
 
 def test_help_and_version(capsys):

@@ -10,6 +10,7 @@ from typing import Any
 from ..clocks import told
 from ..colours import REPLICAS
 from ..runs import Trace
+from ..schedules import ScheduleError, check_picture
 from ..words import series
 
 # The short form of an event: (sign, text). A narrow page shows only the sign.
@@ -29,6 +30,15 @@ def neighbours(items: Sequence) -> Iterator[tuple[int, Any, int]]:
         span = len(list(same))
         yield place, item, span
         place += span
+
+
+def one_schedule(given: Trace | Sequence[Trace]) -> list[Trace]:
+    """Return the traces for a picture as a list. Raises ScheduleError if their schedules differ, or are too large."""
+    traces = [given] if isinstance(given, Trace) else list(given)
+    if not traces or any((one.schedule, one.replicas) != (traces[0].schedule, traces[0].replicas) for one in traces):
+        raise ScheduleError("a picture shows one schedule: give one trace, or several of the same schedule")
+    check_picture(traces[0].schedule, traces[0].replicas)
+    return traces
 
 
 def mistakes(trace: Trace, k: int, name: str) -> set:

@@ -135,6 +135,13 @@ def latest(worlds, me):
     yield "", boxes
 
 
+def stores(replica):
+    """Yield the lines of a state in a merge graph."""
+    for element, (time, writer, number, value) in replica.entries.items():
+        again = f", write {number}" if number > 1 else ""
+        yield f"{element}: {value or 'removed'} (time {time}, {writer}{again})"
+
+
 FAMILY = Family(
     title="Last-writer-wins map",
     events=grammar(
@@ -147,4 +154,5 @@ FAMILY = Family(
     picture=latest,
     names=lambda item: tuple(str(item).split(": ", 1)),
     promises={"larger-value": MapLargerValue},  # on a tie
+    stores=stores,
 )

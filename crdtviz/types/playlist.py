@@ -113,6 +113,13 @@ def task(rule: Any) -> str:
 TwoOwnWish, TwoSeenWishes, TwoAllWishes = map(two, (OwnWish, SeenWishes, AllWishes))
 RULES = (OwnWish, TwoSeenWishes, AllWishes, TwoOwnWish, TwoAllWishes)
 
+
+def stores(replica):
+    """Yield the lines of a state in a merge graph."""
+    for guest, _, kind, song, _ in replica.steps:
+        yield f"{guest} {'added' if kind == 'add' else 'removed'} {song}"
+
+
 FAMILY = Family(
     title="Playlist",
     events=grammar("add: replica, element; rem: replica, element; merge: source, destination"),
@@ -121,4 +128,5 @@ FAMILY = Family(
     law=lambda event, before, after: (),
     promises={str(number): rule for number, rule in enumerate(RULES, 1)},
     bounded=True,
+    stores=stores,
 )

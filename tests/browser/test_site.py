@@ -109,6 +109,8 @@ def test_a_learner_does_a_lesson(window, address):
     # the exercise: its first try, an endless one, and a right one
     learner.tap("▶", f"{EXERCISE} button")
     learner.see("The shortest counterexample")
+    learner.tap("Merge graph", f"{EXERCISE} .views label")
+    learner.see("only the replica that merges may change")
     for rule, answer in (("while True: pass", "look for an infinite loop"), (RIGHT, "✓ Solved.")):
         learner.wait(PUT % (EXERCISE, json.dumps(RULE % rule)))
         learner.tap("▶", f"{EXERCISE} button")
@@ -241,10 +243,14 @@ REPLAY = """(async () => {
 
 def test_all_lessons_give_the_same_results_in_a_browser(chromium, address):
     window = Chromium(chromium)
+    requests = []
+    window.page.context.on("request", lambda request: requests.append(request.url))
     window.goto(f"{address}live/notebooks/index.html?path=00_start_here.ipynb")
     Visitor(window).wait(READY)
+    assert not any("networkx" in url for url in requests), "it is loaded when it is first needed"
     found = window.run(REPLAY)
     assert found == []
+    assert any("networkx" in url for url in requests) and not any(url.startswith("https:") for url in requests)
     window.close()
 
 

@@ -10,12 +10,15 @@ import argparse
 import os
 import re
 import sys
+from base64 import b64decode, b64encode
 from collections.abc import Iterable
+from io import BytesIO
 from pathlib import Path
 
 import nbformat
 from nbclient import NotebookClient
 from nbclient.exceptions import CellExecutionError
+from PIL import Image
 
 from crdtviz.lab import trust
 from tests import REPOSITORY
@@ -51,6 +54,13 @@ def client(notebook: nbformat.NotebookNode, folder: Path, timeout: int = 600) ->
     return made
 
 
+def smaller(png: str) -> str:
+    """A stored figure with a palette of 64 colours, so that its notebook loads faster."""
+    pixels = Image.open(BytesIO(b64decode(png))).convert("RGB")
+    pixels.quantize(64, Image.Quantize.MAXCOVERAGE).save(file := BytesIO(), "png")
+    return b64encode(file.getvalue()).decode()
+
+
 def normalise(notebook: nbformat.NotebookNode) -> str:
     """The text to save: nothing random, nothing timed, and keys in order."""
     notebook.metadata.pop("widgets", None)  # no widget is stored: what needs a kernel is run first
@@ -61,6 +71,9 @@ def normalise(notebook: nbformat.NotebookNode) -> str:
         # An exercise comes without a result: the first one has to be the learner's own.
         if EXERCISE in cell.metadata.get("tags", []):
             cell.outputs, cell.execution_count = [], None
+        for output in cell.get("outputs", []):
+            if "image/png" in output.get("data", {}):
+                output.data["image/png"] = smaller(output.data["image/png"])
         # Where a cell has no id, nbformat would draw one at random each time.
         if not re.fullmatch(r"[a-zA-Z0-9_-]{1,64}", cell.get("id", "")):
             cell["id"] = f"cell-{number:02}"

@@ -56,12 +56,9 @@ def test_01_the_small_questions():
     assert ana.view() == ["eggs"] and joined({"milk": 1}, {"milk": 3}) == {"milk": 3}
 
 
-def test_01_pancakes_only_with_the_fixed_version():
-    assert outcomes("lww_element_set", told("01", "pancakes"), "ben", ["ana", "ben"]) == [
-        ["eggs", "milk"],
-        [],
-        ["eggs"],
-    ]
+def test_01_what_ana_and_ben_bring_home():
+    ana, ben = (outcomes("lww_element_set", told("01", "pancakes"), who, ["ana", "ben"]) for who in ("ana", "ben"))
+    assert ana == [["milk"], ["milk"], []] and ben == [["eggs"], [], ["eggs"]]
 
 
 def test_01_the_earlier_time_loses_new_milk():

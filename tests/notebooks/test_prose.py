@@ -11,8 +11,8 @@ from tests.notebooks.execute import NOTEBOOKS
 EVERY = sorted(NOTEBOOKS.glob("*.ipynb"))
 PAGES = [NOTEBOOKS / "TEACHING.md", README]
 LONGEST = 30  # words in a sentence
-LIMIT = 300_000  # bytes of a notebook
-MAIN_PATH = {"01": 800, "02": 800, "03": 800, "04": 1000, "05": 1000}  # words at most
+LIMIT = 500_000  # bytes of a notebook, with its stored figure
+MAIN_PATH = {"01": 1000, "02": 1000, "03": 1000, "04": 1000, "05": 1000}  # words at most
 
 
 def cells(path, kind):

@@ -1,0 +1,71 @@
+"""Each lesson steps through its three versions with their merge graphs, which have the shapes that its text names."""
+
+from itertools import takewhile
+
+import nbformat
+import pytest
+
+from crdtviz import draw_merge_graph, merge_graph
+from crdtviz.graphs.captions import captions
+from crdtviz.graphs.model import StateGraph
+from tests.graphs.test_model import taken
+from tests.notebooks.test_lessons import LESSONS
+
+
+def on_main_path(path, code):
+    """The one cell of the main path that has some code."""
+    cells = takewhile(lambda cell: "## Further on" not in cell.source, nbformat.read(path, as_version=4).cells)
+    (cell,) = [cell for cell in cells if cell.cell_type == "code" and code in cell.source]
+    return cell
+
+
+def player_of(path):
+    exec(on_main_path(path, "graph=True").source.replace("\nPlayer(", "\nplayer = Player("), names := {})
+    return names["player"]
+
+
+def graphs(lesson):
+    return [merge_graph(trace, nodes="states") for trace in player_of(LESSONS[lesson - 1]).traces]
+
+
+@pytest.mark.parametrize("path", LESSONS, ids=lambda path: path.stem)
+def test_all_three_versions_end_differently_and_the_figure_shows_the_same_run(path):
+    traces = player_of(path).traces
+    assert [trace.name for trace in traces] == ["broken", "attempt", "fixed"]
+    assert len({str([trace.drawn(len(trace), name) for name in trace.replicas]) for trace in traces}) == 3
+    (figure,) = on_main_path(path, "draw_merge_graph(").outputs
+    assert figure.data["image/png"] and figure.metadata["image/png"]["alt"] == draw_merge_graph(traces).get_label()
+
+
+def test_the_steps_at_fault():
+    blamed = [[captions(StateGraph(trace))[-1].step for trace in player_of(path).traces] for path in LESSONS]
+    assert blamed == [[6, 6, 0], [3, 3, 0], [5, 5, 0], [3, 1, 0], [4, 8, 0]]
+
+
+def test_01_the_diamond_does_not_close():
+    broken, attempt, fixed = (taken(graph, 6) for graph in graphs(1))
+    assert fixed == {"ana": (4, 5, "up")} and broken == {"ana": (4, 4, "same")}
+    assert attempt == {"ana": (4, 4, "same"), "ben": (3, 5, "up")}
+
+
+def test_02_two_adds_are_one_box():
+    assert [taken(graph, 1)["omar"] == taken(graph, 3)["nora"] for graph in graphs(2)] == [True, True, False]
+    assert ["nora", "omar"] in dict(graphs(2)[0].nodes("replicas")).values()
+
+
+def test_03_the_write_goes_sideways():
+    for graph, expected in zip(graphs(3), ["sideways", "sideways", "up"]):
+        start, end, direction = taken(graph, 5)["pia"]
+        assert direction == expected
+        assert (graph.nodes[start]["row"] == graph.nodes[end]["row"]) == (direction == "sideways")
+
+
+def test_04_the_receiver_lands_above_the_sender():
+    for graph, above in zip(graphs(4), [True, False, False]):
+        ana, ben = taken(graph, 2)["ana"][1], taken(graph, 3)["ben"][1]
+        assert (ana in graph.nodes[ben]["includes"], ben in graph.nodes[ana]["includes"]) == (above, not above)
+
+
+def test_05_a_purge_goes_down():
+    purges = [[taken(graph, step)["door"][2] for step in (4, 8)] for graph in graphs(5)]
+    assert purges == [["down", "same"], ["same", "same"], ["same", "down"]]
