@@ -70,6 +70,17 @@ def test_a_token_moves_from_its_old_box_to_its_new_one(plain):
     assert plain.locator("svg:visible").evaluate_all(PLACES) == [{"a": 1, "b": 0}]
 
 
+def test_on_a_projector_the_graphs_fit_side_by_side(chromium, tmp_path):
+    player_of(LESSONS[1]).save_html(file := tmp_path / "talk.html")
+    with chromium.new_context(viewport={"width": 1280, "height": 720}) as profile:
+        page = profile.new_page()
+        page.goto(f"{file.as_uri()}#step-2")
+        page.keyboard.press("PageDown")
+        assert page.locator("[name=step]").nth(3).is_checked()
+        assert page.evaluate("document.documentElement.scrollHeight") == 720
+        assert len({graph.bounding_box()["y"] for graph in page.locator(".graph:visible").all()}) == 1
+
+
 def test_a_question_covers_the_graph(plain):
     plain.set_content(document([Player(ask="who-sees-milk", graph=True)]))
     assert shown(plain, ".plot, .caption span") == []
