@@ -81,7 +81,7 @@ def add_python(folder: Path, work: Path) -> None:
     for entry in known.values():  # numpy and others: loaded from Pyodide's own address, by a cell that imports them
         entry["file_name"] = f"https://cdn.jsdelivr.net/pyodide/v{PYODIDE_VERSION}/full/{entry['file_name']}"
     known["matplotlib"]["imports"].append("crdtviz.figures")  # only the cell's own imports are read
-    known["matplotlib"]["depends"].append("networkx")  # that module has merge_graph too
+    known["matplotlib"]["depends"].append("networkx")  # crdtviz.figures also exports merge_graph
     known["networkx"]["depends"] = []  # it needs other libraries only for some functions
     pinned = {normal(one.name): one.version for one in distributions(path=[str(TOOLS)])}
     for name, needs in ADDED.items():

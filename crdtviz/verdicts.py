@@ -26,8 +26,7 @@ def verdict(trace: Trace, k: int, faults: bool = True) -> Verdict:
         causes = "; ".join(f"in step {at} {text}" for at, text in trace.why(k).items()) if faults else ""
         return Verdict("bad", wrong_screens(trace, k), causes)
     if k in blamed:
-        mistakes = ", and ".join(dict.fromkeys(text for _, text in trace.violations[k]))
-        return Verdict("soon", "The screens are right, but there is a mistake in this step:", mistakes)
+        return Verdict("soon", "The screens are right, but there is a mistake in this step:", violated(trace, k))
     if blamed:
         where = f"steps {series([*map(str, blamed)])} had mistakes" if blamed[1:] else f"step {blamed[0]} had a mistake"
         return Verdict("soon", f"The screens are right, although {where}.")
@@ -38,13 +37,23 @@ def verdict(trace: Trace, k: int, faults: bool = True) -> Verdict:
     return Verdict("good", f"The screens are right{' so far' * (k < len(trace))}.")
 
 
+def violated(trace: Trace, k: int) -> str:
+    """Describe how event k violated the invariant."""
+    return ", and ".join(dict.fromkeys(text for _, text in trace.violations[k]))
+
+
+def expected(seen: list[Any], right: list[Any]) -> str:
+    """Return what a wrong screen should show, with "only" if it just shows too much."""
+    only = "only " if right and not Counter(right) - Counter(seen) else ""
+    return only + items(right)
+
+
 def wrong_screens(trace: Trace, k: int) -> str:
     """Describe what the wrong screens show after k events, and what they should show. Equal ones share a sentence."""
     alike: dict[str, list[str]] = {}
     for name in trace.wrong(k):
         seen, right = trace.screens[k][name]
-        only = "only " if right and not Counter(right) - Counter(seen) else ""
-        alike.setdefault(f"{items(seen)}. Should be: {only}{items(right)}.", []).append(name)
+        alike.setdefault(f"{items(seen)}. Should be: {expected(seen, right)}.", []).append(name)
     return " ".join(f"{series(names)} show{'s' * (len(names) == 1)} {what}" for what, names in alike.items())
 
 

@@ -2,11 +2,10 @@
 
 from __future__ import annotations
 
-from collections import Counter
 from typing import NamedTuple
 
 from ..runs import Trace, gone
-from ..verdicts import items, verdict
+from ..verdicts import expected, items, verdict, violated
 from ..words import sentence, series
 from .model import Move, StateGraph
 
@@ -48,7 +47,7 @@ def label(graph: StateGraph, move: Move) -> str:
     elif kind in LABELS:
         does = LABELS[kind].format(*event[1:])
     elif kind == "delta":
-        made = trace.schedule[graph.updates[event[1], event[3]] - 1]
+        made = trace.schedule[trace.update_steps[event[1], event[3]] - 1]
         change = f"removal of {made[2]}" if made[0] == "rem" else " ".join(map(str, made[2:]))
         does = f"{at} receives only {change or made[0]}"
     else:
@@ -101,9 +100,7 @@ def corrections(trace: Trace, k: int) -> str:
     """Say what the wrong screens should show after k steps. Their boxes say what they do show."""
     alike: dict[str, list[str]] = {}
     for name in trace.wrong(k):
-        seen, right = trace.screens[k][name]
-        only = "only " if right and Counter(right) < Counter(seen) else ""
-        alike.setdefault(only + items(right), []).append(name)
+        alike.setdefault(expected(*trace.screens[k][name]), []).append(name)
     return "; ".join(f"{series(names)} should show {right}" for right, names in alike.items()) + "."
 
 
@@ -116,11 +113,11 @@ def captions(graph: StateGraph, faults: bool = True) -> list[Caption]:
     first: dict[str, int] = {}  # the step at which each violation first occurred
     for k in range(len(trace) + 1):
         if trace.violations[k]:
-            first.setdefault(", and ".join(dict.fromkeys(text for _, text in trace.violations[k])), k)
+            first.setdefault(violated(trace, k), k)
         if trace.wrong(k):
             result, causes = corrections(trace, k), [*trace.why(k).items()] or first_symptom(trace, k)
         else:
-            result, causes = whereabouts(graph, k), [(step, text) for text, step in reversed(first.items())]
+            result, causes = right_screens(graph, k), [(step, text) for text, step in reversed(first.items())]
         caption = Caption(verdict(trace, k, faults).status, result)
         if faults and causes:
             step, text = causes[0]
@@ -131,7 +128,7 @@ def captions(graph: StateGraph, faults: bool = True) -> list[Caption]:
     return found
 
 
-def whereabouts(graph: StateGraph, k: int) -> str:
+def right_screens(graph: StateGraph, k: int) -> str:
     """Say that the screens are right after k steps and, where the graph may suggest otherwise, why."""
     if k == 0:
         return ""

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
-from ..colours import REPLICAS
+from ..colours import replica_colours
 from ..runs import gone
 from ..words import printable, shown
 from .captions import captions, label
@@ -49,7 +49,7 @@ class Drawing:
     def __init__(self, graph: StateGraph, explain: bool = True):
         self.graph, self.captions = graph, captions(graph, explain)
         names = graph.trace.replicas
-        self.colours = {name: REPLICAS[lane % len(REPLICAS)] for lane, name in enumerate(names)}
+        self.colours = replica_colours(names)
         self.blamed: dict[int, int] = {}  # step at fault -> the step from which it is marked
         for k, caption in enumerate(self.captions):
             self.blamed.setdefault(caption.step, k)

@@ -35,7 +35,7 @@ def merge_graph(trace: Trace, *, nodes: str = "events") -> networkx.DiGraph:
     A step that changes nothing is an edge from a state to itself. Edges have:
 
     steps, replicas: the steps in which a replica took the edge, and that replica for each of them.
-    merged: the merges that read the first state, and made the second one of it and another one.
+    merged: the merges that combined the first state, as their source, with another one to give the second.
     direction: "up", "down", "sideways" (neither state includes the other), "equivalent" (each does) or "same".
     up: whether the direction is "up".
 

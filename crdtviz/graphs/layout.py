@@ -69,7 +69,7 @@ class Layout:
         self.open_gates()
         ports = self.ports()
         for route in self.routes:
-            route.points = line(route, ports.get((route, 0), 0), ports.get((route, -1), 0))
+            route.points = line(route, ports[route, 0], ports[route, -1])
 
     def slot(self, layer: int, size: Size, rank: float) -> Slot:
         """Add a slot to a layer."""

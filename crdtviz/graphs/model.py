@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections import Counter
 from collections.abc import Callable, Hashable
 from contextlib import suppress
 from functools import cached_property
@@ -42,11 +41,10 @@ class StateGraph:
     places: the state of each replica after 0, 1, … steps.
     moves: one for the replica where each step happens, and one for any other replica that the step changes.
     inputs: for each merge whose result differs from both states, a Move from the state of its source to the result.
-    updates: the step that made each update, by (origin, number).
     """
 
     def __init__(self, trace: Trace):
-        self.trace, self.updates, self.exact = trace, update_steps(trace), False
+        self.trace, self.exact = trace, False
         if trace.family.knows(trace.version):
             with suppress(Exception):  # a learner's rule can store data that the fixed version cannot read
                 self.compare_stored_data()
@@ -87,7 +85,7 @@ class StateGraph:
 
     def received(self, k: int, name: str) -> str:
         """Name the updates that a replica has after k steps: "steps 1, 3"."""
-        steps = sorted(self.updates[update] for update in self.trace.received[k][name])
+        steps = self.trace.received_steps(k, name)
         if not steps:
             return "no updates"
         return f"{'steps' if len(steps) > 1 else 'step'} {shown(steps)}"
@@ -99,7 +97,7 @@ class StateGraph:
         replica.merge(self.sources[source])
         return dict(vars(replica))
 
-    def absorbs(self, high: int, low: int) -> bool:
+    def adds_nothing(self, high: int, low: int) -> bool:
         """Return whether a correct merge of state `low` into state `high` adds nothing."""
         if not self.exact:
             more, fewer = (self.trace.received[self.states[n].step][self.states[n].replica] for n in (high, low))
@@ -115,7 +113,7 @@ class StateGraph:
     def includes(self) -> list[set[int]]:
         """For each state, the states that it includes, itself among them. Different states can include each other."""
         numbers = range(len(self.states))
-        found = [{low for low in numbers if low == high or self.absorbs(high, low)} for high in numbers]
+        found = [{low for low in numbers if low == high or self.adds_nothing(high, low)} for high in numbers]
         for middle in numbers:  # transitive even if the merge of a data type is not a join
             for included in found:
                 if middle in included:
@@ -132,7 +130,7 @@ class StateGraph:
 
     @cached_property
     def rows(self) -> list[int]:
-        """The row of each state, from 0: above all that it includes and, if possible, level with a sideways move."""
+        """The row of each state, from 0: above those it includes. A sideways move stays in one row if it can."""
         upwards = sorted(range(len(self.states)), key=lambda number: len(self.includes[number]))
         rules = [(low, high, 1) for high in upwards for low in upwards if self.direction(low, high) == "up"]
         rows = lowest_rows(len(upwards), rules)
@@ -154,16 +152,6 @@ def lowest_rows(count: int, rules: list[tuple[int, int, int]]) -> list[int]:
         if rows == before:
             return rows
     return []
-
-
-def update_steps(trace: Trace) -> dict[tuple[str, int], int]:
-    """Return the step that made each update of `trace.received`."""
-    made, steps = Counter[str](), {}
-    for k, event in enumerate(trace.schedule, 1):
-        if trace.family.events[event[0]][0] == "replica":
-            made[event[1]] += 1
-            steps[event[1], made[event[1]]] = k
-    return steps
 
 
 def stored(family: Family, replica: Any) -> list[str]:

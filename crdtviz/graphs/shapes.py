@@ -1,4 +1,4 @@
-"""The three shapes of which a merge graph is drawn, in pixels, and the room that text needs."""
+"""The three shapes that make up a merge graph, and the width of text. All sizes are in pixels."""
 
 from __future__ import annotations
 
@@ -91,8 +91,7 @@ def text_width(text: str, bold: bool = False) -> int:
 
 def wrap(text: str, width: float) -> list[str]:
     """Break a text into lines of about `width` at most. A word is broken only after 24 characters."""
-    if not text.replace("\xa0", " ").isprintable():
-        text = printable(text)
+    text = printable(text)
     if text_width(text) <= width:
         return [text] if text else []
     text = re.sub(r", (?=\d+\))", ",\xa0", text)  # a tag such as (ana, 1) stays on one line

@@ -74,13 +74,7 @@ def transfer(trace: Trace, k: int, source: str, at: str) -> dict[str, list[str]]
 
 def received(trace: Trace, k: int, name: str) -> list[Event]:
     """Return the updates that `name` made or received before event k."""
-    known = trace.received[k - 1][name]
-    made, events = Counter[str](), []
-    for event in trace.schedule[: k - 1]:
-        if trace.family.events[event[0]][0] == "replica":
-            made[event[1]] += 1
-            events += [event] * ((event[1], made[event[1]]) in known)
-    return events
+    return [trace.schedule[step - 1] for step in trace.received_steps(k - 1, name)]
 
 
 def confirmation(trace: Trace, k: int, source: str, at: str) -> str:

@@ -8,7 +8,7 @@ from itertools import groupby
 from typing import Any
 
 from ..clocks import told
-from ..colours import REPLICAS
+from ..colours import replica_colours
 from ..runs import Trace
 from ..schedules import ScheduleError, check_picture
 from ..words import series
@@ -59,8 +59,8 @@ class Timeline:
         self.traces, self.faults, self.letters = traces, faults, letters
         self.schedule, self.family = traces[0].schedule, traces[0].family
         self.lanes: dict[str, dict[str, Any]] = {
-            name: {"name": name, "row": row, "colour": REPLICAS[(row - 2) % len(REPLICAS)]}
-            for row, name in enumerate(traces[0].replicas, 2)
+            name: {"name": name, "row": row, "colour": colour}
+            for row, (name, colour) in enumerate(replica_colours(traces[0].replicas).items(), 2)
         }
 
     def column(self, k: int) -> dict[str, Any]:
@@ -116,5 +116,4 @@ class Timeline:
 
     def change(self, source: str, number: int) -> tuple[str, str]:
         """Return the short form of the change with this number, counted among those that `source` made."""
-        made = [k for k, event in enumerate(self.schedule, 1) if event[1] == source and event[0] in ("add", "rem")]
-        return self.short(made[number - 1])
+        return self.short(self.traces[0].update_steps[source, number])

@@ -12,7 +12,7 @@ EVERY = sorted(NOTEBOOKS.glob("*.ipynb"))
 PAGES = [NOTEBOOKS / "TEACHING.md", README]
 LONGEST = 30  # words in a sentence
 LIMIT = 500_000  # bytes of a notebook, with its stored figure
-MAIN_PATH = {"01": 1000, "02": 1000, "03": 1000, "04": 1000, "05": 1000}  # words at most
+MAIN_PATH = 1000  # words at most
 
 
 def cells(path, kind):
@@ -55,11 +55,11 @@ def test_a_notebook_loads_over_a_slow_network(path):
     assert path.stat().st_size < LIMIT
 
 
-@pytest.mark.parametrize(("name", "most"), MAIN_PATH.items())
-def test_the_main_path_is_short(name, most):
+@pytest.mark.parametrize("name", ["01", "02", "03", "04", "05"])
+def test_the_main_path_is_short(name):
     (path,) = [path for path in EVERY if path.stem.startswith(name)]
     every = nbformat.read(path, as_version=4).cells
     end = next(place for place, cell in enumerate(every) if cell.source.startswith("## Further on"))
     words = sum(len(cell.source.split()) for cell in every[:end] if cell.cell_type == "markdown")
     players = sum("Player(" in cell.source for cell in every[:end] if cell.cell_type == "code")
-    assert words <= most and players <= 4, (words, players)
+    assert words <= MAIN_PATH and players <= 4, (words, players)
