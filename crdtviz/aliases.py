@@ -19,6 +19,7 @@ def formerly(**names: str) -> Callable[[Function], Function]:
                 raise TypeError(f"{twice[0]} is the former name of {names[twice[0]]}: give only one of them")
             return function(*arguments, **{names.get(name, name): value for name, value in named.items()})
 
+        vars(call)["former_arguments"] = names
         return cast(Function, call)
 
     return decorate

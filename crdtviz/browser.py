@@ -57,7 +57,7 @@ class NotLoaded(ImportError):
 
 
 @contextmanager
-def loading(library: str, line: str, elsewhere: bool = True) -> Iterator[None]:
+def loading(libraries: str, line: str, *, elsewhere: bool = True) -> Iterator[None]:
     """Explain why an import of a library fails in a browser, which loads it for cells with an import like `line`.
 
     elsewhere: whether the library comes from another address than the site.
@@ -68,4 +68,4 @@ def loading(library: str, line: str, elsewhere: bool = True) -> Iterator[None]:
         if sys.platform != "emscripten":
             raise
         where = " from cdn.jsdelivr.net, unless your network blocks that address" if elsewhere else ""
-        raise NotLoaded(f"This needs {library}. A cell with the line `{line}` loads it{where}.") from None
+        raise NotLoaded(f"This needs {libraries}. A cell with the line `{line}` loads it{where}.") from None

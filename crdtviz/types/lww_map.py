@@ -1,7 +1,7 @@
 """Last-writer-wins map: a last-writer-wins register for each key (after Shapiro et al. 2011, INRIA RR-7506)."""
 
 from ..schedules import grammar
-from .family import Family
+from .family import Family, previous
 
 NOTHING = -1, "", 0, ""  # the entry of a key that was never written
 
@@ -126,7 +126,7 @@ def tie(element, won, lost, replica):
 
 def latest(worlds, me):
     """Yield what `me` stores: the latest write of each key, and when and where it was made."""
-    before, now, boxes = worlds[-2:][0][me].entries, worlds[-1][me].entries, []
+    before, now, boxes = previous(worlds)[me].entries, worlds[-1][me].entries, []
     for element, entry in now.items():
         time, writer, number, value = entry
         made = f"time {time}, {writer}" + f", write {number}" * (number > 1)

@@ -1,0 +1,107 @@
+"""Every module, public name and argument of a release is still there. `surface.py` recorded them."""
+
+import inspect
+import re
+from pathlib import Path
+from pkgutil import resolve_name
+
+import pytest
+
+from crdtviz import FAMILIES, BreakIt, Family, Player, Playground, Trace
+from tests.earlier.surface import arguments
+
+HERE = Path(__file__).parent
+RELEASES = ["70c81d4", "c6a3b45"]  # the oldest first
+
+
+def lines(file):
+    return [line for line in (HERE / file).read_text(encoding="utf-8").splitlines() if line and line[0] != "#"]
+
+
+def words(signature):
+    """The arguments in a signature. A caller cannot use the name of `*more`, so it does not count."""
+    return re.sub(r"\*\w+", "*more", signature).strip("()").replace(",", " ").split()
+
+
+def positional(names):
+    """The arguments before a `*`."""
+    stars = [place for place, name in enumerate(names) if name.startswith("*")]
+    return [name.rstrip("=") for name in names[: min(stars, default=len(names))]]
+
+
+def problem(line, newest):
+    """Why a program that uses this name as it was released would fail, or ""."""
+    name, bracket, signature = line.partition("(")
+    try:
+        held = resolve_name(name if ":" in name else f"{name}:")
+    except (ImportError, AttributeError):
+        return "is gone"
+    if not bracket:
+        return ""
+    before, now = words(signature), words(arguments(held))
+    renamed = getattr(held.__init__ if inspect.isclass(held) else held, "former_arguments", {})
+    order = [renamed.get(old, old) for old in positional(before)]
+    if order != positional(now)[: len(order)]:
+        return "has other arguments, or another order"
+    if newest and order != positional(now):
+        return "has a new argument that is not keyword-only"
+    if {word for word in now if word.isidentifier()} - {renamed.get(old, old) for old in before}:
+        return "needs more arguments"
+    if not {*before[len(order) :]} <= {*now}:
+        return "accepts fewer arguments"
+    return ""
+
+
+@pytest.mark.parametrize("release", RELEASES)
+def test_released_names_keep_their_paths_and_arguments(release):
+    excepted = {line.split()[1] for line in lines("names_excepted.txt") if line.startswith(release)}
+    found = {line.partition("(")[0]: problem(line, release == RELEASES[-1]) for line in lines(f"names_{release}.txt")}
+    assert {name: why for name, why in found.items() if why and name not in excepted} == {}
+    assert [name for name in excepted if not found[name]] == [], "these need no exception"
+
+
+@pytest.mark.parametrize(
+    "line",
+    [
+        "crdtviz.nothing",
+        "crdtviz:Trace.nothing",
+        "crdtviz:Trace.view(self, name, k)",
+        "crdtviz:Trace.view(self, k, name=)",
+        "crdtviz:Trace.view(self, k, name, *more)",
+        "crdtviz:Trace.view(self, k, name, *, more=)",
+        "crdtviz:Trace.fails(self)",
+    ],
+)
+def test_each_kind_of_change_is_noticed(line):
+    assert problem(line, newest=True)
+
+
+@pytest.mark.parametrize("by_position", [1, 2, 3])
+def test_a_family_takes_its_arguments_in_the_order_of_either_release(by_position):
+    old = FAMILIES["lww_element_set"]
+    first = old.title, old.events, old.rule, old.versions, old.law, old.beside, old.picture
+    last = [("telling", True), ("number", "time"), ("promises", old.promises)]
+    new = Family(*first, *(value for _, value in last[:by_position]), **dict(last[by_position:]))
+    assert [(name, getattr(new, name)) for name, _ in last] == last and (new.surprises, new.open) == (None, True)
+    assert "milk" in Player(new, "add a milk 1", ["a"]).html()
+    new = Family(*first, old.surprises, False, True)
+    assert (new.surprises, new.open, new.telling) == (old.surprises, False, True)
+
+
+def test_methods_of_the_first_release_do_what_they_did():
+    trace = Trace("or_set", "broken", "add a x", ["a"])
+    assert ("count", "1", True) in Player("or_set", "add a x", ["a"]).stored(trace, 1, "a")
+    assert trace.mended == {(1, 1): {"a": ["x"]}}
+    trace.look(trace.worlds[0], trace.model)
+    assert trace.wrong(2) == ["a"]
+
+    playground = Playground("or_set", "add ana milk")
+    playground.tell([("add", "ben", "tea")])
+    assert playground.story.value == "add ben tea"
+    playground.tell([("add", "ben", "tea")], other=True)
+    assert playground.story.value == '[["add", "ben", "tea"]]'
+
+    game = BreakIt("or_set", "broken", ["ana", "ben"], ["milk"])
+    game.past = [("add", "ana", "milk")]
+    game.show()
+    assert "milk" in game.page.value
