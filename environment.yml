@@ -19,6 +19,7 @@ dependencies:
       - axe-playwright-python==0.1.8
       - codespell==2.4.3
       - hypothesis==6.170.17
+      - import-linter==2.18
       - jupyter-repo2docker==2026.4.0
       - mypy==2.4.1
       - nbclient==0.11.0

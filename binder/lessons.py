@@ -16,8 +16,8 @@ import nbformat
 from links import ROOT
 
 from crdtviz import Player
-from crdtviz.player.quiz import questions
-from crdtviz.words import capitalized
+from crdtviz.base.words import capitalized
+from crdtviz.pictures.player.quiz import questions
 
 EXERCISES = "nbval-ignore-output"  # the tag of cells in which learners write or play
 # What answers a question: folded text, as (summary, answer), and sentences that tell how an earlier question ends.

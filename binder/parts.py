@@ -10,8 +10,8 @@ from lessons import Lesson, Piece, lesson, run
 from links import LESSONS
 
 from crdtviz import Player
-from crdtviz.player.quiz import questions
-from crdtviz.schedules import ScheduleError, pick
+from crdtviz.base.errors import ScheduleError, pick
+from crdtviz.pictures.player.quiz import questions
 
 CODE = re.compile(r"```python\n.*?```", re.DOTALL)
 

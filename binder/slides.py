@@ -21,9 +21,9 @@ from nbconvert.filters import markdown2html
 from parts import CODE, asked_in, in_section, is_text, named
 
 from crdtviz import Player
-from crdtviz.player import pages
-from crdtviz.player.quiz import questions
-from crdtviz.schedules import ScheduleError, pick
+from crdtviz.base.errors import ScheduleError, pick
+from crdtviz.pictures.player import pages
+from crdtviz.pictures.player.quiz import questions
 
 HERE = Path(__file__).parent
 PAGES = Environment(loader=FileSystemLoader([HERE, pages.HERE]), autoescape=True, trim_blocks=True, lstrip_blocks=True)

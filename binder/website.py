@@ -22,8 +22,8 @@ from links import LESSONS, ROOT, remote
 from markupsafe import Markup
 
 from crdtviz import Player
-from crdtviz.colours import REPLICAS
-from crdtviz.player.quiz import questions
+from crdtviz.pictures.colours import REPLICAS
+from crdtviz.pictures.player.quiz import questions
 
 HERE = Path(__file__).parent
 PAGES = Environment(loader=FileSystemLoader(HERE), autoescape=True, trim_blocks=True)

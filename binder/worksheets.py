@@ -20,10 +20,10 @@ from nbconvert.filters import markdown2html
 from pdfs import write_pdfs
 
 from crdtviz import Player
-from crdtviz.exercises import EXERCISES
-from crdtviz.player.quiz import questions
-from crdtviz.runs import Trace
-from crdtviz.words import short, shown
+from crdtviz.base.words import short, shown
+from crdtviz.pictures.player.quiz import questions
+from crdtviz.runs.trace import Trace
+from crdtviz.widgets.exercises import EXERCISES
 
 HERE = Path(__file__).parent
 PAGES = Environment(loader=FileSystemLoader(HERE), autoescape=True, trim_blocks=True, lstrip_blocks=True)

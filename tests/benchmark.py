@@ -27,10 +27,10 @@ from hypothesis.errors import NoSuchExample
 from hypothesis.stateful import RuleBasedStateMachine, invariant, precondition, rule, run_state_machine_as_test
 from playwright.sync_api import sync_playwright
 
-from crdtviz.figures import image, timeline
-from crdtviz.hunt import hunt
-from crdtviz.player import Player
-from crdtviz.runs import Trace, following, play, views
+from crdtviz.pictures.figures import image, timeline
+from crdtviz.pictures.player import Player
+from crdtviz.runs.trace import Trace, following, play, views
+from crdtviz.search.hunt import hunt
 from crdtviz.types import FAMILIES
 from tests import README, long_use, visits, write_figures
 from tests.browser.conftest import CHROMIUM, FLAGS

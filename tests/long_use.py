@@ -15,8 +15,8 @@ import ipywidgets.widgets.widget as live
 import nbformat
 from playwright.sync_api import sync_playwright
 
-from crdtviz.playground import Playground
 from crdtviz.types import FAMILIES
+from crdtviz.widgets.playground.playground import Playground
 from tests.browser.conftest import CHROMIUM, FLAGS
 from tests.browser.lab import Lab, LabPage
 from tests.browser.test_lab import tiny

@@ -8,10 +8,11 @@ from itertools import combinations, cycle
 import pytest
 from matplotlib.figure import Figure
 
-from crdtviz.figures import draw_merge_graph, merge_graph, save, timeline
-from crdtviz.player import Player
-from crdtviz.runs import Trace
-from crdtviz.schedules import ScheduleError
+from crdtviz.base.errors import ScheduleError
+from crdtviz.pictures.figures import draw_merge_graph, save, timeline
+from crdtviz.pictures.graphs.export import merge_graph
+from crdtviz.pictures.player import Player
+from crdtviz.runs.trace import Trace
 from crdtviz.types import FAMILIES
 from tests.test_runs import at_random
 

@@ -9,9 +9,9 @@ from hypothesis import assume, given, settings
 from hypothesis import strategies as st
 
 from crdtviz import FAMILIES, ScheduleError, read_schedule
-from crdtviz.formats import decoded
-from crdtviz.schedules import named_replicas
-from crdtviz.words import sentence
+from crdtviz.base.words import sentence
+from crdtviz.schedules.formats import decoded
+from crdtviz.schedules.reading import named_replicas
 from tests import says
 
 GRAMMARS = {name: family.events for name, family in FAMILIES.items()}

@@ -15,10 +15,10 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from crdtviz import FAMILIES, ScheduleError, run, solve
-from crdtviz.player import Player
+from crdtviz.pictures.player import Player
 from crdtviz.records import RECORDS, fixtures
-from crdtviz.schedules import named_replicas, read_schedule, show_schedule
-from crdtviz.widgets import Workshop
+from crdtviz.schedules.reading import named_replicas, read_schedule, show_schedule
+from crdtviz.widgets.workshop import Workshop
 from tests.test_user_classes import Hostile
 
 # an interrupt may come while Hypothesis listens to the garbage collector: it is lost there, and comes again

@@ -2,9 +2,9 @@
 
 import pytest
 
-from crdtviz.hints import all_hints, folded
 from crdtviz.types.family import joined
-from crdtviz.workshop import Workshop
+from crdtviz.widgets.hints import all_hints, folded
+from crdtviz.widgets.workshop import Workshop
 
 
 def both_ways(self, source):

@@ -12,7 +12,8 @@ from pathlib import Path
 import pytest
 
 from crdtviz import FAMILIES
-from crdtviz.cli import main, printable
+from crdtviz.base.words import printable
+from crdtviz.cli.commands import main
 from crdtviz.records import RECORDS, fixtures
 from tests import says
 
@@ -66,7 +67,7 @@ def cli(capsys, tmp_path, monkeypatch):
 
 
 def test_a_run_that_never_ends_is_stopped_and_says_where(cli, monkeypatch):
-    monkeypatch.setattr("crdtviz.cli.SECONDS", 1)
+    monkeypatch.setattr("crdtviz.cli.commands.SECONDS", 1)
     Path("endless.py").write_text(
         f"{HOMEWORK}\nclass Endless(Right):\n    def merge(self, source):\n        while True: pass\n"
     )

@@ -7,9 +7,9 @@ from pathlib import Path
 
 import pytest
 
-from crdtviz.hunt import hunt, seek
-from crdtviz.runs import Trace
-from crdtviz.schedules import plot
+from crdtviz.base.words import plot
+from crdtviz.runs.trace import Trace
+from crdtviz.search.hunt import hunt, seek
 
 PUBLISHED = Path(sys.prefix, "published")  # `make` puts them there: their own pins do not go with ours
 if not PUBLISHED.exists():

@@ -7,7 +7,9 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from crdtviz import FAMILIES, ScheduleError
-from crdtviz.schedules import grammar, named_replicas, pick, read_schedule, sentence, short, show_event, show_schedule
+from crdtviz.base.errors import pick
+from crdtviz.base.words import sentence, short
+from crdtviz.schedules.reading import grammar, named_replicas, read_schedule, show_event, show_schedule
 from tests import says
 
 GRAMMARS = {name: family.events for name, family in FAMILIES.items()}

@@ -20,7 +20,7 @@ import yaml
 from nbformat.sign import NotebookNotary
 
 import crdtviz
-from crdtviz.lab import lay_out
+from crdtviz.cli.lab import lay_out
 from tests import FIGURES, README, REPOSITORY, benchmark, mark, mutants, visits
 
 PROJECT = tomllib.loads((REPOSITORY / "pyproject.toml").read_text())["project"]

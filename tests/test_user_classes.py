@@ -11,13 +11,13 @@ from uuid import uuid4
 import pytest
 
 from crdtviz import ScheduleError
-from crdtviz.hunt import MEANT, hunt, seek
-from crdtviz.laws import knowledge
-from crdtviz.loading import load
-from crdtviz.player import Player
-from crdtviz.schedules import grammar
+from crdtviz.pictures.player import Player
+from crdtviz.runs.laws import knowledge
+from crdtviz.schedules.reading import grammar
+from crdtviz.search.hunt import MEANT, hunt, seek
+from crdtviz.search.loading import load
 from crdtviz.types import FAMILIES, find
-from crdtviz.widgets import Workshop
+from crdtviz.widgets.workshop import Workshop
 from tests import says
 from tests.test_hunt import KeepsItsSourcesSets, TiesToTheRemove
 

@@ -7,12 +7,12 @@ from itertools import islice
 from random import Random
 from typing import NamedTuple
 
-from ..hunt import stories, until_wrong
 from ..records import RECORDS, SOLVES, fixtures
-from ..runs import Trace, refusal
-from ..schedules import Event
+from ..runs.trace import Trace, refusal
+from ..schedules.reading import Event
+from ..search.hunt import stories, until_wrong
+from ..search.user_classes import calls
 from ..types import Family, find
-from ..user_classes import calls
 
 # What a class has to do, and its weight. Most of it needs merges, because these are what the homework is about. The
 # short schedules show whether the usual cases work, and the published and long ones whether unusual ones do as well.

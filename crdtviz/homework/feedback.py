@@ -9,18 +9,19 @@ from typing import Any
 
 from markupsafe import Markup
 
-from ..hunt import MEANT, hunt
-from ..limits import captured
-from ..loading import describe
-from ..player import Player
-from ..player.pages import PAGES
-from ..schedules import ScheduleError, show_schedule
-from ..shrink import shrink
+from ..base.errors import ScheduleError
+from ..base.limits import captured
+from ..base.words import plot, printed, sentence
+from ..pictures.player import Player
+from ..pictures.player.pages import PAGES
+from ..runs.verdicts import wrong_screens
+from ..schedules.reading import show_schedule
+from ..search.hunt import MEANT, hunt
+from ..search.loading import describe
+from ..search.shrink import shrink
+from ..search.user_classes import IGNORED, RANDOM, SHARED
 from ..types import Family, find
 from ..types.playlist import task
-from ..user_classes import IGNORED, RANDOM, SHARED
-from ..verdicts import wrong_screens
-from ..words import plot, printed, sentence
 from .exam import ELEMENTS, NAMES, PARTS, Test
 
 MADE = '<meta name="generator" content="crdtviz marks">'  # in pages that the next run may delete

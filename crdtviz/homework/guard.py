@@ -17,9 +17,9 @@ from pathlib import Path
 from types import FunctionType
 from typing import Any, NoReturn
 
-from ..freezer import Freezer
-from ..loading import users_line
-from ..runs import views
+from ..base.copies import Freezer
+from ..runs.trace import views
+from ..search.loading import users_line
 
 LINES = 20_000  # that one call may run; usually there are fewer than a hundred
 MEMORY = 2 << 30  # bytes

@@ -20,10 +20,10 @@ from threading import Event
 from time import monotonic
 from typing import Any
 
-from ..schedules import ScheduleError
+from ..base.errors import ScheduleError
+from ..base.words import amount, printable, series
+from ..search.user_classes import calls
 from ..types import find
-from ..user_classes import calls
-from ..words import amount, printable, series
 from .exam import Test, exam, points, shares
 from .feedback import MADE, write_page
 

@@ -12,19 +12,19 @@ from pathlib import Path
 from types import ModuleType
 from typing import Any
 
-from ..check import growth
-from ..formats import decoded
-from ..hunt import until_wrong
-from ..limits import captured
-from ..loading import describe
-from ..runs import Trace
-from ..schedules import ScheduleError
+from ..base.errors import ScheduleError
+from ..base.limits import captured
+from ..base.words import capitalized, listed, series
+from ..runs.trace import Trace
+from ..schedules.formats import decoded
+from ..search.hunt import until_wrong
+from ..search.loading import describe
+from ..search.user_classes import calls, lacking, other_semantics
 from ..types import Family, find
-from ..user_classes import calls, lacking, other_semantics
-from ..words import capitalized, listed, series
 from .exam import CHANGED, Test, points
 from .feedback import explain
 from .guard import Guard
+from .score import growth
 
 TIME = 10  # seconds of computing after which a slow class is given no more tests
 IMPORTS, DEFINITIONS = (ast.Import, ast.ImportFrom), (ast.FunctionDef, ast.ClassDef, ast.Assign, ast.AnnAssign)

@@ -12,10 +12,10 @@ import re
 from importlib.resources import files
 from typing import Any, NamedTuple
 
-from ..limits import TooLong, at_most
-from ..loading import describe
-from ..runs import Trace, views
-from ..schedules import pick
+from ..base.errors import pick
+from ..base.limits import TooLong, at_most
+from ..runs.trace import Trace, views
+from ..search.loading import describe
 from ..types import find
 from .arguments import check_arguments
 

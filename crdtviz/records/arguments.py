@@ -9,8 +9,8 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping, Sequence
 from typing import Any
 
-from ..schedules import ScheduleError
-from ..words import short
+from ..base.errors import ScheduleError
+from ..base.words import short
 
 PARTS = "dots", "vv", "cloud"  # of a state
 ARGUMENTS = {  # of the families that are asked about states; the others take a schedule and its replicas

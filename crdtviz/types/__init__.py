@@ -1,10 +1,14 @@
-"""The data types, one file each."""
+"""The models: one file for each data type, with its events, its invariant, and three versions of its rule.
+
+`replica` is the contract that each of these classes follows, `family` describes a data type to the rest of the package,
+and `roles` says which arguments its events can have.
+"""
 
 from collections import ChainMap
 from dataclasses import replace
 from importlib import import_module
 
-from ..schedules import pick
+from ..base.errors import pick
 from . import playlist
 from .family import Family
 

@@ -5,7 +5,7 @@ from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import expect
 
 from crdtviz import Player
-from crdtviz.graphs.model import StateGraph
+from crdtviz.pictures.graphs.model import StateGraph
 from tests import says
 from tests.browser.test_player import MOST, THEMES, document, shown
 from tests.notebooks.test_graphs import player_of

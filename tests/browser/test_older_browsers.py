@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 from axe_playwright_python.sync_playwright import Axe
 
-from crdtviz.player import Player, Quiz
+from crdtviz.pictures.player import Player, Quiz
 from tests import REPOSITORY
 from tests.browser.test_player import ASK, STORY, story
 

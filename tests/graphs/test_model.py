@@ -6,8 +6,8 @@ from uuid import uuid4
 import pytest
 
 from crdtviz import FAMILIES, Player, ScheduleError, Trace, merge_graph
-from crdtviz.graphs.captions import captions
-from crdtviz.graphs.model import StateGraph
+from crdtviz.pictures.graphs.captions import captions
+from crdtviz.pictures.graphs.model import StateGraph
 from crdtviz.types.or_set import OrSet
 from tests.test_runs import at_random
 

@@ -12,11 +12,11 @@ from matplotlib.path import Path
 from matplotlib.transforms import Bbox
 
 from crdtviz import FAMILIES, Player, Playground, Trace, Workshop, draw_merge_graph
-from crdtviz.cli import main
-from crdtviz.graphs.drawing import Drawing, too_large
-from crdtviz.graphs.model import StateGraph
-from crdtviz.graphs.shapes import LEADING, Text
-from crdtviz.player.graph import GraphFigure
+from crdtviz.cli.commands import main
+from crdtviz.pictures.graphs.drawing import Drawing, too_large
+from crdtviz.pictures.graphs.model import StateGraph
+from crdtviz.pictures.graphs.shapes import LEADING, Text
+from crdtviz.pictures.player.graph import GraphFigure
 from tests import says
 from tests.test_figures import MILK, NAMES, STORY
 from tests.test_runs import at_random

@@ -20,7 +20,7 @@ from nbclient import NotebookClient
 from nbclient.exceptions import CellExecutionError
 from PIL import Image
 
-from crdtviz.lab import trust
+from crdtviz.cli.lab import trust
 from tests import REPOSITORY
 
 NOTEBOOKS = REPOSITORY / "notebooks"

@@ -3,8 +3,8 @@
 import nbformat
 import pytest
 
-from crdtviz.player.quiz import questions
-from crdtviz.runs import Trace
+from crdtviz.pictures.player.quiz import questions
+from crdtviz.runs.trace import Trace
 from crdtviz.types.causal_context import DeltaFixed
 from crdtviz.types.family import joined
 from crdtviz.types.lww_element_set import LwwFixed, LwwSet

@@ -6,8 +6,8 @@ import nbformat
 import pytest
 
 from crdtviz import draw_merge_graph, merge_graph
-from crdtviz.graphs.captions import captions
-from crdtviz.graphs.model import StateGraph
+from crdtviz.pictures.graphs.captions import captions
+from crdtviz.pictures.graphs.model import StateGraph
 from tests.graphs.test_model import taken
 from tests.notebooks.test_lessons import LESSONS
 

@@ -6,7 +6,7 @@ from collections import Counter
 import nbformat
 import pytest
 
-from crdtviz.player.quiz import questions
+from crdtviz.pictures.player.quiz import questions
 from tests.notebooks.execute import NOTEBOOKS
 
 EVERY = sorted(NOTEBOOKS.glob("*.ipynb"))

@@ -5,8 +5,8 @@ from importlib import import_module
 
 import pytest
 
-from crdtviz.player.quiz import questions
-from crdtviz.schedules import ScheduleError
+from crdtviz.base.errors import ScheduleError
+from crdtviz.pictures.player.quiz import questions
 from tests import REPOSITORY, says
 
 MINUTES = 90

@@ -11,7 +11,7 @@ import pytest
 from markupsafe import Markup
 
 from crdtviz import Player
-from crdtviz.player.quiz import questions
+from crdtviz.pictures.player.quiz import questions
 from tests.notebooks.execute import NOTEBOOKS
 
 LESSONS = sorted(path.stem for path in NOTEBOOKS.glob("0[1-5]_*.ipynb"))

@@ -2,7 +2,7 @@
 
 import re
 
-from crdtviz.player import Quiz
+from crdtviz.pictures.player import Quiz
 
 SUM = {"question": "1 + 1?", "options": [("1", "One more."), ("2", "Correct."), ("<3", "Too much.")]}
 

@@ -2,9 +2,9 @@
 
 from dataclasses import replace
 
-from crdtviz.player.screens import received, screen, storage, transfer
-from crdtviz.runs import Trace
-from crdtviz.schedules import grammar
+from crdtviz.pictures.player.screens import received, screen, storage, transfer
+from crdtviz.runs.trace import Trace
+from crdtviz.schedules.reading import grammar
 from crdtviz.types import FAMILIES
 from crdtviz.types.family import Family
 from tests import says

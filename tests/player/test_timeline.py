@@ -2,9 +2,9 @@
 
 import re
 
-from crdtviz.player import Player
-from crdtviz.player.timeline import Timeline
-from crdtviz.runs import Trace
+from crdtviz.pictures.player import Player
+from crdtviz.pictures.timeline import Timeline
+from crdtviz.runs.trace import Trace
 from crdtviz.types import FAMILIES
 from tests import says
 

@@ -3,12 +3,12 @@
 import pytest
 
 from crdtviz import hunt
-from crdtviz.edits import translate
-from crdtviz.player.screens import storage
-from crdtviz.runs import Trace
-from crdtviz.stage import BreakIt
+from crdtviz.pictures.player.screens import storage
+from crdtviz.runs.trace import Trace
 from crdtviz.types import FAMILIES
 from crdtviz.types.lww_map import LwwMap
+from crdtviz.widgets.break_it import BreakIt
+from crdtviz.widgets.playground.edits import translate
 from tests import says
 
 NAMES = ["ana", "ben"]

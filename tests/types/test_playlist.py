@@ -9,10 +9,10 @@ from itertools import permutations
 import pytest
 
 from crdtviz import ScheduleError, Trace, hunt
-from crdtviz.adapters import adapter
-from crdtviz.check import marks
 from crdtviz.homework.exam import PARTS, exam, shares
-from crdtviz.hunt import roam
+from crdtviz.homework.score import marks
+from crdtviz.search.adapters import adapter
+from crdtviz.search.hunt import roam
 from crdtviz.types import KNOWN, find
 from crdtviz.types.or_set import OrFixed
 from crdtviz.types.playlist import RULES

@@ -6,12 +6,13 @@ from dataclasses import replace
 
 import pytest
 
-from crdtviz.player.screens import storage
+from crdtviz.base.errors import ScheduleError
+from crdtviz.base.words import shown
+from crdtviz.pictures.player.screens import storage
 from crdtviz.records import RECORDS, fixtures, solve
-from crdtviz.runs import Trace, copied, following, play
-from crdtviz.schedules import ScheduleError
+from crdtviz.runs.trace import Trace, copied, following, play
 from crdtviz.types import FAMILIES, find
-from crdtviz.types.family import joined, shown
+from crdtviz.types.family import joined
 from tests.meaning import EVENTS, History, possible
 from tests.test_runs import NAMES, at_random
 

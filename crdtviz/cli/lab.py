@@ -1,0 +1,48 @@
+"""Open the lessons in JupyterLab, from a clone or from an installed package."""
+
+from __future__ import annotations
+
+import os
+import shutil
+from pathlib import Path
+
+HERE = Path(__file__).parents[1]  # the package
+# A wheel has the lessons and the settings for JupyterLab inside the package; in a clone they are next to it.
+INSIDE = (HERE / "notebooks").exists()
+LESSONS, SETTINGS = (HERE / "notebooks", HERE) if INSIDE else (HERE.parent / "notebooks", HERE.parent / "binder")
+
+
+def trust(path: Path) -> None:
+    """Sign a notebook, so that JupyterLab shows its saved players before any cell has run."""
+    from nbformat import NO_CONVERT, read
+    from nbformat.sign import NotebookNotary
+
+    NotebookNotary().sign(read(path, as_version=NO_CONVERT))
+
+
+def lay_out(folder: Path) -> None:
+    """Copy the lessons that are missing in `folder`, and leave all other files there unchanged."""
+    folder.mkdir(parents=True, exist_ok=True)
+    for lesson in sorted(LESSONS.glob("*.ipynb")):
+        copy = folder / lesson.name
+        if not copy.exists():
+            shutil.copyfile(lesson, copy)
+        if copy.read_bytes() == lesson.read_bytes():  # a changed copy may contain anything: do not trust it
+            trust(copy)
+
+
+def open_lab(folder: str, more: list[str]) -> None:
+    """Run JupyterLab with the first lesson of `folder` open, until the user stops it.
+
+    `more` are further arguments for JupyterLab.
+    """
+    from jupyterlab.labapp import main
+
+    lay_out(Path(folder))
+    root = ["--allow-root"] if getattr(os, "geteuid", lambda: 1)() == 0 else []
+    # JupyterLab opens this address, and with --no-browser prints it: both lead to the first lesson.
+    first = "--LabApp.default_url=/lab/tree/00_start_here.ipynb"
+    # JupyterLab merges labconfig/default_setting_overrides.json of each folder on this path with the site's settings.
+    path = os.environ.get("JUPYTER_CONFIG_PATH")
+    os.environ["JUPYTER_CONFIG_PATH"] = f"{path}{os.pathsep}{SETTINGS}" if path else str(SETTINGS)
+    main([f"--ServerApp.root_dir={folder}", first, "--KernelManager.transport_encryption=auto", *root, *more])

@@ -1,0 +1,75 @@
+"""Make the paths and names in `table` importable."""
+
+from __future__ import annotations
+
+import sys
+from collections.abc import Callable
+from importlib import import_module
+from importlib.machinery import ModuleSpec, PathFinder
+from importlib.util import module_from_spec
+from types import ModuleType
+from typing import Any
+
+from .table import FORMER
+
+
+def restore_names(module: ModuleType) -> None:
+    """Give a module the names that it had in earlier releases. Names that it has now stay as they are."""
+    for entry in FORMER[module.__name__.removeprefix("crdtviz.")].split():
+        if "=" in entry:
+            name, _, place = entry.partition("=")
+            path, _, new_name = place.rpartition(".")
+            names = {name: getattr(import_module(f"crdtviz.{path}"), new_name)}
+        else:
+            names = public_names(import_module(f"crdtviz.{entry}"))
+        for name, value in names.items():
+            vars(module).setdefault(name, value)
+        if hasattr(module, "__all__"):  # for `import *`
+            vars(module)["__all__"] = sorted({*module.__all__, *names})
+
+
+def public_names(module: ModuleType) -> dict[str, Any]:
+    """Return what `from module import name` can import, except private names."""
+    return {name: value for name, value in vars(module).items() if not name.startswith("_")}
+
+
+class FormerModules:
+    """The finder and loader of modules that no longer have a file."""
+
+    def find_spec(self, name: str, path: Any = None, target: Any = None) -> ModuleSpec | None:
+        package, _, former = name.partition(".")
+        if package != "crdtviz" or former not in FORMER:
+            return None
+        on_disk = PathFinder.find_spec(name, path or [])
+        if on_disk and on_disk.origin:  # without an origin, it is only an old folder that still has a __pycache__
+            return None
+        had_modules = any(other.startswith(f"{former}.") for other in FORMER)
+        return ModuleSpec(name, self, is_package=had_modules)  # type: ignore[arg-type]
+
+    def create_module(self, spec: ModuleSpec) -> None:
+        """Let Python create an empty module."""
+
+    def exec_module(self, module: ModuleType) -> None:
+        first, *others = FORMER[module.__name__.removeprefix("crdtviz.")].split()
+        if others or hasattr(module, "__path__"):
+            restore_names(module)
+        else:  # it moved as a whole, so both paths lead to the same object
+            sys.modules[module.__name__] = import_module(f"crdtviz.{first}")
+
+
+def install(*functions: Callable) -> None:
+    """Serve former paths from now on, and restore the former names of the modules that are loaded.
+
+    functions: public functions with the name of a former module. They get its names, as in `crdtviz.hunt.seek`.
+    """
+    sys.meta_path.insert(0, FormerModules())
+    for former in FORMER:
+        module = sys.modules.get(f"crdtviz.{former}")
+        if module and module.__name__ == f"crdtviz.{former}":
+            restore_names(module)
+    for function in functions:
+        # loaded now, because a later import would replace the function in `crdtviz` with the module
+        module = module_from_spec(ModuleSpec(f"crdtviz.{function.__name__}", None))
+        restore_names(module)
+        sys.modules[module.__name__] = module
+        vars(function).update(public_names(module))

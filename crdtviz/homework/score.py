@@ -1,0 +1,84 @@
+"""Mark a version or a user's class: by the published cases, by every short schedule, and by random ones."""
+
+from __future__ import annotations
+
+from contextlib import suppress
+from typing import Any
+
+from ..base.copies import Freezer
+from ..base.errors import ScheduleError
+from ..base.limits import TooLong, at_most
+from ..records import RECORDS, answers
+from ..runs.laws import LAWS
+from ..runs.trace import copied, play
+from ..search.found import Found
+from ..search.hunt import STORIES, fails, hunt, stories
+from ..types import Family, find
+
+
+def marks(family: str, version: str | type, seconds: float = 20) -> list[dict[str, Any]]:
+    """Score a version or a class of your own in hunts and on random schedules.
+
+    Returns a list of dictionaries with the keys check, actual, expected, passed, note and points, which are (earned,
+    possible). A hunt earns a point for each length up to which every schedule passes, a random schedule earns one if it
+    passes. Each part may take `seconds`.
+    """
+    data_type, report = find(family), []
+    version = data_type.version(version)
+
+    def part(check: str, actual: Any, expected: Any, *points: int, note: str = "") -> None:
+        result = {"check": check, "actual": actual, "expected": expected, "passed": actual == expected}
+        report.append({**result, "points": points, "note": note})
+
+    for law in ("shows", "own" if data_type.knows(version) else "agrees"):
+        if law == "agrees" and report[0]["passed"]:
+            break  # if every state is right, replicas with the same updates show the same
+        try:
+            found = hunt(family, version, law, seconds=seconds)
+        except ScheduleError as error:
+            found = Found(None, 0, (), str(error))
+        passed = found.most if found.schedule is None else max(len(found.schedule) - 1, 0)
+        wrong = None if found.schedule is None and not found.error else str(found)
+        part(f"{LAWS[law]} (schedules of up to 5 steps)", wrong, None, passed, 5, note=found.note)
+    right = 0
+    with suppress(TooLong), at_most(seconds):
+        for schedule in stories(data_type, ("a", "b", "c"), ("x", "y")):
+            right += not fails(family, version, schedule, ("a", "b", "c"))
+    part(f"{LAWS['shows']} (random schedules)", right, STORIES, right, STORIES)
+    if data_type.bounded:
+        with at_most(seconds):
+            wrong = growth(data_type, version)
+        part("what a replica stores does not grow with each step", wrong, None, int(not wrong), 1)
+    return report
+
+
+def growth(family: Family, version: type) -> str | None:
+    """Return how much a replica grows while two of them add and remove the same element again and again, if it does.
+
+    Counters may get longer, so a little growth is none. A program that stops is measured until then.
+    """
+    names, sizes = ("a", "b"), []
+    turn = (("add", "a", "x"), ("merge", "a", "b"), ("add", "b", "x"), ("rem", "b", "x"), ("merge", "b", "a"))
+    with suppress(Exception, SystemExit, TooLong):
+        world: dict = {name: version(name, names) for name in names}
+        for _ in range(100):
+            for event in turn:
+                play(world, event, family)
+                world = copied(world)
+            sizes.append(len(Freezer().freeze(world["a"])))
+    start, end = sizes[9:10], sizes[-1:]
+    if not start or end[0] <= 1.3 * start[0] + 50:
+        return None
+    return f"it grows from {start[0]:,} to {end[0]:,} bytes in {(len(sizes) - 10) * len(turn)} steps"
+
+
+def table() -> tuple[str, int]:
+    """Return a table of how many published cases each version passes; and 1 if a fixed version fails any, else 0."""
+    status, lines = 0, [f"{'family':<17}{'version':<9}{'passed':>8}"]
+    for family in RECORDS:
+        for version in find(family).versions:
+            cases = answers(family, version)
+            passed = sum(case["passed"] for case in cases)
+            lines.append(f"{family:<17}{version:<9}{f'{passed}/{len(cases)}':>8}")
+            status |= version == "fixed" and passed < len(cases)
+    return "\n".join(lines), status

@@ -1,0 +1,173 @@
+"""The words of a merge graph: labels of arrows, the step at fault, and descriptions for screen readers."""
+
+from __future__ import annotations
+
+from typing import NamedTuple
+
+from ...base.words import sentence, series
+from ...runs.trace import Trace, gone
+from ...runs.verdicts import expected, items, verdict, violated
+from .model import Move, StateGraph
+
+LEGEND = (
+    "Each box is a state, above the states it includes. Bold text: its screen. Dotted: the other input of a merge. "
+    "!\xa0marks a fault, ✗\xa0a wrong screen."
+)
+LABELS = {"merge": "{1} merges {0}", "reset": "{0} is reset"}  # where the sentence of an event is too long
+NOTICES = {"observe": "{0} reports", "depart": "{0} leaves"}  # events that are not about the state
+REMARKS = {"same": "no\xa0change", "down": "goes\xa0down", "sideways": "sideways", "equivalent": "nothing\xa0new"}
+
+
+class Caption(NamedTuple):
+    """What to say about a version after a step.
+
+    status: as in a Verdict.
+    result: what is wrong on the screens, or where the replicas are.
+    step, fault: the step at fault and a sentence about it, or 0 and "".
+    """
+
+    status: str
+    result: str
+    step: int = 0
+    fault: str = ""
+
+
+def label(graph: StateGraph, move: Move) -> str:
+    """Return the label of a move: its step, who does what, and its direction unless that is up."""
+    trace = graph.trace
+    event = trace.schedule[move.step - 1]
+    kind, (_, at) = event[0], trace.family.parties(event)
+    direction = graph.direction(move.start, move.end)
+    if move.replica != at:
+        does = f"{at}'s {kind} changes {move.replica}"
+    elif kind == "ack":
+        return f"{move.step} {event[1]} confirms {graph.received(move.step, event[1])}"
+    elif kind in NOTICES:
+        return f"{move.step} {NOTICES[kind].format(*event[1:])}"
+    elif kind in LABELS:
+        does = LABELS[kind].format(*event[1:])
+    elif kind == "delta":
+        made = trace.schedule[trace.update_steps[event[1], event[3]] - 1]
+        change = f"removal of {made[2]}" if made[0] == "rem" else " ".join(map(str, made[2:]))
+        does = f"{at} receives only {change or made[0]}"
+    else:
+        does = sentence(tuple(part for part in event if not isinstance(part, int)))  # the box has the time
+    if direction == "up" or not graph.exact:
+        return f"{move.step} {does}"
+    return f"{move.step} {does} ({REMARKS[direction]})"
+
+
+def shape(graph: StateGraph, k: int) -> str:
+    """Describe what is unusual about step k in the graph, or return ""."""
+    trace, before, after = graph.trace, graph.places[k - 1], graph.places[k]
+    kind, (source, at) = trace.schedule[k - 1][0], trace.family.parties(trace.schedule[k - 1])
+    if not graph.exact:
+        return ""
+    direction = graph.direction(before[at], after[at])
+    if direction in ("sideways", "down"):
+        return f"goes {direction}"
+    if source:
+        nothing_more = trace.received[k][at] <= trace.received[k][source]
+        if nothing_more and graph.direction(before[source], after[at]) == "up":
+            return f"puts {at} above the sender"
+        if kind == "merge" and before[source] not in graph.includes[after[at]]:
+            return "does not go up" if direction == "same" else "does not go high enough"
+    elif direction == "up" and (first := graph.states[after[at]].step) < k:
+        return f"leads to the same box as step {first}"
+    return ""
+
+
+def fault(graph: StateGraph, k: int, cause: str) -> str:
+    """Return the sentence about step k, which is at fault: what it looks like in the graph, and its cause."""
+    source, at = graph.trace.family.parties(graph.trace.schedule[k - 1])
+    moved = [name for name, place in graph.places[k].items() if place != graph.places[k - 1][name]]
+    if source in moved:
+        who = f"{source} too" if at in moved else f"{source} instead of {at}"
+        return f"Step {k} moves {who}, but only the replica that merges may change."
+    if unusual := shape(graph, k):
+        return f"Step {k} {unusual}: {cause}."
+    return f"In step {k}, {cause}."
+
+
+def first_symptom(trace: Trace, k: int) -> list[tuple[int, str]]:
+    """Return the step since which screens have been wrong, in place of a cause: for a user's class, none is known."""
+    while k and trace.wrong(k - 1):
+        k -= 1
+    return [(k, "a screen turns wrong; the cause may be in an earlier step")] if k else []
+
+
+def corrections(trace: Trace, k: int) -> str:
+    """Say what the wrong screens should show after k steps. Their boxes say what they do show."""
+    alike: dict[str, list[str]] = {}
+    for name in trace.wrong(k):
+        alike.setdefault(expected(*trace.screens[k][name]), []).append(name)
+    return "; ".join(f"{series(names)} should show {right}" for right, names in alike.items()) + "."
+
+
+def captions(graph: StateGraph, faults: bool = True) -> list[Caption]:
+    """Return the caption after 0, 1, … steps. Without `faults`, no step is blamed.
+
+    The step at fault is the first cause of a wrong screen. If no screen is wrong, it is the latest new violation.
+    """
+    trace, found = graph.trace, []
+    first: dict[str, int] = {}  # the step at which each violation first occurred
+    for k in range(len(trace) + 1):
+        if trace.violations[k]:
+            first.setdefault(violated(trace, k), k)
+        if trace.wrong(k):
+            result, causes = corrections(trace, k), [*trace.why(k).items()] or first_symptom(trace, k)
+        else:
+            result, causes = right_screens(graph, k), [(step, text) for text, step in reversed(first.items())]
+        caption = Caption(verdict(trace, k, faults).status, result)
+        if faults and causes:
+            step, text = causes[0]
+            if not trace.wrong(k):
+                caption = caption._replace(result="No screen is wrong.")
+            caption = caption._replace(step=step, fault=fault(graph, step, text))
+        found.append(caption)
+    return found
+
+
+def right_screens(graph: StateGraph, k: int) -> str:
+    """Say that the screens are right after k steps and, where the graph may suggest otherwise, why."""
+    if k == 0:
+        return ""
+    trace = graph.trace
+    places = [place for name, place in graph.places[k].items() if not gone(trace.worlds[k][name])]
+    purged = graph.exact and trace.schedule[k - 1][0] == "purge" and graph.places[k] != graph.places[k - 1]
+    if purged and not trace.violations[k]:
+        return f"Step {k} goes down safely: all remaining replicas have received the removal."
+    if len(set(places)) > 1:
+        return "Each screen is right for what that replica has received."
+    if len(places) > 1:
+        return "The screens are right, and the replicas are in one box."
+    return "The screens are right."
+
+
+def limitation(graph: StateGraph) -> str:
+    """Say what a graph cannot show, or return ""."""
+    if graph.exact:
+        return ""
+    unknown = f"The stored data of {graph.trace.name} cannot be compared"
+    return f"{unknown}, so its boxes have only what a replica shows and which updates it has received."
+
+
+def description(graph: StateGraph, k: int, stores: bool) -> str:
+    """Describe the graph after k steps, for readers who cannot see it: who moved, and where the replicas are."""
+    said = []
+    for move in graph.moves:
+        if move.step == k:
+            direction = graph.direction(move.start, move.end)
+            verb = {"same": "stays", "equivalent": "moves to an equivalent box"}.get(direction, f"moves {direction}")
+            said.append(f"{move.replica} {verb}.")
+    boxes: dict[int, list[str]] = {}
+    for name, place in graph.places[k].items():
+        boxes.setdefault(place, []).append(name)
+    for place, names in boxes.items():
+        state = graph.states[place]
+        lower = [name for name, other in graph.places[k].items() if graph.direction(other, place) == "up"]
+        above = f", above {series(lower)}," if lower else ""
+        said.append(f"The box of {series(names)}{above} shows {items(state.shows)}.")
+        if stores and state.stores:
+            said.append(f"It contains: {'; '.join(state.stores)}.")
+    return " ".join(said)

@@ -1,0 +1,161 @@
+"""The different states of a run, which of them include each other, and the steps that lead from one to another."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Hashable
+from contextlib import suppress
+from functools import cached_property
+from typing import Any, NamedTuple
+
+from ...base.copies import Freezer
+from ...base.words import shown
+from ...runs.states import states, steady
+from ...runs.trace import Trace
+from ...types import Family
+
+
+class State(NamedTuple):
+    """A state: what it shows, what it stores (lines of text), and the step and replica at which it first occurs."""
+
+    shows: list
+    stores: list[str]
+    step: int
+    replica: str
+
+
+class Move(NamedTuple):
+    """A replica's move from one state to another, or to the same one, in a step."""
+
+    step: int
+    replica: str
+    start: int
+    end: int
+
+
+class StateGraph:
+    """The merge graph of a trace. States are numbered in the order in which they first occur.
+
+    exact: whether stored data was compared. That is impossible for a user's own class: there, a state is the updates
+        that a replica has received together with what it shows, and it includes the states with fewer updates.
+    states: the different states.
+    places: the state of each replica after 0, 1, … steps.
+    moves: one for the replica where each step happens, and one for any other replica that the step changes.
+    inputs: for each merge whose result differs from both states, a Move from the state of its source to the result.
+    """
+
+    def __init__(self, trace: Trace):
+        self.trace, self.exact = trace, False
+        if trace.family.knows(trace.version):
+            with suppress(Exception):  # a learner's rule can store data that the fixed version cannot read
+                self.compare_stored_data()
+                self.exact = True
+        if not self.exact:
+            self.collect(lambda k, name: trace.received[k][name], lambda k, name: [f"has {self.received(k, name)}"])
+        self.moves: list[Move] = []
+        self.inputs: list[Move] = []
+        for k, event in enumerate(trace.schedule, 1):
+            before, after = self.places[k - 1], self.places[k]
+            source, at = trace.family.parties(event)
+            moved = [name for name in trace.replicas if name == at or before[name] != after[name]]
+            self.moves += [Move(k, name, before[name], after[name]) for name in moved]
+            if event[0] == "merge" and source and after[at] not in (before[source], before[at]):
+                self.inputs.append(Move(k, source, before[source], after[at]))
+
+    def compare_stored_data(self) -> None:
+        """Find the states from what replicas store. Raises an exception if the fixed version cannot merge them."""
+        trace, letters = self.trace, states(self.trace)
+        self.collect(lambda k, name: letters[k][name], lambda k, name: stored(trace.family, trace.worlds[k][name]))
+        self.freezer = Freezer()
+        self.frozen = [self.freezer.freeze(trace.worlds[state.step][state.replica]) for state in self.states]
+        self.sources = [*map(self.freezer.thaw, self.frozen)]
+        # a wrong version can store what any correct merge would tidy up
+        self.tidied = [self.merged(number, number) for number in range(len(self.states))]
+
+    def collect(self, identity: Callable[[int, str], Hashable], describe: Callable[[int, str], list[str]]) -> None:
+        """Find the states and places. Both arguments are functions of a step and the name of a replica."""
+        numbers: dict[Hashable, int] = {}
+        self.states: list[State] = []
+        self.places: list[dict[str, int]] = [{} for _ in self.trace.worlds]
+        for k, places in enumerate(self.places):
+            for name in self.trace.replicas:
+                view = self.trace.view(k, name)
+                places[name] = numbers.setdefault((identity(k, name), *view), len(numbers))
+                if places[name] == len(self.states):
+                    self.states.append(State(view, describe(k, name), k, name))
+
+    def received(self, k: int, name: str) -> str:
+        """Name the updates that a replica has after k steps: "steps 1, 3"."""
+        steps = self.trace.received_steps(k, name)
+        if not steps:
+            return "no updates"
+        return f"{'steps' if len(steps) > 1 else 'step'} {shown(steps)}"
+
+    def merged(self, into: int, source: int) -> dict[str, Any]:
+        """Return the attributes of a state after it merges another one with the fixed rule."""
+        replica = self.freezer.thaw(self.frozen[into])
+        replica.__class__ = self.trace.family.fixed
+        replica.merge(self.sources[source])
+        return dict(vars(replica))
+
+    def adds_nothing(self, high: int, low: int) -> bool:
+        """Return whether a correct merge of state `low` into state `high` adds nothing."""
+        if not self.exact:
+            more, fewer = (self.trace.received[self.states[n].step][self.states[n].replica] for n in (high, low))
+            return more >= fewer
+        try:
+            before, after = self.tidied[high], self.merged(high, low)
+        except Exception:  # a learner's rule can store values that cannot be compared with each other
+            return False
+        shared = [key for key in before if key not in self.trace.family.private]
+        return all(before[key] == after[key] or steady(before[key]) == steady(after[key]) for key in shared)
+
+    @cached_property
+    def includes(self) -> list[set[int]]:
+        """For each state, the states that it includes, itself among them. Different states can include each other."""
+        numbers = range(len(self.states))
+        found = [{low for low in numbers if low == high or self.adds_nothing(high, low)} for high in numbers]
+        for middle in numbers:  # transitive even if the merge of a data type is not a join
+            for included in found:
+                if middle in included:
+                    included |= found[middle]
+        return found
+
+    def direction(self, start: int, end: int) -> str:
+        """Return the direction from one state to another: "up", "down", "sideways", "equivalent" or "same"."""
+        if start == end:
+            return "same"
+        if start in self.includes[end]:
+            return "equivalent" if end in self.includes[start] else "up"
+        return "down" if end in self.includes[start] else "sideways"
+
+    @cached_property
+    def rows(self) -> list[int]:
+        """The row of each state, from 0: above those it includes. A sideways move stays in one row if it can."""
+        upwards = sorted(range(len(self.states)), key=lambda number: len(self.includes[number]))
+        rules = [(low, high, 1) for high in upwards for low in upwards if self.direction(low, high) == "up"]
+        rows = lowest_rows(len(upwards), rules)
+        for move in self.moves:
+            if self.direction(move.start, move.end) in ("sideways", "equivalent"):
+                level = [*rules, (move.start, move.end, 0), (move.end, move.start, 0)]
+                if possible := lowest_rows(len(upwards), level):
+                    rows, rules = possible, level
+        return rows
+
+
+def lowest_rows(count: int, rules: list[tuple[int, int, int]]) -> list[int]:
+    """Return the lowest rows that satisfy the rules (low, high, least distance), or [] if there are none."""
+    rows = [0] * count
+    while max(rows) < count:
+        before = list(rows)
+        for low, high, distance in rules:
+            rows[high] = max(rows[high], rows[low] + distance)
+        if rows == before:
+            return rows
+    return []
+
+
+def stored(family: Family, replica: Any) -> list[str]:
+    """Return the part of a replica's data that merges copy, as lines of text."""
+    if family.stores:
+        return list(family.stores(replica))
+    return [f"{key}: {steady(held)}" for key, held in vars(replica).items() if key not in family.private]

@@ -1,0 +1,207 @@
+"""The player: a page that steps through a schedule. page.html contains all steps; steps.css shows the chosen one."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from pathlib import Path
+from typing import Any, Literal
+
+from markupsafe import Markup
+
+from ...base.errors import ScheduleError, pick
+from ...base.words import isolate, series, shown
+from ...runs.states import states
+from ...runs.trace import Trace, gone
+from ...runs.verdicts import Verdict, verdict
+from ...schedules.reading import check_picture
+from ...types import Family
+from ..timeline import Timeline, neighbours
+from .graph import graph_view
+from .pages import PAGES, css
+from .quiz import question
+from .screens import attributes, screen, storage, transfer
+
+EXPLAINS = ("nothing", "convergence", "faults", "storage")
+BELOW = {"convergence": "A letter for each state: same letter, same state", "storage": "What each one stores"}
+USUAL = {"versions": ("broken", "attempt", "fixed"), "explain": "storage"}
+ALONE = {"broken": "first version of the program", "attempt": "second version of the program"}
+ALONE |= {"fixed": "fixed version of the program"}
+
+
+class Player:
+    """A page that steps through a schedule and shows what each replica displays, for several versions side by side.
+
+    A notebook displays it as the result of a cell; `print` writes the run as text. The page needs no kernel, script or
+    widget, so it also works in a saved notebook.
+
+    >>> schedule = [("add", "ana", "milk"), ("merge", "ana", "ben"), ("rem", "ben", "milk")]
+    >>> Player("or_set", schedule, ["ana", "ben"], ["broken", "fixed"])
+
+    family: a data type, such as "or_set"; FAMILIES lists them.
+    schedule: a list of events, or text with one event per line or in JSON.
+    replicas: their names.
+    versions: "broken", "attempt", "fixed" or a class of your own; or a list of these; or {label: version}. By default,
+        all three.
+    ask: a question about the final state, as {"question": text, "options": [(answer, reply), …]}. The final state stays
+        covered until the reader chooses an answer and clicks "Show answer". Or the name of a question of the lessons:
+        `Player(ask="who-sees-milk")` also has its schedule, and all else that is not given.
+    end: whether the page opens at the last step instead of the first. With `ask`, it always does.
+    explain: what the page tells besides what happens and whether the screens are right; by default, "storage":
+        "nothing";
+        "convergence": after a click, a letter for each state (same letter, same state);
+        "faults": which step was at fault, and why;
+        "storage": the faults, and what each replica stores, for some data types only after a click.
+    clocks: which replicas have a wrong clock, as for `Trace`.
+    graph: True adds the merge graph of each version, and a switch between graphs and phones. With "offered", the page
+        has the same switch, but opens with the phones. Boxes show stored data if `explain` includes the faults.
+
+    Raises ScheduleError for a malformed or impossible schedule, and for an unknown data type, version, question or
+    explanation.
+    """
+
+    def __init__(
+        self,
+        family: str | Family | None = None,
+        schedule: Any = None,
+        replicas: Sequence[str] | None = None,
+        versions: str | type | Sequence[str | type] | Mapping[str, str | type] | None = None,
+        ask: str | dict[str, Any] | None = None,
+        end: bool = False,
+        explain: str | None = None,
+        clocks: Mapping[str, Any] | None = None,
+        *,
+        graph: bool | Literal["offered"] = False,
+    ):
+        self.graph = pick(graph, (False, True, "offered"), "value of graph")
+        asked = question(ask) if ask else {}
+        given = {"family": family, "schedule": schedule, "replicas": replicas, "versions": versions, "explain": explain}
+        scene: dict[str, Any] = USUAL | asked | {name: value for name, value in given.items() if value is not None}
+        if missing := [name for name in given if name not in scene]:
+            raise ScheduleError(f"a player needs {series(missing)}, or the name of a question that has them")
+        versions, explain = scene["versions"], scene["explain"]
+        several = [versions] if isinstance(versions, (str, type)) else versions
+        called = dict(several) if isinstance(several, Mapping) else {}
+        kind, told, people = scene["family"], scene["schedule"], scene["replicas"]
+        self.traces = [Trace(kind, version, told, people, clocks) for version in called.values() or several]
+        if not self.traces:
+            raise ScheduleError('versions: name at least one, for example ["broken"]')
+        names = [trace.name for trace in self.traces]
+        if len(names) == 1:  # "broken" would give the answer away
+            names = [ALONE.get(names[0], names[0])]
+        self.versions = [*called] or names
+        self.ask, self.end, self.explain = asked, end or bool(asked), pick(explain, EXPLAINS, "explanation")
+        self.faults = explain in ("faults", "storage")
+        self.schedule, self.family = self.traces[0].schedule, self.traces[0].family
+        known = all(self.family.knows(trace.version) for trace in self.traces)
+        self.open = explain == "storage" and self.family.open and known  # else, storage is one click away
+        self.letters = [states(trace) for trace in self.traces] if explain == "convergence" else []
+        self.timeline = Timeline(self.traces, self.faults, self.letters[0] if len(self.letters) == 1 else ())
+        self.lanes = self.timeline.lanes
+        mentioned = [part for event in self.schedule for part in event[2:]]  # the first part is a replica
+        self.order = {part: place for place, part in reversed([*enumerate(mentioned)])}  # of the first mention
+
+    def _repr_mimebundle_(self, **_: Any) -> dict[str, str]:
+        return {"text/html": self.html(), "text/plain": str(self)}
+
+    def __str__(self) -> str:
+        return "\n".join(f"{k}. {line}" for k, line in enumerate(self.words(), 1))
+
+    def html(self) -> str:
+        """Return the player as HTML, with its style, for use in any page. Raises ScheduleError if it is too large."""
+        check_picture(self.schedule, [*self.lanes])
+        steps = [self.step(k) for k in range(len(self.schedule) + 1)]
+        # on a page narrower than this, the timeline shows only the signs of the events; longer texts are cut off
+        need = (7 * min(max(len(step["does"][1]) for step in steps), 14) + 32) * len(self.schedule) + 165
+        rows = max(len(phone["rows"]) for step in steps for world in step["worlds"] for phone in world["phones"])
+        more: dict[str, Any] = {"steps": steps, "words": self.words(), "style": css("page", "steps")}
+        more |= {"need": need, "rows": min(max(rows, 2), 6), "below": BELOW.get(self.explain)}
+        more["window"] = css("window")
+        more["view"] = {}  # of the merge graphs
+        if self.graph:
+            more |= {"view": graph_view(self.traces, self.faults), "style": css("page", "steps", "graph")}
+        return PAGES.get_template("page.html").render(vars(self) | more)
+
+    def save_html(self, file: str | Path) -> None:
+        """Write a page that fills a projector's screen.
+
+        Step through it with the arrow keys or a clicker; `#step-5` after its address opens step 5.
+        """
+        Path(file).write_text(self.page(), encoding="utf-8")
+
+    def page(self) -> str:
+        """Return the page that `save_html` writes."""
+        return PAGES.get_template("screen.html").render(player=Markup(self.html()))
+
+    def words(self) -> list[str]:
+        """Return the run as text, one line per step: for terminals, untrusted notebooks and screen readers."""
+        lines = []
+        for k in range(1, len(self.schedule) + 1):
+            said = [f"{name} shows {news}." for name in self.lanes if (news := self.news(k, name))]
+            for who, status, text, cause in self.verdicts(k):
+                because = f"{'Because ' if status == 'bad' else ''}{cause}." if cause else ""
+                said += [f"{who}: {text} {because}".strip()] if status != "good" or cause else []
+            lines.append(isolate(f"{self.timeline.title(k)}. {' '.join(said)}".strip()))
+        return lines
+
+    def news(self, k: int, name: str) -> str:
+        """Return what `name` shows after event k if that is new, right and the same in all versions; else ""."""
+        now, before = ([trace.drawn(at, name) for trace in self.traces] for at in (k, k - 1))
+        same = all(view == now[0] != old for view, old in zip(now, before))
+        return shown(now[0]) if same and name not in self.traces[0].wrong(k) else ""
+
+    def step(self, k: int) -> dict[str, Any]:
+        """Return all that the page shows after k events."""
+        column = self.timeline.column(k)
+        changed = any(trace.violations[k] or trace.screens[k] != trace.screens[k - 1] for trace in self.traces)
+        return column | {
+            "worlds": list(self.side_by_side(k, column["source"], column["at"])),
+            "still": k > 0 and not changed,
+        }
+
+    def side_by_side(self, k: int, source: dict | None, at: dict | None) -> Iterator[dict[str, Any]]:
+        """Yield the phones of each version after k events; neighbouring versions that look the same have one set."""
+        stored = [storage(trace, k) for trace in self.traces] if self.explain == "storage" else []
+        looks = [
+            {
+                "phones": [self.phone(number, k, name, source, at) for name in self.lanes],
+                "line": self.verdict(trace, k),
+                "load": transfer(trace, k, source["name"], at["name"]) if source and at else {},
+                "stored": self.open and stored[number],
+            }
+            for number, trace in enumerate(self.traces)
+        ]
+        for place, look, span in neighbours(looks):
+            stores = [  # below each phone: what it stores, with the names of the versions if they differ
+                [(self.called(place + first, same) * (same < span), rows) for first, rows, same in neighbours(versions)]
+                for versions in zip(*stored[place : place + span])
+            ]
+            yield look | {"place": place, "span": span, "who": self.called(place, span), "stores": stores}
+
+    def phone(self, version: int, k: int, name: str, source: dict | None, at: dict | None) -> dict[str, Any]:
+        """Return a phone after k events: its rows, whether event k happened here, and from which side data came."""
+        lane, trace = self.lanes[name], self.traces[version]
+        return {
+            "lane": lane,
+            "rows": screen(trace, k, name, self.order),
+            "here": lane is at,
+            "come": (1 if source["row"] > lane["row"] else -1) if source and lane is at else 0,
+            "left": gone(trace.worlds[k][name]),
+            "letter": self.letters[version][k][name] if self.letters else "",
+        }
+
+    def stored(self, trace: Trace, k: int, name: str) -> list[tuple[str, str, bool]]:
+        """Return the attributes of a replica after k events, as (name, value as text, whether event k changed it)."""
+        return list(attributes(trace, k, name))
+
+    def verdict(self, trace: Trace, k: int) -> Verdict:
+        """Return how a version did after k events, with as much explanation as this player gives."""
+        return verdict(trace, k, self.faults)
+
+    def verdicts(self, k: int) -> Iterator[tuple[str, str, str, str]]:
+        """Yield a verdict for each group of neighbouring versions that fare alike: (versions, status, text, cause)."""
+        for place, line, span in neighbours([self.verdict(trace, k) for trace in self.traces]):
+            yield self.called(place, span), *line
+
+    def called(self, place: int, span: int) -> str:
+        """Return the names of `span` versions from `place` on, as in a sentence."""
+        return series(self.versions[place : place + span])

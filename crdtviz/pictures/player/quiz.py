@@ -1,0 +1,66 @@
+"""The questions of the lessons, and the quiz: a page with multiple-choice questions.
+
+quiz.html contains all replies; quiz.css shows the chosen one.
+"""
+
+from __future__ import annotations
+
+import tomllib
+from collections.abc import Sequence
+from functools import cache
+from typing import Any
+
+from ...base.errors import ScheduleError, pick
+from ...base.words import short
+from .pages import HERE, PAGES, css
+
+
+@cache
+def questions() -> dict[str, dict[str, Any]]:
+    """Return the questions of all lessons by name, in the order of the lessons. questions.toml describes their form."""
+    return tomllib.loads((HERE / "questions.toml").read_text(encoding="utf-8"))
+
+
+def question(asked: str | dict[str, Any]) -> dict[str, Any]:
+    """Return a question of the lessons by its name; a question of your own is returned as it is.
+
+    Raises ScheduleError for an unknown name, and unless a question has a text, and options with a reply each.
+    """
+    if isinstance(asked, str):
+        return questions()[pick(asked, questions(), "question")]
+    options = asked.get("options") if isinstance(asked, dict) else None
+    if not (options and asked.get("question") and all(len(option) == 2 for option in options)):
+        form = '{"question": text, "options": [(answer, reply), …]}'
+        raise ScheduleError(f"a question has the form {form}, not {short(asked)}")
+    return asked
+
+
+class Quiz:
+    """Multiple-choice questions with a reply to each answer, as a page that needs no kernel.
+
+    >>> options = [("Ana's", "No, a merge only reads her copy."), ("Ben's", "Correct.")]
+    >>> Quiz({"question": "Ben merges Ana's copy. Whose list can change?", "options": options})
+
+    questions: each is {"question": text, "options": [(answer, reply), …]}, as in the `ask` of a Player, or the name of
+        a question of the lessons. The reply to a right answer begins with "Correct". To draw the options as a row of
+        boxes, in which a choice includes all boxes before it, add "boxes": a state for each option, "yes" (present),
+        "no" (missing) or "" (neither).
+    """
+
+    def __init__(self, *questions: str | dict[str, Any]):
+        self.questions = [question(asked) for asked in questions]
+
+    def _repr_mimebundle_(self, **_: Any) -> dict[str, str]:
+        return {"text/html": self.html(), "text/plain": str(self)}
+
+    def __str__(self) -> str:
+        return "\n".join(f"{asked['question']} {', '.join(self.right(asked))}" for asked in self.questions)
+
+    @staticmethod
+    def right(asked: dict[str, Any]) -> Sequence[str]:
+        """Return the right answers to a question."""
+        return [option for option, reply in asked["options"] if reply.startswith("Correct")]
+
+    def html(self) -> str:
+        """Return the questions as HTML, with their style, for use in any page."""
+        return PAGES.get_template("quiz.html").render(questions=self.questions, style=css("page", "quiz"))

@@ -1,0 +1,103 @@
+"""What the replicas of one version show and store after a step, and what the step sent from one to another."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterator, Mapping, Sequence
+from typing import Any
+
+from ...base.words import shown
+from ...runs.trace import Trace
+from ...schedules.reading import Event
+
+
+def changes(old: Sequence, new: Sequence) -> list[str]:
+    """Return the differences between two lists: "+ milk", "\u2212 eggs" or, for a tombstone, "milk was removed"."""
+    was, now = Counter(old), Counter(new)
+    both = [(f"+ {item}", item) for item in (now - was)] + [(f"\u2212 {item}", item) for item in (was - now)]
+    return [f"{item[1:]} was removed" if str(item).startswith("\u2020") else change for change, item in both]
+
+
+def screen(trace: Trace, k: int, name: str, order: Mapping[Any, int]) -> list[tuple[Any, str]]:
+    """Return the screen of a replica after k events, as rows (item, marks).
+
+    The marks are "new", "wrong", "missing" and "gone" (removed by this event), with spaces between them; missing and
+    removed items have rows too. The rows follow `order`, which maps elements to positions.
+    """
+    (seen, right), before = trace.screens[k][name], trace.screens[max(k - 1, 0)][name][0]
+    now, should, was = Counter(seen), Counter(right), Counter(before)
+    rows = []
+    for item in sorted(now | should | was, key=lambda item: (order.get(trace.family.element(item), -1), item)):
+        for copy in range(max(now[item], should[item], was[item])):
+            there, due, earlier = copy < now[item], copy < should[item], copy < was[item]
+            marks = {"new": there and not earlier, "wrong": there and not due, "missing": due and not there}
+            marks["gone"] = not there and not due
+            rows.append((item, " ".join(mark for mark, applies in marks.items() if applies)))
+    return rows
+
+
+def transfer(trace: Trace, k: int, source: str, at: str) -> dict[str, list[str]]:
+    """Return the changes that event k sent from `source` to `at`, as four lists of short texts.
+
+    `came`: arrived as they should. `odd`: arrived and made the screen wrong. `lost`: should have arrived and did not.
+    `back`: were written to the source by a faulty merge. Changes that the source had not received are left out: they
+    cannot come from it, even if they appear at the same event.
+    """
+    if trace.schedule[k - 1][0] == "ack":
+        return {"came": [confirmation(trace, k, source, at)]}
+    (was, _), (now, right) = trace.screens[k - 1][at], trace.screens[k][at]
+    element = trace.family.element
+    if not {*map(element, [*was, *now, *right])} <= {part for event in trace.schedule for part in event[1:]}:  # a sum?
+        how = "came" if now == right else "lost" if now == was else "odd"
+        return {"came": [], "odd": [], "lost": [], "back": []} | {how: [shown(right) if how == "lost" else shown(now)]}
+    known = {str(event[2]) for event in received(trace, k, source) if event[2:]}
+    there = {*map(str, trace.view(k - 1, source))}
+
+    def sendable(change: str) -> bool:
+        item, merged = (
+            change[2:],
+            trace.schedule[k - 1][0] == "merge",
+        )  # a delta may be older than what its source shows
+        return (
+            item in there if merged and change[0] == "+" else element(item) in known and not (merged and item in there)
+        )
+
+    came, wrong = changes(was, now), changes(right, now)
+    due = changes(trace.screens[k - 1][at][1], right)
+    lost = [change for change in due if change not in came and sendable(change)]
+    back = changes(trace.view(k - 1, source), trace.view(k, source))
+    odd, came = [change for change in came if change in wrong], [change for change in came if change not in wrong]
+    came = came or changes(trace.drawn(k - 1, at), trace.drawn(k, at)) * (not odd)  # for example, a tombstone
+    came = came or ["no visible change"] * (not lost and not odd and not back)
+    return {"came": came, "odd": odd * any(element(change[2:]) in known for change in odd), "lost": lost, "back": back}
+
+
+def received(trace: Trace, k: int, name: str) -> list[Event]:
+    """Return the updates that `name` made or received before event k."""
+    return [trace.schedule[step - 1] for step in trace.received_steps(k - 1, name)]
+
+
+def confirmation(trace: Trace, k: int, source: str, at: str) -> str:
+    """Return what `source` confirms to `at` at event k: which of the removals that `at` knows it has received."""
+    has, asked = ([event[2] for event in received(trace, k, name) if event[0] == "rem"] for name in (source, at))
+    told = [f"I {'know' if item in has else 'do not know'} that {item} was removed" for item in asked]
+    return "; ".join(told) or "I know of no removals"
+
+
+def storage(trace: Trace, k: int) -> list[list[tuple[str, list]]]:
+    """Return what each replica stores after k events, as rows (label, [(text, state, note), …]); see Family.picture."""
+    if trace.family.picture and trace.family.knows(trace.version):
+        return [[*trace.family.picture(trace.worlds[: k + 1], name)] for name in trace.replicas]
+    return [
+        [(label, [(text, "yes" if new else "", "")]) for label, text, new in attributes(trace, k, name)]
+        for name in trace.replicas
+    ]
+
+
+def attributes(trace: Trace, k: int, name: str) -> Iterator[tuple[str, str, bool]]:
+    """Yield the attributes of a replica, as (name, value as text, whether event k changed it)."""
+    held = (getattr(trace.worlds[at][name], "__dict__", {}) for at in (k, max(k - 1, 0)))
+    now, before = ({label: shown(part, trace.family.number) for label, part in parts.items()} for parts in held)
+    for label, text in now.items():
+        if label not in ("me", "members"):
+            yield label, text, text != before.get(label)

@@ -1,0 +1,120 @@
+"""The timeline of a schedule: a lane for each replica, a column for each event. The player and figures.py draw it."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from itertools import groupby
+from typing import Any
+
+from ..base.errors import ScheduleError
+from ..base.words import series
+from ..runs.clocks import told
+from ..runs.trace import Trace
+from ..schedules.reading import check_picture
+from .colours import replica_colours
+
+# The short form of an event: (sign, text). A narrow page shows only the sign.
+SIGNS = {"add": ("+", "{2}"), "rem": ("\u2212", "{2}"), "write": ("\u270e", "{2}"), "merge": ("", "merge")}
+SIGNS |= {
+    "set": ("\u270e", "{2}: {3}"),
+    "ack": ("", "confirm"),
+    "observe": ("", "{1} reports"),
+    "depart": ("", "leaves"),
+}
+
+
+def neighbours(items: Sequence) -> Iterator[tuple[int, Any, int]]:
+    """Group equal neighbours. Yields (position of the first, the item, how many there are)."""
+    place = 0
+    for item, same in groupby(items):
+        span = len(list(same))
+        yield place, item, span
+        place += span
+
+
+def one_schedule(given: Trace | Sequence[Trace]) -> list[Trace]:
+    """Return the traces for a picture as a list. Raises ScheduleError if their schedules differ, or are too large."""
+    traces = [given] if isinstance(given, Trace) else list(given)
+    if not traces or any((one.schedule, one.replicas) != (traces[0].schedule, traces[0].replicas) for one in traces):
+        raise ScheduleError("a picture shows one schedule: give one trace, or several of the same schedule")
+    check_picture(traces[0].schedule, traces[0].replicas)
+    return traces
+
+
+def mistakes(trace: Trace, k: int, name: str) -> set:
+    """Return the items that a replica shows after k events but should not, and those that are missing."""
+    seen, right = map(Counter, trace.screens[k][name])
+    return {*(seen - right), *(right - seen)} if seen != right else set()
+
+
+class Timeline:
+    """The events of a schedule, and where the versions that run it go wrong.
+
+    traces: one for each version.
+    faults: whether to mark faults that no screen shows yet.
+    letters: the letters of the states, if there is only one version (see `states`).
+    """
+
+    def __init__(self, traces: Sequence[Trace], faults: bool = True, letters: Sequence[dict[str, str]] = ()):
+        self.traces, self.faults, self.letters = traces, faults, letters
+        self.schedule, self.family = traces[0].schedule, traces[0].family
+        self.lanes: dict[str, dict[str, Any]] = {
+            name: {"name": name, "row": row, "colour": colour}
+            for row, (name, colour) in enumerate(replica_colours(traces[0].replicas).items(), 2)
+        }
+
+    def column(self, k: int) -> dict[str, Any]:
+        """Return column k of the timeline: event k or, for 0, the start."""
+        source, at = (
+            self.lanes.get(who or "") for who in (self.family.parties(self.schedule[k - 1]) if k else ("", ""))
+        )
+        rows = [lane["row"] for lane in (source, at) if lane]  # of a merge: from its source to its destination
+        return {
+            "event": self.title(k) if k else "Start",
+            "does": self.short(k) if k else ("", ""),
+            "tells": bool(k) and self.schedule[k - 1][0] == "ack",  # no data is sent
+            "source": source,
+            "at": at,
+            "flow": sorted(rows) if source else [],
+            "way": ("down", "right") if rows == sorted(rows) else ("up", "left"),  # on the timeline, and between phones
+            "marks": list(self.marks(k, at)),
+        }
+
+    def marks(self, k: int, at: dict | None) -> Iterator[dict[str, Any]]:
+        """Yield the marks on the lanes at event k: the event itself, a flag, and the letter of a new state."""
+        for name, lane in self.lanes.items():
+            flag, letter = self.flag(k, name, lane is at), ""
+            if self.letters and (lane is at or not k or self.letters[k][name] != self.letters[k - 1][name]):
+                letter = self.letters[k][name]
+            if flag or letter or lane is at:
+                yield {"lane": lane, "flag": flag, "letter": letter}
+
+    def flag(self, k: int, name: str, here: bool) -> str:
+        """Return "wrong" if event k makes a screen wrong, "fault" for a fault that no screen shows yet, else ""."""
+        turned = any(mistakes(trace, k, name) - (mistakes(trace, k - 1, name) if k else set()) for trace in self.traces)
+        hidden = here and self.faults and any(trace.violations[k] and not trace.wrong(k) for trace in self.traces)
+        return "wrong" if turned else "fault" if hidden else ""
+
+    def short(self, k: int) -> tuple[str, str]:
+        """Return the short form of event k: (sign, text)."""
+        event = self.schedule[k - 1]
+        if event[0] == "delta":
+            return "", f"gets {' '.join(self.change(event[1], event[3])).removeprefix('+ ')}"
+        sign, what = SIGNS.get(event[0], ("", event[0]))
+        return sign, what.format(*event)
+
+    def title(self, k: int) -> str:
+        """Return event k as a sentence. For a delta, it names the change and any earlier ones that are missing."""
+        event = self.schedule[k - 1]
+        if event[0] != "delta":
+            return told(event, self.family)
+        _, source, at, number = event
+        known = self.traces[0].received[k - 1][at]
+        missing = [str(earlier) for earlier in range(1, number) if (source, earlier) not in known]
+        but = f", but not change{'s' * (len(missing) > 1)} {series(missing)}" if missing else ""
+        return f"{at} gets {source}'s change {number} ({' '.join(self.change(source, number))}){but}"
+
+    def change(self, source: str, number: int) -> tuple[str, str]:
+        """Return the short form of the change with this number, counted among those that `source` made."""
+        return self.short(self.traces[0].update_steps[source, number])

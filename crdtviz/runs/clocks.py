@@ -1,0 +1,74 @@
+"""Clocks that are wrong: a replica stamps other times on its events than the right ones."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
+from typing import Any
+
+from ..base.errors import ScheduleError, check_integer, pick
+from ..base.words import sentence, short
+from ..types import Family
+
+UNITS = {"s": 1, "min": 60, "h": 3600, "d": 86_400}
+
+
+def with_clocks(family: Family, clocks: Mapping[str, Any] | None, replicas: Sequence[str]) -> Family:
+    """Return a data type whose replicas have wrong clocks.
+
+    clocks: by replica, how far its clock is ahead, or a pair of that and the time from which on it is so. A clock that
+        is behind has a negative number: {"phone": -5} or, if it is set back at time 8, {"phone": (-5, 8)}.
+
+    Raises ScheduleError for an unknown replica, and for a data type without times.
+    """
+    if not clocks:
+        return family
+    if not any("timestamp" in roles for roles in family.events.values()):
+        raise ScheduleError(f"clocks: the events of this data type ({family.title}) have no times")
+    wrong = {}
+    for name, given in clocks.items():
+        ahead, since = given if isinstance(given, (tuple, list)) and len(given) == 2 else (given, 0)
+        if isinstance(ahead, bool) or not isinstance(ahead, int):
+            raise ScheduleError(
+                f'clocks: {short(ahead)} is not an integer; write {{"phone": -5}} for a clock behind by 5'
+            )
+        check_integer(since, "the time of the change", "clocks", 0)
+        wrong[pick(name, replicas, "replica in clocks")] = ahead, since
+    return replace(family, clocks=wrong)
+
+
+def parse_clocks(text: str) -> dict[str, tuple[int, int]]:
+    """Parse `phone=-5,tablet=+3@8`: the phone's clock is behind by 5; from time 8 on, the tablet's is ahead by 3.
+
+    If the times of a schedule are dates, they count in seconds, and `phone=-5min` is 300 behind.
+    """
+    clocks = {}
+    for part in text.split(","):
+        form = rf"\s*(.+?)\s*=\s*([+-]?\d{{1,15}}) ?({'|'.join(UNITS)})?(?:@(\d{{1,18}}))?\s*"
+        if not (found := re.fullmatch(form, part, re.ASCII)):
+            raise ScheduleError(f"{short(part)} is unclear; write phone=-5, or phone=-5@8 if it is so from time 8 on")
+        clocks[found[1]] = int(found[2]) * UNITS[found[3] or "s"], int(found[4] or 0)
+    return clocks
+
+
+def stamped(event: tuple, family: Family) -> tuple:
+    """Return an event with the time that its replica stamps on it."""
+    if not family.clocks or event[1] not in family.clocks or "timestamp" not in family.events[event[0]]:
+        return event
+    place, (ahead, since) = family.events[event[0]].index("timestamp") + 1, family.clocks[event[1]]
+    time = event[place]
+    return (*event[:place], max(time + ahead, 0) if time >= since else time, *event[place + 1 :])
+
+
+def told(event: tuple, family: Family) -> str:
+    """Describe an event, and what its replica's clock says if that is wrong."""
+    made = stamped(event, family)
+    return sentence(event) + (f" (its clock says {family.roles(made)['timestamp']})" if made != event else "")
+
+
+def wrong_clock(name: str, ahead: int, since: int = 0) -> str:
+    """Say how wrong a clock is."""
+    return (
+        f"{name}'s clock is {abs(ahead):,} {'ahead' if ahead > 0 else 'behind'}{f' from time {since} on' * (since > 0)}"
+    )

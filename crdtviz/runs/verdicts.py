@@ -1,0 +1,69 @@
+"""Describe how a version did: whether the screens are right, which step was at fault, and why."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterator
+from typing import Any, NamedTuple
+
+from ..base.words import series, shown
+from .clocks import told
+from .trace import Trace
+
+
+class Verdict(NamedTuple):
+    """The verdict on a version after some events."""
+
+    status: str  # "good"; "bad": a screen is wrong; or "soon": there was a fault that no screen shows
+    text: str
+    cause: str = ""  # an explanation, without a full stop
+
+
+def verdict(trace: Trace, k: int, faults: bool = True) -> Verdict:
+    """Return the verdict on `trace` after k events. Without `faults`, judge only the screens and blame no step."""
+    blamed = [at for at in range(1, k + 1) if trace.violations[at]] if faults else []
+    if trace.wrong(k):
+        causes = "; ".join(f"in step {at} {text}" for at, text in trace.why(k).items()) if faults else ""
+        return Verdict("bad", wrong_screens(trace, k), causes)
+    if k in blamed:
+        return Verdict("soon", "The screens are right, but there is a mistake in this step:", violated(trace, k))
+    if blamed:
+        where = f"steps {series([*map(str, blamed)])} had mistakes" if blamed[1:] else f"step {blamed[0]} had a mistake"
+        return Verdict("soon", f"The screens are right, although {where}.")
+    if surprises := trace.surprises(k):
+        return Verdict("good", "Correct for this data type:", "; ".join(surprises))
+    if len({*trace.received[k].values()}) == 1 < len(trace.replicas) and k:
+        return Verdict("good", "The screens are right, and the replicas have converged.")
+    return Verdict("good", f"The screens are right{' so far' * (k < len(trace))}.")
+
+
+def violated(trace: Trace, k: int) -> str:
+    """Describe how event k violated the invariant."""
+    return ", and ".join(dict.fromkeys(text for _, text in trace.violations[k]))
+
+
+def expected(seen: list[Any], right: list[Any]) -> str:
+    """Return what a wrong screen should show, with "only" if it just shows too much."""
+    only = "only " if right and not Counter(right) - Counter(seen) else ""
+    return only + items(right)
+
+
+def wrong_screens(trace: Trace, k: int) -> str:
+    """Describe what the wrong screens show after k events, and what they should show. Equal ones share a sentence."""
+    alike: dict[str, list[str]] = {}
+    for name in trace.wrong(k):
+        seen, right = trace.screens[k][name]
+        alike.setdefault(f"{items(seen)}. Should be: {expected(seen, right)}.", []).append(name)
+    return " ".join(f"{series(names)} show{'s' * (len(names) == 1)} {what}" for what, names in alike.items())
+
+
+def shown_steps(trace: Trace) -> Iterator[str]:
+    """Yield a line for each event, with what the replica shows where it happened."""
+    for k, event in enumerate(trace.schedule, 1):
+        _, at = trace.family.parties(event)
+        yield f"{k}. {told(event, trace.family)}. {at} shows {items(trace.view(k, at))}."
+
+
+def items(view: list[Any]) -> str:
+    """Return what a screen shows, for use in a sentence: "eggs and milk", or "nothing"."""
+    return series([*map(shown, view)]) if view else "nothing"

@@ -1,0 +1,86 @@
+"""Read dates and times of day, as people and programs write them, as integers."""
+
+from __future__ import annotations
+
+import re
+from datetime import datetime, timedelta, timezone
+
+from ..base.errors import ScheduleError
+from ..base.words import short
+
+MONTHS = "jan feb mar apr may jun jul aug sep oct nov dec".split()
+NAMED = rf"(?:{'|'.join(MONTHS)})[a-z]*\.?"
+CLOCK = r"\d\d?:\d\d(?::\d\d(?:[.,]\d+)?)?(?: ?[ap]m\b)?"
+DAY = r"(?:\d{4}[-/.]\d\d?[-/.]\d\d?|\d\d?[-/.]\d\d?[-/.](?:\d{4}|\d\d))"
+LONG = rf"(?:{NAMED} +\d\d?(?:,? \d{{4}})?|\d\d?\.? {NAMED}(?: \d{{4}})?|\d\d?\.\d\d?\.),?"  # only before a time of day
+MOMENT = rf"(?:(?:{DAY}(?:T|,? )|{LONG} ){CLOCK}(?:Z| ?[+-]\d\d:?\d\d)?|{DAY})"
+EPOCH = datetime(1970, 1, 1, tzinfo=timezone.utc)
+CLASH = [{"clock", "date"}, {"clock", "s"}, {"clock", "ms"}, {"clock", "n"}, {"date", "n"}, {"date", "ms"}, {"s", "ms"}]
+
+
+class Calendar:
+    """A reader of the times in one text, in which all follow the same habits."""
+
+    def __init__(self, text: str):
+        fractions = [len(part) for part in re.findall(r":\d\d[.,](\d+)", text)]
+        self.digits = min(-(-max(fractions, default=0) // 3) * 3, 6)  # decimal places of a second that are kept
+        pairs = [[*map(int, pair)] for pair in re.findall(r"(?<![\d/-])(\d\d?)[/-](\d\d?)[/-]\d\d", text)]
+        self.day_first = any(one > 12 for one, _ in pairs) or (None if all(two < 13 for _, two in pairs) else False)
+        self.latest, self.sorts = 0, set[str]()
+
+    def number(self, word: str) -> int | None:
+        """Return a number, a date or a time of day as an integer, or None if a word is none of these.
+
+        Raises ScheduleError for a date that can be read in two ways.
+        """
+        if re.fullmatch(r"\d{1,1000}(?:\.0+)?", word, re.ASCII):  # a spreadsheet may write 5.0
+            return int(word.partition(".")[0])
+        found = re.search(rf"{CLOCK}(?=$|Z| ?[+-]\d\d:?\d\d$)", word, re.IGNORECASE)
+        if not re.fullmatch(rf"{MOMENT}|{CLOCK}", word, re.ASCII | re.IGNORECASE):
+            return None
+        clock = found[0].lower() if found else "0:00"
+        hour, minute, *second = re.findall(r"\d+(?:[.,]\d+)?", clock)
+        zone = re.search(r"([+-])(\d\d):?(\d\d)$", word) if found else None
+        try:
+            day = self.day(word[: found.start()] if found else word)
+            since = day.replace(hour=int(hour) % 12 + 12 * ("p" in clock) if "m" in clock else int(hour)) - EPOCH
+            since += timedelta(minutes=int(minute), seconds=float((second or ["0"])[0].replace(",", ".")))
+        except ValueError:
+            return None
+        if zone:
+            since -= int(f"{zone[1]}1") * timedelta(hours=int(zone[2]), minutes=int(zone[3]))
+        return max(since // timedelta(microseconds=10 ** (6 - self.digits)), 0)
+
+    def day(self, text: str) -> datetime:
+        """Return the day that a date names; without a date, the first day."""
+        numbers = re.findall(r"\d+", text)
+        if not numbers:
+            return EPOCH
+        if name := re.search("|".join(MONTHS), text.lower()):
+            day, *year = sorted(numbers, key=len)
+            month = str(MONTHS.index(name[0]) + 1)
+        elif len(numbers[0]) == 4:
+            (*year, month, day) = numbers
+        else:
+            day, month, *year = numbers
+            if "." not in text:
+                if self.day_first is None and day != month:
+                    raise ScheduleError(f"{short(text.strip(' ,T'))} can mean two days; write dates as 2024-12-31")
+                day, month = (day, month) if self.day_first else (month, day)
+        full = int(year[0]) + 2000 * (len(year[0]) == 2) if year else 1972  # a leap year
+        return datetime(full, int(month), int(day), tzinfo=timezone.utc)
+
+    def use(self, word: str) -> None:
+        """Note that a word is the time of an event. Raises ScheduleError if it cannot be compared with those before."""
+        number = self.number(word) or 0
+        sort = "date"
+        if word.replace(".", "").isdigit():
+            sort = "ms" if number >= 10**12 else "s" if number >= 10**9 else "n"
+        elif re.fullmatch(CLOCK, word, re.IGNORECASE):
+            sort = "clock"
+            if self.latest - number > 6 * 3600 * 10**self.digits:
+                raise ScheduleError(f"{word} is much earlier than the time before; if it is the next day, write dates")
+            self.latest = max(self.latest, number)
+        self.sorts.add(sort)
+        if any(pair <= self.sorts for pair in CLASH):
+            raise ScheduleError(f"{short(word)} cannot be compared with the times before; write all in the same way")

@@ -1,0 +1,148 @@
+"""Write a file in which users connect a class of their own, or of a package, to a data type."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from keyword import iskeyword
+from pathlib import Path
+from shlex import quote
+from textwrap import fill
+
+from ..base.errors import ScheduleError
+from ..base.words import short
+from ..runs.trace import Trace
+from ..types import Family, find
+from ..types.playlist import task
+from .user_classes import first_schedule, signatures
+
+HEAD = """\
+# A test of your own class, or of a package, as {family}. One {name} object is one replica.
+# Replace each line that raises NotImplementedError, then run:
+#
+#     {hunt}
+#     {hunt} --law agrees
+#
+# The second command checks only that replicas converge.
+
+
+class {name}:
+    def __init__(self, me, members):
+        # `me` is the name of this replica, and `members` lists all names, such as 'a' and ['a', 'b'].
+        # Client ids must differ between replicas: use `me` or, for a number, members.index(me) + 1.
+        {todo}  # self.data = Package(client_id=me)
+"""
+TAIL = """
+    # Replicas are copied with pickle. If that fails, because of a lock, a connection or native code, define both:
+    #
+    # def __getstate__(self):
+    #     return self.data.client_id, self.data.to_bytes()
+    #
+    # def __setstate__(self, state):
+    #     client_id, saved = state
+    #     self.data = Package(client_id=client_id)
+    #     self.data.load(saved)
+"""
+PROJECT = '''\
+"""A playlist for a party. The guests add and remove songs, each on their own phone.
+
+{task}
+
+What a phone stores may grow with the number of songs and guests, but not with each step: it cannot keep a list of all
+that happened. Hand in this file, and half a page on these questions:
+
+1. What does your program store for one song, and why is that enough?
+2. What grows, and by what? When would that matter?
+3. What happens if a message arrives late, twice or never, and if a phone loses its data?
+
+These commands need the package crdtviz; your teacher knows its address. The first one finds the shortest steps that go
+wrong. The second one marks your program, and explains its mistakes.
+
+    {hunt}
+    {marks}
+"""
+
+
+class {name}:
+    def __init__(self, me, guests):
+        """`me` is the owner of this phone, such as "ana". `guests` lists everybody, in the same order on each phone."""
+
+    def add(self, song):
+        """My owner wants a song."""
+
+    def rem(self, song):
+        """My owner removes a song that is on the list."""
+
+    def merge(self, source):
+        """Receive all that `source` knows. It is another {name}, and must not change."""
+
+    def view(self):
+        """Return the songs that are on the list, each once, in any order."""
+        return []
+'''
+ARGUMENTS = {  # what is not obvious about an argument
+    "timestamp": "`timestamp` is the time of this event, an integer. Use it instead of the clock.\n"
+    "If the package has a logical clock of its own, leave that alone, and use --law agrees.",
+    "source": "Receive all that `source` has stored. It is another {name}, and must not change.",
+    "change": "`change` is what a method of another replica returned. It must not change.",
+    "outsider": "`outsider` is the name of a device that is not a member.",
+    "leaver": "`leaver` is the name of a replica that leaves the group.",
+}
+
+
+def adapter(family: str, file: str) -> tuple[str, str]:
+    """Return the text of an adapter for a data type, and the command that tests it. The class is named after `file`."""
+    words = re.split(r"[\W_]+", Path(file).stem)
+    name = "".join(word[:1].upper() + word[1:] for word in words)
+    name = name if name.isidentifier() and not iskeyword(name) else "Theirs"
+    hunt = f"python -m crdtviz hunt {family} {quote(f'{file}:{name}')}"
+    if find(family).bounded:
+        marks = f"python -m crdtviz marks {family} {quote(file)} --class {name}"
+        return PROJECT.format(name=name, task=fill(task(find(family).fixed), 120), hunt=hunt, marks=marks), hunt
+    head = HEAD.format(family=family, name=name, hunt=hunt, todo=todo("__init__"))
+    return "\n".join([head, *methods(find(family), name)]) + TAIL, hunt
+
+
+def todo(method: str) -> str:
+    """Return the line that stands for what the user has to write."""
+    return f'raise NotImplementedError("fill in {method}")'
+
+
+def methods(family: Family, name: str) -> Iterator[str]:
+    """Yield the methods for the events of a data type, and `view`. Each argument is explained once."""
+    explained = {argument: text.format(name=name) for argument, text in ARGUMENTS.items()}
+    returns = ["Return the change as an object of its own, which `delta` of another replica gets."]
+    for method, arguments in signatures(family).items():
+        notes = [explained.pop(argument) for argument in arguments if argument in explained]
+        does = f"self.data.{method}({', '.join(arguments)})".replace("(source)", "(source.data)")
+        if method == "view":
+            notes, does = [f"Return a list or a set of what this replica shows{example(family)}."], "return self.data"
+        elif "delta" in family.events and family.events[method][0] == "replica":
+            notes, does, returns = notes + returns, f"return {does}", []
+        elif method == next(iter(family.events)):
+            notes.append(f"Change self. If the package returns a new object, store it: self.data = {does}")
+        lines = [
+            f"def {method}({', '.join(['self', *arguments])}):",
+            *(f"    # {line}" for note in notes for line in note.splitlines()),
+        ]
+        yield "".join(f"    {line}\n" for line in [*lines, f"    {todo(method)}  # {does}"])
+
+
+def example(family: Family) -> str:
+    """Return what the fixed version shows after the simplest event: `, such as ['x'] after add('x')`."""
+    (kind, _, *arguments), *_ = schedule = first_schedule(family, ["a"])
+    shown = Trace(family, "fixed", schedule, ["a"]).view(1, "a")
+    return f", such as {shown} after {kind}({', '.join(map(repr, arguments))})"
+
+
+def write_adapter(family: str, file: str) -> str:
+    """Write an adapter to a new file, and return what to do next. Raises ScheduleError if the file exists."""
+    if not file.endswith(".py"):
+        raise ScheduleError(f"{short(file)} is not the name of a Python file; use one that ends with .py")
+    text, hunt = adapter(family, file)
+    try:
+        with open(file, "x", encoding="utf-8") as new:
+            new.write(text)
+    except FileExistsError:
+        raise ScheduleError(f"{short(file)} exists, and is never overwritten; choose another name") from None
+    return f"Fill in the methods in {file}, then run: {hunt}"

@@ -1,0 +1,94 @@
+"""The result of a hunt, and how it is described."""
+
+from __future__ import annotations
+
+from typing import NamedTuple
+
+from ..base.words import plot, sentence, series, steps
+from ..runs.clocks import wrong_clock
+from ..runs.trace import Trace
+from ..runs.verdicts import items, shown_steps, wrong_screens
+from ..schedules.reading import Event
+from .regression import regression_test
+
+
+class Found(NamedTuple):
+    """The result of a hunt.
+
+    schedule: the counterexample, the shortest one unless `how` says otherwise; None if none was found, () if the
+        version is wrong before the first event.
+    most: if `schedule` is None, every schedule of up to this many events passed.
+    replicas: the names in the schedule.
+    error: what stopped the version or the hunt. Then nothing is known about what would come after it.
+    note: a remark for the reader.
+    how: how the schedule was found.
+    tried: how many schedules were run. Of those that lead to equal states, only one is extended.
+    result: what is wrong at the end of the schedule.
+    line: the line of your code that raised the error, if there is one.
+    family, version, law: what was tested, by name: "or_set", "broken" or "my_set:MySet", "shows".
+    steps: what happens in the schedule, a line for each event.
+    clocks: which replicas have a wrong clock.
+    """
+
+    schedule: tuple[Event, ...] | None
+    most: int
+    replicas: tuple[str, ...]
+    error: str = ""
+    note: str = ""
+    how: str = ""
+    tried: int = 0
+    line: str = ""
+    result: str = ""
+    family: str = ""
+    version: str = ""
+    law: str = "shows"
+    steps: tuple[str, ...] = ()
+    clocks: dict[str, tuple[int, int]] | None = None
+
+    def __str__(self) -> str:
+        nothing = f"No schedule of up to {steps(range(self.most))} breaks it." if self.most else ""
+        more = self.result, self.error, self.note
+        wrong = "" if self.error else "It is wrong before the first event."
+        happened = plot(self.schedule) + "." * any(more) if self.schedule else wrong
+        return " ".join(filter(None, (nothing if self.schedule is None else happened, *more)))
+
+    def summary(self) -> list[str]:
+        """Return lines to print above a Player, which shows the steps themselves."""
+        if not self.schedule:
+            return [str(self)]
+        if self.error:
+            clocks = [f"{wrong_clock(name, *wrong)}." for name, wrong in (self.clocks or {}).items()]
+            return [self.error, " ".join([f"Steps to reproduce: {plot(self.schedule)}.", *clocks])]
+        return [f"{self.how} after {steps(self.schedule)}:", *filter(None, [self.note])]
+
+    def as_test(self) -> str:
+        """Return the counterexample as a test for pytest, which passes once the class is fixed.
+
+        Its comments say what happens, so it is also a message for `assert found.schedule is None, found.as_test()`. If
+        no counterexample was found, the text is only a comment.
+        """
+        if self.schedule is None:
+            return f"# {self}\n"
+        happened = self.steps or [f"{k}. {sentence(event)}." for k, event in enumerate(self.schedule, 1)]
+        story = [*happened, self.result or self.error]
+        return regression_test(self.family, self.version, self.law, self.schedule, self.replicas, story, self.clocks)
+
+
+def explained(found: Found, trace: Trace) -> Found:
+    """Return a find with what happens in its schedule, and what is wrong at the end."""
+    return found._replace(result=mistake(trace, found.law), steps=(*shown_steps(trace),))
+
+
+def mistake(trace: Trace, law: str) -> str:
+    """Describe how a trace violates a law, one of the LAWS."""
+    last = len(trace)
+    if law == "own":
+        return f"{[text for found in trace.violations for _, text in found][-1]}."
+    if law == "shows":
+        return wrong_screens(trace, last)
+    same: dict[frozenset, list[str]] = {}
+    for name, updates in trace.received[last].items():
+        same.setdefault(updates, []).append(name)
+    names = next(names for names in same.values() if len({str(trace.view(last, name)) for name in names}) > 1)
+    shows = " and ".join(f"{name} shows {items(trace.view(last, name))}" for name in names)
+    return f"{series(names)} received the same updates, but {shows}."

@@ -1,0 +1,86 @@
+"""Write a counterexample as a regression test for pytest."""
+
+from __future__ import annotations
+
+import json
+import re
+import sys
+from collections.abc import Mapping, Sequence
+from pathlib import Path
+
+from ..base.words import printable
+from ..schedules.reading import Event, show_schedule
+from ..types import KNOWN, Family
+
+
+def name_of_type(family: Family) -> str:
+    """Return the name by which `find` returns a data type, or "" for one that is not in KNOWN."""
+    for name, known in KNOWN.items():
+        for semantics, fixed in {"": known.fixed, **known.promises}.items():
+            if (family.events, family.fixed) == (known.events, fixed):
+                return f"{name}:{semantics}" if semantics else name
+    return ""
+
+
+def name_of_version(version: type, family: Family) -> str:
+    """Return the name of a version: "broken", `package.module:MySet` or `homework.py:MySet`."""
+    place = version.__module__
+    if not all(map(str.isidentifier, place.split("."))):  # `load` has read it from a file
+        place = Path(getattr(sys.modules.get(place), "__file__", None) or "__main__").name
+    ours = (name for name, known in family.versions.items() if known is version)
+    return next(ours, f"{place}:{version.__qualname__}")
+
+
+def import_line(place: str, name: str) -> str:
+    """Return the line that imports `name` from a module, with a comment if the user has to complete it."""
+    module = place.removesuffix(".py")
+    if place == "__main__" or not all(map(str.isidentifier, module.split("."))):
+        return f"from my_module import {name}  # replace my_module by the module that defines {name}"
+    return f"from {module} import {name}" + f"  # {place} must be in a folder on Python's path" * (module != place)
+
+
+def written(names: str | Sequence[str]) -> str:
+    """Return a name or a list of names as Python code, with double quotes."""
+    return printable(json.dumps(names, ensure_ascii=False))
+
+
+def regression_test(
+    family: str,
+    version: str,
+    law: str,
+    schedule: Sequence[Event],
+    replicas: Sequence[str],
+    story: Sequence[str],
+    clocks: Mapping[str, tuple[int, int]] | None = None,
+) -> str:
+    """Return a test that fails as long as a version violates a law on a schedule. Its comments tell the `story`."""
+    imports, called = ["from crdtviz import Trace"], written(version)
+    if ":" in version:
+        place, _, name = version.rpartition(":")
+        called = re.sub(r"[^\w.]", "_", name.rpartition("<locals>.")[2])
+        imports.append(import_line("__main__" if "<locals>" in name else place, called.split(".")[0]))
+    if not family:
+        imports.append("from my_module import FAMILY  # replace my_module by the module that defines your data type")
+    # backslashes first, because what follows adds some
+    text = show_schedule(schedule).replace("\\", r"\\").replace('"""', r"\"\"\"")
+    wrong = f", clocks={json.dumps(clocks, ensure_ascii=False)}" if clocks else ""
+    title = "_".join([re.sub(r"\W+", "_", called).strip("_").lower(), *(event[0] for event in schedule)])
+    body = [
+        *(f"# {printable(line)}" for text in story for line in text.splitlines()),
+        'schedule = """',
+        *map(printable, text.split("\n")),
+        '"""',
+        f"trace = Trace({written(family) if family else 'FAMILY'}, {called}, schedule, {written(replicas)}{wrong})",
+        f"assert not trace.fails({written(law) * (law != 'shows')})",
+    ]
+    return "\n".join(
+        [
+            f"# {printable(' '.join(story[-1].split()))}",
+            *imports,
+            "",
+            "",
+            f"def test_{title}():",
+            *(f"    {line}" for line in body),
+            "",
+        ]
+    )

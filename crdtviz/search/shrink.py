@@ -1,0 +1,93 @@
+"""Shorten a schedule that fails, and make it easier to follow."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from itertools import count
+from typing import Any
+
+from ..base.aliases import formerly
+from ..base.errors import ScheduleError
+from ..runs.trace import Trace
+from ..schedules.reading import Event, read_schedule
+from ..types import Family, find
+
+
+def retold(
+    family: str | Family,
+    version: str | type,
+    schedule: Sequence[Event],
+    replicas: Sequence[str],
+    elements: Sequence[str],
+    law: str = "shows",
+) -> tuple[Event, ...]:
+    """Let each write of a schedule write another value, which is easier to follow, if it still fails then."""
+    new, schedule = endless(elements), tuple(schedule)
+    told = tuple((*event[:2], next(new)) if event[0] == "write" else event for event in schedule)
+    return told if told != schedule and Trace(family, version, told, replicas).fails(law) else schedule
+
+
+def endless(names: Sequence[str]) -> Iterator[str]:
+    """Yield the names, then more like them without end: a, b, a2, b2, a3, …"""
+    yield from names
+    yield from (f"{name}{again}" for again in count(2) for name in names)
+
+
+@formerly(names="replicas")
+def shrink(
+    family: str | Family,
+    versions: str | type | Sequence[str | type],
+    schedule: Any,
+    replicas: Sequence[str],
+    law: str = "shows",
+    tries: int = 500,
+) -> list[Event]:
+    """Remove events from a schedule as long as all `versions` still violate `law`, as in `hunt`.
+
+    `versions` can be one version or several. If no part of the schedule fails, it comes back unchanged.
+    Large parts are removed first, then smaller ones, until no single event can go or `tries` are used up.
+    """
+
+    def still(events: Sequence[Event]) -> bool:
+        try:
+            traces = [Trace(family, version, events, replicas) for version in classes]
+        except ScheduleError:  # an event depends on one that was removed
+            return False
+        except (Exception, SystemExit):  # an exception is a failure as well
+            return True
+        return all(trace.fails(law) for trace in traces) and blind(traces[0]) <= allowed
+
+    family = find(family)
+    classes = [family.version(one) for one in ([versions] if isinstance(versions, (str, type)) else versions)]
+    schedule, replicas = read_schedule(schedule, replicas, family.events)
+    size = len(schedule)
+    allowed = blind(Trace(family, "fixed", schedule, replicas))
+    while size:
+        before = len(schedule)
+        for start in reversed(range(0, before, size)):
+            shorter, tries = without(schedule, range(start, start + size), family), tries - 1
+            schedule = shorter if tries >= 0 and still(shorter) else schedule
+        # single events are tried again until none can be removed
+        size = size // 2 if size > 1 or len(schedule) == before else 1
+    return list(schedule)
+
+
+def blind(trace: Trace) -> int:
+    """Count the removes of elements that the replica should not show: they are valid, but harder to follow."""
+    removes = [(k, event) for k, event in enumerate(trace.schedule) if event[0] == "rem"]
+    return sum(not trace.family.shows(trace.screens[k][name][1], element) for k, (_, name, element, *_) in removes)
+
+
+def without(schedule: Sequence[Event], out: range, family: Family) -> list[Event]:
+    """Return the events without those at the places `out`. A delta is removed with its change, or renumbered."""
+    makers = [event[1] if family.events[event[0]][0] == "replica" else None for event in schedule]
+    left = []
+    for place, event in enumerate(schedule):
+        if "number" in family.events[event[0]]:
+            changes = [at for at, maker in enumerate(makers) if maker == event[1]][: event[3]]
+            if changes[-1] in out:
+                continue
+            event = (*event[:3], sum(at not in out for at in changes))
+        if place not in out:
+            left.append(event)
+    return left

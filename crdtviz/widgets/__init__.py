@@ -1,0 +1,17 @@
+"""The parts of a lesson that need a kernel.
+
+`workshop` tests a learner's rule and gives the hints in `hints.toml`; `exercises` checks smaller answers; `break_it` is
+the game; `playground/` builds and edits schedules; `source` shows code. They share `panel`, `phones` and `solved`.
+"""
+
+import sys
+
+from ..compat.importer import restore_names
+from .break_it import BreakIt
+from .panel import Panel, close, paragraphs
+from .source import Program, program
+from .workshop import Workshop
+
+__all__ = ["BreakIt", "Panel", "Program", "Workshop", "close", "paragraphs", "program"]
+
+restore_names(sys.modules[__name__])

@@ -1,0 +1,164 @@
+"""The game BreakIt: tap on phones what happens next, until a screen is wrong."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import Any
+
+import ipywidgets as w
+from markupsafe import Markup
+
+from ..base.errors import ScheduleError
+from ..base.limits import TooLong, at_most, captured
+from ..base.words import capitalized, series, steps
+from ..pictures.player import Player
+from ..pictures.player.pages import SCOPE
+from ..runs.trace import Trace, following
+from ..schedules.reading import Event, check_picture, check_replicas
+from ..search.hunt import hunt
+from ..search.loading import describe
+from ..search.user_classes import check_class
+from ..types import find
+from .panel import AGAIN, Panel, paragraphs
+from .phones import Phones
+from .solved import solved
+
+
+def play(
+    family: str, schedule: Sequence[Event], replicas: Sequence[str], versions: Sequence[str | type], **more: Any
+) -> tuple[Player, str]:
+    """Return a player that is open at its last step, and a description of the problem if a user's own class fails.
+
+    If it raises an exception or exceeds the time limit, the player shows the fixed version instead.
+    """
+    try:
+        with captured(), at_most(10):
+            return Player(family, schedule, replicas, versions, end=True, **more), ""
+    except ScheduleError:
+        raise
+    except (Exception, SystemExit, TooLong) as error:  # users' classes can raise anything
+        how = "did not finish" if isinstance(error, TooLong) else f"stopped with {describe(error)}"
+        where = f"In step {len(getattr(error, 'schedule', ()))}"
+        names = [version.__name__ for version in versions if isinstance(version, type)]
+        return Player(family, schedule, replicas, ["fixed"], end=True, **more), f"{where}, {series(names)} {how}"
+
+
+class BreakIt(Panel):
+    """A game: each replica is a phone, and you tap what happens next, until a screen is wrong.
+
+    Then it explains what went wrong, and says whether fewer steps would be enough. It needs a running kernel.
+
+    >>> BreakIt("or_set", "broken", ["ana", "ben"], ["milk", "eggs"])
+
+    family: a data type, such as "or_set"; FAMILIES lists them.
+    version: "broken", "attempt", or a class of your own. With "fixed", which cannot be broken, the goal is to make the
+        replicas converge.
+    replicas: the names of the phones.
+    elements: the items that can be added, or the values that can be written.
+    law: the property to violate: "shows" (every replica shows the right state), "own" (no event violates the invariant
+        of the data type, even if no screen shows it yet) or "agrees" (replicas that received the same updates show the
+        same state).
+
+    Raises ScheduleError for a class that lacks a method, or fails on the simplest schedule, an update and its merge.
+    """
+
+    def __init__(
+        self, family: str, version: str | type, replicas: Sequence[str], elements: Sequence[str], law: str = "shows"
+    ):
+        check_picture([], check_replicas(replicas))
+        check_replicas(elements, "elements")
+        self.case, self.elements, self.law = (family, version, replicas), elements, law
+        data_type, made = find(family), find(family).version(version)
+        if not data_type.knows(made):
+            with captured(), at_most(10):
+                check_class(data_type, made, replicas, elements, law)
+        self.converge = made is data_type.fixed
+        self.exercise = "converge" if self.converge else "game"
+        self.past: list[Event] = []
+        self.back, self.again = w.Button(description="Undo"), w.Button(description="Start again")
+        self.back.on_click(lambda _: self.go(self.past[:-1]))
+        self.again.on_click(lambda _: self.go([]))
+        self.says, self.page = w.HTML().add_class("verdict"), w.HTML()
+        self.phones = Phones(replicas, lambda event: self.go([*self.past, event]))
+        beside = w.VBox([self.says, w.HBox([self.back, self.again]).add_class("bar")]).add_class("beside")
+        super().__init__([w.HBox([self.phones, beside]).add_class("floor"), self.page])
+        self.add_class("crdtviz").add_class(SCOPE).add_class("touch")
+        self.go([])
+
+    def _ipython_display_(self) -> None:
+        """Show the game, and keep the mark if it was won before."""
+        super()._ipython_display_()
+        if self.below and (mark := solved(self.exercise, now=False)):
+            self.below.publish(AGAIN + mark)
+
+    def go(self, past: list[Event]) -> None:
+        """Replace the schedule so far, and show it."""
+        self.past = past
+        self.show()
+
+    def show(self) -> None:
+        """Show the schedule so far and, on each phone, what can happen there next."""
+        past, (family, version, replicas) = self.past, self.case
+        player, problem = play(family, past, replicas, [version], explain="nothing" if self.converge else "storage")
+        trace = player.traces[0]
+        over = bool(problem) or trace.fails(self.law)
+        able = [] if over else following(trace.model, trace.family, self.elements, times=(len(past) + 1,))
+        self.phones.show(player, [event for event in able if event[0] != "observe"], self.elements)
+        self.back.disabled = self.again.disabled = not past
+        self.page.value = player.html() if past else ""
+        said = [self.guide(trace)] if self.converge else self.verdict(player, over, problem)
+        self.says.value = paragraphs(said)
+        self.says._dom_classes = ("verdict", *["won"] * (over or self.converge and self.converged(trace)))
+        if self.below and "won" in self.says._dom_classes:
+            self.below.publish(AGAIN + solved(self.exercise))
+        if over:
+            self.again.focus()  # all buttons on the phones are disabled now
+            self.says.value = paragraphs([*said, self.fewest()])  # added later, because it takes a search
+
+    def changed(self, trace: Trace) -> set[str]:
+        """Return the phones on which something was added or removed."""
+        return {at for source, at in map(trace.family.parties, self.past) if source is None}
+
+    def converged(self, trace: Trace) -> bool:
+        """Return whether all phones show the same items after a merge, and each of them has changed something."""
+        views = {tuple(trace.view(len(self.past), name)) for name in trace.replicas}
+        merged = any(trace.family.parties(event)[0] for event in self.past)
+        return merged and len(views) == 1 and self.changed(trace) == {*trace.replicas}
+
+    def guide(self, trace: Trace) -> str:
+        """Return a hint about what to tap next, until the replicas have converged."""
+        if not self.past:
+            does = {"write": "Write", "set": "Set"}.get(next(iter(trace.family.events)), "Add")
+            return f"{does} something on each phone."
+        if self.converged(trace):
+            return "✓ All phones show the same items: they have converged."
+        if self.changed(trace) != {*trace.replicas}:
+            return "Now add something on the other phone."
+        if trace.family.parties(self.past[-1])[0]:
+            return "A merge changes only one phone. Now let the other one merge, too."
+        return "Now let one phone merge the other's copy."
+
+    def verdict(self, player: Player, over: bool, problem: str) -> list[str]:
+        """Return how the game is going or, at its end, what went wrong and why."""
+        if not self.past:
+            removes = ["To remove an item, tap it."] * ("rem" in player.family.events)
+            return ["Tap what happens next, until a screen is wrong.", *removes]
+        if not over:
+            return [f"{steps(self.past)}, and {'every screen is right' if self.law == 'shows' else 'no fault'} so far."]
+        _, what, cause = ("", f"{problem}.", "") if problem else player.verdict(player.traces[0], len(self.past))
+        why = Markup("<b>Why?</b> {}.").format(capitalized(cause))
+        return [f"✓ You broke it in {steps(self.past)}.", what, *[why] * bool(cause)]
+
+    def fewest(self) -> str:
+        """Return whether fewer steps would do, as far as a short search can tell."""
+        (family, version, replicas), deep = self.case, min(len(self.past) - 1, 5)
+        try:
+            found = hunt(family, version, self.law, replicas, self.elements, deep, seconds=10)
+        except ScheduleError as error:  # a user's own class that gives another result each time
+            return str(error)
+        if found.schedule:
+            return f"It can be done in {len(found.schedule)}."
+        return "It cannot be done in fewer." if found.most == len(self.past) - 1 and not found.error else ""
+
+
+Stage = BreakIt

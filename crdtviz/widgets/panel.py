@@ -1,0 +1,89 @@
+"""The base class of the widgets, which closes them when their cell runs again, and messages as HTML."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Sequence
+from typing import Any
+from uuid import uuid4
+
+import ipywidgets as w
+from markupsafe import Markup
+
+from ..pictures.player.pages import marked_up
+
+
+def paragraphs(lines: Sequence[str]) -> str:
+    """Return texts as HTML paragraphs; those with a ✓ are bold, and line breaks stay."""
+    forms = {True: Markup("<p role=status><b>{}</b></p>"), False: Markup("<p role=status>{}</p>")}
+    return Markup("").join(
+        forms[line.startswith("✓")].format(marked_up(line).replace("\n", Markup("<br>"))) for line in lines
+    )
+
+
+class Result:
+    """A result of the running cell, as HTML, that can change later. Outside of a notebook, it does nothing."""
+
+    def __init__(self, page: str = ""):
+        self.shell, self.name = w.get_ipython(), uuid4().hex  # the name is not saved with the notebook
+        self.publish(page, update=False)
+
+    def publish(self, page: str, update: bool = True) -> None:
+        """Show `page` in the place of what was there."""
+        if hasattr(self.shell, "kernel"):
+            words = Markup(re.sub("<style>.*?</style>", "", page)).striptags()
+            bundle = {"text/html": page, "text/plain": words}
+            self.shell.display_pub.publish(bundle, transient={"display_id": self.name}, update=update)
+
+    def clear(self) -> None:
+        """Remove all results of the cell so far, once the next one comes."""
+        if hasattr(self.shell, "kernel"):
+            self.shell.display_pub.clear_output(wait=True)
+
+
+# A saved notebook has no widgets, only their results. JupyterLab shows "Loading widget..." there.
+AGAIN = Markup(
+    "<style>.jp-OutputArea:has(.widget-box) .crdtviz-again,:not(.jp-OutputArea *).crdtviz-again,"
+    ".jp-OutputArea:has(.crdtviz-again):not(:has(.widget-box)) .lm-Panel.jp-OutputArea-output{display:none}</style>"
+    "<p class=crdtviz-again>To use this, run the cell (▶).</p>"
+)
+
+
+class Panel(w.VBox):
+    """A box of widgets that is closed when its cell runs again. The kernel would keep it, although no page shows it.
+
+    When the cell runs again, the value in `keeps` is passed on: the new panel in the same position has it as `former`.
+    """
+
+    below: Result | None = None
+    made: dict[tuple[str, str], list[Panel]] = {}  # by cell and run
+    kept: dict[str, list] = {}  # by cell: the `keeps` of its previous run's panels
+    keeps: Any = None
+    former: Any = None
+
+    def __init__(self, children: Sequence[w.Widget]):
+        super().__init__(children)
+        shell = w.get_ipython()  # it has the request that runs this cell; in a browser, its kernel has it
+        request = getattr(shell, "parent_header", None) or getattr(getattr(shell, "kernel", None), "_parent_header", {})
+        if cell := request.get("metadata", {}).get("cellId"):
+            now = cell, request["header"]["msg_id"]
+            for past in [run for run in self.made if run[0] == cell and run != now]:
+                self.kept[cell] = [panel.keeps for panel in self.made[past]]
+                for panel in self.made.pop(past):
+                    close(panel)
+            panels = self.made.setdefault(now, [])
+            self.former = next(iter(self.kept.get(cell, [])[len(panels) :]), None)
+            panels.append(self)
+
+    def _ipython_display_(self) -> None:
+        """Show the panel in a notebook, with a result below it that stays when the notebook is saved."""
+        w.get_ipython().display_pub.publish(self._repr_mimebundle_())
+        self.below = Result(AGAIN)
+
+
+def close(widget: w.Widget) -> None:
+    """Close a widget with its children, layout and style; ipywidgets would close only the widget itself."""
+    styles = getattr(widget, "layout", None), getattr(widget, "style", None)
+    for part in filter(None, (*getattr(widget, "children", ()), *styles)):
+        close(part)
+    widget.close()

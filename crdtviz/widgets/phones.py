@@ -1,0 +1,150 @@
+"""Phones as widgets: each shows its items, and a button for every event that can happen there next."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from typing import Any, cast
+
+import ipywidgets as w
+
+from ..base.words import isolate, sentence
+from ..pictures.colours import REPLICAS
+from ..pictures.player import Player
+from ..pictures.player.pages import PAGES, css
+from ..schedules.reading import Event
+from ..types import Family
+from .playground.edits import CHANGES
+
+TAPS = {  # the label of a button, by kind of event, in the order on a phone; an item is removed by a tap on it
+    "add": "Add {1}",
+    "write": "Write {1}",
+    "set": "Set {1} to {2}",
+    "merge": "Merge {0}'s copy",
+    "delta": "Get {0}'s change {2}",
+    "ack": "Ask {0} to confirm",
+    "observe": "Hear from {0}",
+    "purge": "Purge",
+    "depart": "Leave",
+    "reset": "Lose all data",
+}
+ROWS = {"rem": "things", "add": "adds", "write": "adds", "set": "adds", "merge": "merges"}  # others are in "rare"
+
+
+def untimed(event: Event, family: Family, without: tuple[str, ...] = ("timestamp",)) -> Event:
+    """Return an event without its timestamp, which depends on when the button is tapped."""
+    return event[0], *(part for role, part in family.roles(event).items() if role not in without)
+
+
+def key_of(event: Event, family: Family) -> Event:
+    """Return what identifies the button of an event. An element has only one, which writes another value each time."""
+    return untimed(event, family, ("timestamp", "value") if "element" in family.roles(event) else ("timestamp",))
+
+
+def label(event: Event) -> str:
+    """Return the label of an event's button. For an unknown kind, it is the event without its replica."""
+    return TAPS[event[0]].format(*event[1:]) if event[0] in TAPS else " ".join(map(str, (event[0], *event[2:])))
+
+
+class Phones(w.Box):
+    """A phone for each replica in `names`. A tap on a button calls `tapped` with its event.
+
+    Buttons are created once, and then hidden or disabled: this keeps the keyboard focus, and no button moves.
+    """
+
+    def __init__(self, names: Sequence[str], tapped: Callable[[Event], None], family: Family | None = None):
+        self.names, self.tapped, self.family = names, tapped, family
+        self.events: dict[Event, Event] = {}  # the possible events, by what identifies their buttons
+        self.taps: dict[tuple, w.Button] = {}  # by (what identifies the event, number of the copy)
+        self.phones = {name: self.phone(name) for name in names}
+        self.between = w.HTML().add_class("between")  # what the last event sent from phone to phone
+        style = css("page", "touch")
+        for k, colour in enumerate(REPLICAS, 1):
+            style += f".touch .column:nth-child(6n + {k}){{--c:{colour}}}"
+        sheet = w.HTML(f"<style>{style}</style>", layout={"display": "none"})
+        super().__init__([sheet, w.HBox([*self.phones.values()]).add_class("row"), self.between])
+        self.add_class("arena").add_class(f"for-{min(len(names), 4)}")
+
+    def phone(self, name: str) -> w.VBox:
+        """Return an empty phone, with room below it for what the replica stores."""
+        parts = [w.VBox().add_class(part) for part in ("things", "adds", "merges", "rare")]
+        screen = w.VBox([w.Label(isolate(name)).add_class("who"), *parts]).add_class("phone")
+        return w.VBox([screen, w.HTML().add_class("stores")]).add_class("column")
+
+    def show(self, player: Player, able: Iterable[Event], elements: Sequence[str], version: int = -1) -> None:
+        """Show the last step of `player`, in its first (0) or last (-1) version, and what is `able` to happen next.
+
+        Buttons that add or write something are hidden unless it is one of the `elements`.
+        """
+        self.events = {key_of(event, player.family): event for event in able}
+        now = player.step(len(player.schedule))
+        world, templates = now["worlds"][version], cast(Any, PAGES.get_template("wires.html").module)
+        kinds = [*TAPS]
+        for event in sorted(self.events, key=lambda event: kinds.index(event[0]) if event[0] in kinds else -1):
+            if event[0] != "rem":
+                does = untimed(self.events[event], player.family)
+                self.label(player, (event, 0), label(does), sentence(does))
+        on_screen = {key for screen in world["phones"] for key in self.fill(player, screen)}
+        for (event, which), tap in self.taps.items():
+            if (event, which) not in on_screen:
+                there = event[0] != "rem" and (event[0] not in CHANGES or event[2] in elements)
+                tap.disabled, tap._dom_classes = not there or event not in self.events, () if there else ("away",)
+        for name, stored in zip(self.names, world["stores"]):
+            alone = player.open and len(player.versions) == 1  # for several versions, the player shows it
+            self.phones[name].children[1].value = str(templates.stores(stored)) if alone else ""
+        wire = templates.wires(now, world["load"]) if now["flow"] else templates.tap(now) if now["at"] else ""
+        self.between.value = f"<div class=phones>{wire}</div>"
+
+    def rest(self) -> None:
+        """Disable all buttons until the next `show`."""
+        self.events = {}
+        for tap in self.taps.values():
+            tap.disabled = True
+
+    def fill(self, player: Player, screen: dict) -> Iterator[tuple]:
+        """Show the items of a screen, each as a button that removes it. Yields their keys in `taps`."""
+        name, seen = screen["lane"]["name"], Counter[Any]()
+        for item, marks in sorted(screen["rows"], key=lambda row: "gone" in row[1]):  # a new value keeps the button
+            event = "rem", name, player.family.element(item)
+            which = seen[event]
+            seen[event] += 1
+            row = self.label(player, (event, which), str(item), sentence(event))
+            row.disabled = event not in self.events or "gone" in marks or "missing" in marks
+            row._dom_classes = ("is", *marks.split())  # touch.css adds the words "new", "wrong" and "missing"
+            yield event, which
+        come = {-1: ["from-left"], 0: [], 1: ["from-right"]}[screen["come"]]
+        phone = self.phones[name].children[0]
+        phone._dom_classes = ("phone", *["here"] * screen["here"], *["left"] * screen["left"], *come)
+
+    def label(self, player: Player, key: tuple[Event, int], text: str, tooltip: str) -> w.Button:
+        """Return the button with a key of `taps`, after giving it its text. It is created if there is none."""
+        if key not in self.taps:
+            self.add(player, *key)
+        self.taps[key].description, self.taps[key].tooltip = isolate(text), isolate(tooltip)
+        return self.taps[key]
+
+    def add(self, player: Player, event: Event, which: int) -> None:
+        """Create the button of an event, on its phone and in its row. `which` counts copies of an equal item."""
+
+        def tapped(tap: w.Button) -> None:
+            if event in self.events:  # a second tap can come too late
+                self.tapped(self.events[event])
+                if tap.disabled and (near := self.nearest(tap)):
+                    near.focus()
+
+        tap = w.Button()
+        tap.on_click(tapped)
+        self.taps[event, which] = tap
+        at = event[1] if event[0] == "rem" else player.family.parties(event)[1]
+        row = ROWS.get(event[0], "rare")
+        (box,) = [box for box in self.phones[at].children[0].children if row in box._dom_classes]
+        box.children = [*box.children, tap]
+
+    def nearest(self, tap: w.Button) -> w.Button | None:
+        """Return the button that gets the focus after `tap` was disabled: the next enabled one, on this phone first."""
+        phones = [phone.children[0].children[1:] for phone in self.phones.values()]
+        rows = [[button for part in parts for button in part.children] for parts in phones]
+        this, *others = sorted(rows, key=lambda buttons: tap not in buttons)
+        place = this.index(tap)
+        order = [*this[place:], *reversed(this[:place]), *(button for buttons in others for button in buttons)]
+        return next((button for button in order if not button.disabled and "away" not in button._dom_classes), None)

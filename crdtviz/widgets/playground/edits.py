@@ -1,0 +1,140 @@
+"""Edit the text of a schedule: rename its replicas, or translate it to another data type. Comments stay."""
+
+from __future__ import annotations
+
+import json
+import re
+from collections.abc import Callable, Mapping, Sequence
+
+from ...base.errors import ScheduleError
+from ...base.words import series, short
+from ...schedules.formats import COMMENT, is_json, own_lines, parse, split_words, without_comment
+from ...schedules.phrases import REPLICA_ROLES, with_common
+from ...schedules.reading import Event, named_replicas, parse_text, read_schedule, show_event
+from ...types import FAMILIES, Family
+
+CHANGES = ("add", "rem", "write", "set")  # (kind, replica, item) and, in some data types, a value or a time
+SAME = {"add": "write", "write": "add"}  # where a data type lacks one, it may have the other
+AS_SET = {"add": (2, "yes"), "write": (1, "value")}  # where it has only `set`: the missing argument, and its place
+GRAMMAR = with_common({kind: roles for family in FAMILIES.values() for kind, roles in family.events.items()})
+
+
+def as_json(events: Sequence) -> str:
+    """Write a schedule as JSON, with one event per line."""
+    lines = ",\n ".join(json.dumps(event, ensure_ascii=False) for event in events)
+    return f"[{lines}]"
+
+
+def tidied(text: str, family: Family) -> str:
+    """Return a schedule that follows another format in our own; what is no event becomes a comment.
+
+    A text that is in our format already, or cannot be read as a schedule of this data type, comes back unchanged.
+    """
+    try:
+        events, _, numbers, _ = parse(text, family.events)
+        replicas = [*dict.fromkeys(name for event in events for name in named_replicas([event], family.events))]
+        read_schedule(events, replicas or ["a"], family.events)
+    except (ScheduleError, TypeError):
+        return text
+    if is_json(text) and not numbers:
+        return text if parse_text(text, {}) == events else as_json(events)
+    if own_lines(text, family.events):
+        return text
+    new: list[str] = []
+    for number, line in enumerate(text.splitlines(), 1):
+        here = [show_event(event) for event, at in zip(events, numbers) if at == number]
+        rest = line[len(COMMENT.sub(r"\1", line)) :] if here else line
+        comment = re.sub(r"^\W*", "# ", rest) if re.search(r"\w", rest) else ""
+        new += [*here[:-1], "  ".join(filter(None, [*here[-1:], comment]))]
+    return "\n".join(new).strip("\n")
+
+
+def edit(text: str, change: Callable[[list], list]) -> str:
+    """Apply `change` to every event in the text of a schedule. Comments and malformed parts stay as they are."""
+    if is_json(text):
+        try:
+            events = parse_text(text, {})
+        except ScheduleError:
+            return text
+        if not isinstance(events, list):
+            return text
+        return as_json([change(event) if event and isinstance(event, list) else event for event in events])
+    return "\n".join(edit_line(line, change) for line in text.split("\n"))
+
+
+def edit_line(line: str, change: Callable[[list], list]) -> str:
+    """Do the same for one line of text."""
+    code = without_comment(line).rstrip()
+    try:
+        words: list = split_words(code, "")
+    except ScheduleError:
+        return line
+    new = change(words) if words else words
+    return line if new == words else show_event(tuple(new)) + line[len(code) :]
+
+
+def rename(text: str, replicas: Mapping[str, str]) -> str:
+    """Rename replicas in a schedule, given {old name: new name}. Items with the same name do not change."""
+
+    def change(event: list) -> list:
+        roles = ("kind", *GRAMMAR.get(str(event[0]), ("replica",)))
+        places = [place for place, role in enumerate(roles[: len(event)]) if role in REPLICA_ROLES]
+        return [replicas.get(str(part), part) if place in places else part for place, part in enumerate(event)]
+
+    return edit(text, change)
+
+
+def translate(text: str, family: Family) -> str:
+    """Translate a schedule to another data type: add or remove times, and swap `add`, `write` and `set` where needed.
+
+    An event that has no counterpart stays as it is, and `read` will reject it.
+    """
+    now = 0
+
+    def change(event: list) -> list:
+        nonlocal now
+        kind, *parts = event
+        if kind == "set" and "set" not in family.events and len(parts) in (3, 4):
+            kind = "add" if "add" in family.events else "write"
+            del parts[AS_SET[kind][0]]
+        elif kind in [*AS_SET] and "set" in family.events and len(parts) in (2, 3):
+            place, name = AS_SET[kind]
+            kind, *parts = change(["rem", *parts])
+            return ["set", *parts[:place], name, *parts[place:]]
+        kind = kind if kind in family.events else SAME.get(str(kind), kind)
+        if kind not in CHANGES or kind not in family.events or len(parts) not in (2, 3):
+            return event
+        time = int(parts[2]) if len(parts) == 3 and str(parts[2]).isdecimal() and len(str(parts[2])) < 20 else None
+        if "timestamp" in family.events[kind]:
+            now = max(now + 1 if time is None else time, now)
+            return [kind, *parts] if len(parts) == 3 else [kind, *parts, now]
+        return [kind, *parts] if time is None else [kind, *parts[:2]]
+
+    return edit(text, change)
+
+
+class Mismatch(ScheduleError):
+    """A schedule that does not fit its data type or its replicas. `cause` is the message without the remedy."""
+
+    def __init__(self, cause: str, remedy: str):
+        super().__init__(f"{cause}: {remedy}.")
+        self.cause = cause
+
+
+def read(text: str, replicas: Sequence[str], family: Family) -> tuple[list[Event], tuple[str, ...]]:
+    """Check a schedule and its replicas as `read_schedule` does, with messages that name the playground's controls.
+
+    Raises Mismatch if they do not fit together or do not fit the data type, and ScheduleError for other invalid input.
+    """
+    if not replicas:
+        raise Mismatch("Nobody takes part", "write a name under “Who takes part”, for example ana")
+    events = parse_text(text, family.events)
+    for step, event in enumerate(events if isinstance(events, list) else (), 1):
+        kind = event[0] if event and isinstance(event, list) else None
+        if isinstance(kind, str) and kind not in with_common(family.events):
+            remedy = f"use {series([*family.events], 'or')} instead, or choose another data type"
+            raise Mismatch(f"Step {step} uses {short(kind)}, which this data type does not have", remedy)
+        if strangers := [name for name in named_replicas([event], family.events) if name not in replicas]:
+            cause = f"Step {step} needs {short(strangers[0])}, which is not listed under “Who takes part”"
+            raise Mismatch(cause, "add it there, or change the step")
+    return read_schedule(events, replicas, family.events)

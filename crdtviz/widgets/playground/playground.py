@@ -1,0 +1,318 @@
+"""The playground: build or paste a schedule, and see how each version of a data type handles it."""
+
+from __future__ import annotations
+
+from base64 import b64encode
+from collections.abc import Callable, Sequence
+from functools import partial
+from itertools import islice
+from typing import Any
+
+import ipywidgets as w
+from markupsafe import Markup
+
+from ...base.aliases import formerly
+from ...base.errors import ScheduleError, check_name
+from ...base.limits import captured
+from ...base.words import isolate, steps
+from ...pictures.player import Player
+from ...pictures.player.pages import SCOPE
+from ...runs.trace import following, gone
+from ...schedules.formats import is_json, split_words
+from ...schedules.phrases import keyed
+from ...schedules.reading import STEPS, Event, check_replicas, named_replicas, quoted, show_event, show_schedule
+from ...search.found import Found
+from ...search.hunt import hunt
+from ...search.shrink import endless, shrink
+from ...search.user_classes import check_class
+from ...types import FAMILIES, Family, find
+from ..break_it import play
+from ..panel import Panel, close, paragraphs
+from ..phones import Phones
+from .edits import CHANGES, as_json, read, rename, tidied, translate
+from .fits import data_type_of, fits, judged
+from .history import History
+from .incidents import about, choices
+
+ITEMS = ("milk", "eggs", "tea", "bread", "rice", "soap")
+THINGS = ("door", "car", "lamp", "wall", "coat", "cup")  # for data types in which an element has a colour
+FRAME = '<div style="opacity:{}">{}</div>'  # while a schedule is invalid, the last picture stays, but dimmed
+
+
+def things(family: Family) -> Sequence[str]:
+    """Return items to offer for a data type."""
+    return THINGS if any(keyed(roles) for roles in family.events.values()) else ITEMS
+
+
+def in_line(replicas: Sequence[str]) -> str:
+    """Write the names of replicas as in the field "Who takes part"."""
+    return ", ".join(map(quoted, replicas))
+
+
+class Playground(Panel):
+    """A widget to build a schedule by tapping phones, or to paste one, and see how each version handles it.
+
+    family: the name of a data type, such as "or_set"; or a class of your own, which is shown next to the fixed version.
+    schedule: the schedule to start with: text with one event per line or in JSON, or a list of events. By default, the
+        shortest counterexample for the broken version or for your class.
+    replicas: their names.
+    data_type: the name of the data type that your class implements. It is needed only if the methods of the class fit
+        several. `Playground(MySet, "or_set")` works as well.
+    law: only "shows": a playground compares every screen with the fixed version. `hunt` checks other properties.
+
+    For example, `Playground("or_set", "add ana milk", ["ana", "ben"])` starts with one event.
+
+    If the cell runs again with the same arguments, the playground keeps the schedule that was built. Raises
+    ScheduleError for an unknown data type, and for a class that fits no data type or fails on the simplest schedule.
+    """
+
+    @formerly(story="schedule", names="replicas")
+    def __init__(
+        self,
+        family: str | type = "lww_element_set",
+        schedule: str | Sequence[Event] = "",
+        replicas: Sequence[str] = ("ana", "ben"),
+        data_type: str = "",
+        law: str = "shows",
+    ):
+        if law != "shows":
+            raise ScheduleError(f"a playground compares with the fixed version; for that law, use hunt(…, law={law!r})")
+        self.versions: list[str | type] = ["broken", "attempt", "fixed"]
+        schedule, replicas = show_schedule(schedule), check_replicas(replicas)
+        if isinstance(family, type):
+            self.versions = [family, "fixed"]
+            if schedule and not data_type and len(schedule.split()) == 1:  # no schedule has only one word
+                data_type, schedule = schedule, ""
+            data_type = data_type or data_type_of(family)
+            with captured():
+                check_class(find(data_type), family, replicas)
+        asked = getattr(family, "__name__", family), schedule, *replicas, data_type
+        families = {data_type: find(data_type)} if data_type else {**FAMILIES, family: find(family)}  # type: ignore
+        fit = {"max_width": "calc(100% - 4px)"}  # for narrow pages
+        look: dict[str, Any] = {"style": {"description_width": "initial"}, "layout": fit}
+        field = {**look, "continuous_update": False}  # sent when complete, and before the next click
+        titles = [(one.title, name) for name, one in families.items()]
+        options = [("choose one", ""), *choices(families)]
+        # users' programs read these controls, so `kind`, `names` and `story` keep their names
+        self.kind = w.Dropdown(options=titles, value=data_type or family, description="Data type", **look)
+        self.report = w.Dropdown(options=options, description="A public report", **look)
+        self.names = w.Text(in_line(replicas), description="Who takes part", **field)
+        tidy = tidied(schedule, find(data_type or family))  # type: ignore[arg-type]
+        self.story = w.Textarea(tidy, description="The schedule", rows=7, **field)
+        self.item = w.Text("", description="A new item", placeholder="for example, oat milk", **field)
+        # each change replaces the player, and the kernel cannot see how its switch was set
+        self.graph = w.Checkbox(False, description="Keep the merge graph open", indent=False, layout=fit)
+        self.graph.observe(partial(self.did, None), "value")
+        self.says, self.page, self.picture = w.HTML().add_class("jp-RenderedHTMLCommon"), w.HTML(), ""
+        self.controls = self.kind, self.report, self.names, self.story
+        self.offered: tuple[str, ...] = ()  # items that the user typed, for the buttons on the phones
+        self.examples: set[str] = set()  # schedules that a hunt found, not the user
+        self.past, self.good, self.busy = History(), True, False
+        acts: list[Callable] = [self.retype, self.load, self.regroup, self.write, self.offer]
+        for control, act in zip((*self.controls, self.item), acts):
+            control.observe(partial(self.did, act), "value")
+        presses: dict[str, Callable] = {
+            "Add to phones": self.offer,
+            "New schedule": self.clear,
+            "Undo": partial(self.go, -1),
+        }
+        presses |= {"Redo": partial(self.go, 1), "Shrink": self.shrink, "Text ⇄ JSON": self.rewrite, "Save": self.save}
+        presses |= {"Which data types fit?": self.compare}
+        self.buttons = {name: w.Button(description=name, layout={"width": "auto"}) for name in presses}
+        for name, act in presses.items():
+            self.buttons[name].on_click(partial(self.did, act))
+        wrap = {"flex_flow": "row wrap"}
+        offer, *others = self.buttons.values()
+        self.phones = Phones([], self.append)
+        self.story.layout.width, self.report.layout.width = "auto", "32em"
+        texts = [w.HBox([self.item, offer], layout=wrap), self.story, w.HBox(others, layout=wrap)]
+        texts += [self.graph, self.says]
+        self.floor = w.HBox([self.phones, w.VBox(texts).add_class("beside")]).add_class("floor")
+        stage = w.VBox([self.floor]).add_class("crdtviz").add_class(SCOPE).add_class("touch")
+        super().__init__([w.HBox(self.controls[:3], layout=wrap), stage, self.page])
+        if self.former and self.former[0] == asked:
+            _, self.past, self.examples = self.former
+            self.did(partial(self.go, 0))
+            if isinstance(family, type):  # it may have changed
+                own = self.story.value.strip() and self.story.value not in self.examples
+                self.did(self.other if own else self.example)
+        else:
+            self.did(None if schedule else self.example)
+        self.keeps = asked, self.past, self.examples
+
+    def did(self, act: Callable[[], Any] | None, _: object = None) -> None:
+        """Run a user's action and show the schedule; or show the error if one of the two fails."""
+        if self.busy:  # the action changed a control, not the user
+            return
+        self.busy, said = True, []
+        try:
+            for part in filter(None, (act, self.show)):
+                try:
+                    said.append(part())
+                    self.good = True
+                except ScheduleError as error:
+                    said.append(f"✗ {isolate(str(error))}")
+                    self.good = False
+        finally:
+            self.busy = False
+        self.past.add([*(control.value for control in self.controls), self.offered])
+        lines = dict.fromkeys([*reversed(said), self.report.value and about(self.report.value)])
+        self.says.value = f'<div style="line-height:1.4">{paragraphs([*filter(None, lines)])}</div>'
+        self.page.value = FRAME.format(1 if self.good else 0.4, self.picture)
+        if not self.good:
+            self.phones.rest()
+
+    def people(self) -> list[str]:
+        """Return the names under "Who takes part", separated by commas or, if there are none, by spaces."""
+        separators = "," if "," in self.names.value else " \t\r\n"
+        replicas = split_words(self.names.value, "who takes part", separators)
+        return [name.strip() for name in replicas if name.strip()]
+
+    def told(self) -> tuple[list[Event], tuple[str, ...]]:
+        """Return the schedule in the controls, and its replicas; raises ScheduleError if they are invalid."""
+        return read(self.story.value, self.people(), find(self.kind.value))
+
+    def player(self) -> tuple[Player, str]:
+        """Return a Player of that schedule, and what stopped the user's own class, or ""."""
+        schedule, replicas = self.told()
+        if len(schedule) > STEPS:
+            what = f"The schedule has {steps(schedule)}, but a picture has room for only {STEPS}"
+            raise ScheduleError(f"{what}: press Shrink to remove the steps that are not needed.")
+        return play(self.kind.value, schedule, replicas, self.versions, graph=self.graph.value or "offered")
+
+    def show(self) -> str:
+        """Draw the schedule, offer on each phone the events that can happen next, and return the verdict.
+
+        These events use all items so far and a new one, and the next time.
+        """
+        player, trouble = self.player()
+        self.picture = player.html() if player.schedule else ""
+        made = [event for event in player.schedule if event[0] in CHANGES]
+        items, times = [event[2] for event in made], [player.family.roles(event).get("timestamp", 0) for event in made]
+        items += self.offered
+        new = (item for item in endless(things(player.family)) if item not in items)
+        items = [*dict.fromkeys(items), *islice(new, 1 if items else 2)]
+        model = player.traces[0].model
+        able = [*following(model, player.family, items, [max(times, default=0) + 1])]
+        able += [("reset", name) for name in player.lanes if player.schedule and not gone(model[name])]
+        if self.phones.family != player.family or self.phones.names != [*player.lanes]:
+            old, self.phones = self.phones, Phones([*player.lanes], self.append, player.family)
+            self.floor.children = self.phones, *self.floor.children[1:]
+            close(old)
+        own = isinstance(self.versions[0], type) and not trouble
+        self.phones.show(player, able, items, version=0 if own else -1)
+        if not player.schedule:
+            return "Tap a phone, or write the first step."
+        result = judged(player.traces)
+        right = " The phones show how it should be." if result.wrong and not own else ""
+        return f"✗ {trouble}." if trouble else f"{result}{right}"
+
+    def search(self) -> Found:
+        """Search for the shortest counterexample."""
+        version, replicas = self.versions[0], self.people()[:2]
+        with captured():
+            elements = things(find(self.kind.value))[:3]
+            return hunt(self.kind.value, version, replicas=replicas, elements=elements, seconds=20)
+
+    def example(self) -> str:
+        """Write the shortest counterexample, and return a remark; if there is none, return a sentence that says so."""
+        found = self.search()
+        self.story.value = show_schedule(found.schedule or ())
+        self.examples.add(self.story.value)
+        return found.note if found.schedule else f"✓ {found}"
+
+    def other(self) -> str:
+        """Say whether another schedule breaks the user's class, besides the one that they built."""
+        found = self.search()
+        return f"✗ This breaks it: {found}" if found.schedule else f"✓ {found}"
+
+    def retype(self) -> str | None:
+        """Translate the schedule to the chosen data type, or replace an example by one for that data type."""
+        self.report.value = ""
+        if self.story.value in self.examples:
+            return self.example()
+        self.story.value = translate(self.story.value, find(self.kind.value))
+        return None
+
+    def regroup(self) -> None:
+        """Rename replicas in the schedule as under "Who takes part". To add or remove a name changes no event."""
+        now, before = self.people(), self.phones.names
+        known = {*before, *named_replicas(self.story.value, find(self.kind.value).events)}
+        gone, new = [name for name in before if name not in now], [name for name in now if name not in known]
+        self.story.value = rename(self.story.value, dict(zip(gone, new)))
+
+    def write(self) -> None:
+        """Deselect the report, because the schedule was edited, and write it in our format.
+
+        If it names only unknown replicas, let them take part.
+        A single unknown name is left alone: it may be a typing mistake.
+        """
+        self.report.value = ""
+        self.story.value = tidied(self.story.value, find(self.kind.value))
+        replicas = named_replicas(self.story.value, find(self.kind.value).events)
+        if len(replicas) > 1 and not set(replicas) & set(self.people()):
+            self.names.value = in_line(replicas)
+
+    def load(self) -> None:
+        """Load the schedule of the chosen report."""
+        if report := self.report.value:
+            self.kind.value, self.names.value = report.family, in_line(report.replicas)
+            self.story.value = "\n".join(report.schedule)
+
+    def offer(self) -> None:
+        """Give each phone a button that adds the typed item."""
+        if item := self.item.value.strip():
+            self.offered = *self.offered, check_name(item, "name", "new item")
+            self.item.value = ""
+
+    def clear(self) -> None:
+        """Start a new, empty schedule."""
+        self.report.value = self.story.value = ""
+        self.offered = ()
+
+    def append(self, event: Event) -> None:
+        """Add the event that was tapped to the schedule, and show it."""
+        self.did(partial(self.write_down, event))
+
+    def write_down(self, event: Event) -> None:
+        """Write an event below the others, as text or JSON like them. Comments in text stay."""
+        text = self.story.value.rstrip()
+        as_text = f"{text}\n{show_event(event)}".lstrip()
+        self.story.value = as_json([*self.told()[0], event]) if is_json(text) else as_text
+
+    def tell(self, events: Sequence[Event], other: bool = False) -> None:
+        """Replace the schedule. It keeps its form, text or JSON, or gets the `other` one."""
+        in_json = is_json(self.story.value) != other
+        self.story.value = as_json(events) if in_json else show_schedule(events)
+
+    def go(self, by: int) -> None:
+        """Undo (-1) or redo (1) a change of the controls; 0 restores their state after the cell runs again."""
+        *values, self.offered = self.past.go(by)
+        for control, value in zip(self.controls, values):
+            control.value = value
+
+    def shrink(self) -> str:
+        """Remove the events that are not needed for the same versions to go wrong."""
+        family, (schedule, replicas) = self.kind.value, self.told()
+        player, trouble = play(family, schedule, replicas, self.versions)
+        for law in ("shows", "own"):
+            if wrong := self.versions[:1] if trouble else [one.version for one in player.traces if one.fails(law)]:
+                short = shrink(family, wrong, schedule, replicas, law)
+                self.tell(short)
+                return f"{steps(schedule)} before, {len(short)} now."
+        return "There is nothing to shrink."
+
+    def rewrite(self) -> None:
+        """Convert the schedule from text to JSON, or back."""
+        schedule, _ = self.told()
+        self.tell(schedule, other=True)
+
+    def compare(self) -> Markup:
+        """Say for each other data type whether the schedule can happen there, and which versions go wrong."""
+        here, found = find(self.kind.value).base, zip(FAMILIES.values(), fits(self.story.value, self.people()))
+        return Markup("<br>").join(str(fit) for family, fit in found if family.base is not here)
+
+    def save(self) -> str:
+        """Return a link that downloads the player as a page."""
+        data = f"data:text/html;base64,{b64encode(self.player()[0].page().encode()).decode()}"
+        return Markup(f'<a download="schedule.html" href="{data}">schedule.html</a> works without a network.')

@@ -1,0 +1,207 @@
+"""The Workshop: test a learner's rule or class, search for a counterexample, and give a hint that fits the mistake."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import contextmanager, suppress
+from inspect import signature
+from time import monotonic
+from typing import Any
+
+import ipywidgets as w
+from markupsafe import Markup
+
+from ..base.errors import ScheduleError
+from ..base.limits import TooLong, at_most, captured
+from ..base.words import plot, printed, short
+from ..pictures.player import Player
+from ..records import LATE, answers
+from ..runs.trace import NO_RETURN, Trace
+from ..schedules.reading import Event
+from ..search.found import Found
+from ..search.hunt import LOOP, MEANT, Progress, seek, stories
+from ..search.loading import YOURS
+from ..types import Family, find
+from .hints import folded, hints
+from .panel import Result, paragraphs
+from .solved import solved
+
+
+@contextmanager
+def meanwhile(said: Sequence[str], now: str) -> Iterator[Progress]:
+    """Show what is known and what happens `now` in a notebook while the block runs. The result replaces them.
+
+    Yields a function that adds how far a hunt has come.
+    """
+    lines = [*said, now]
+    shown, last = Result(paragraphs(lines)), monotonic()
+
+    def progress(length: int, done: int, total: int) -> None:
+        nonlocal last
+        if monotonic() - last > 0.3:
+            last = monotonic()
+            shown.publish(paragraphs([*lines, f"Schedules of {length} steps: {100 * done // total} %"]))
+
+    try:
+        yield progress
+    finally:
+        shown.clear()
+
+
+def returned(family: Family, rule: Callable) -> list:
+    """Return all that a rule returns during a random schedule, until it fails or a second has passed."""
+    answers: list = []
+
+    def kept(*arguments: Any) -> Any:
+        answers.append(rule(*arguments))
+        return answers[-1]
+
+    version, replicas = type("yours", (family.base,), {family.rule: kept}), ("a", "b")
+    with suppress(Exception, SystemExit, TooLong), captured(), at_most(1):
+        Trace(family, version, next(stories(family, replicas, ("x", "y"))), replicas)
+    return answers
+
+
+KINDS = {bool: "True or False", frozenset: "a set of names", dict: "a dictionary"}
+
+
+def misfit(family: Family, rule: Callable) -> str:
+    """Return a message if a rule returns values of a type that cannot be right, or else ""."""
+    answers, fixed = returned(family, rule), vars(family.fixed)[family.rule]
+    given, right = ({*map(type, some)} for some in (answers, returned(family, fixed)))
+    nothing = type(None)
+    # some rules change their object and return nothing; and instead of False, a rule may return None
+    if nothing in given - right and (right != {bool} or given == {nothing}):
+        return f"Your function returned None. {NO_RETURN}"
+    kind = next((text for kind, text in KINDS.items() if right == {kind}), "")
+    if kind and str in given:
+        quoted = any(answer in signature(fixed).parameters for answer in answers if type(answer) is str)
+        return f"Your function returned text. {'Leave out the quotes.' if quoted else f'It must return {kind}.'}"
+    sets = [answer for answer in answers if type(answer) in (set, frozenset, list, tuple)]
+    if right == {frozenset} and any(type(name) is not str for names in sets for name in names):
+        return "Your function returned a set that contains a set. Leave out the brackets."
+    return ""
+
+
+def faults(family: Family, version: type, schedule: Sequence[Event], replicas: Sequence[str]) -> str:
+    """Return a sentence for each event with a mistake, or "" if the version cannot run the schedule."""
+    with suppress(Exception, SystemExit, TooLong), captured(), at_most(1):
+        trace = Trace(family, version, schedule, replicas)
+        return "; ".join(text for found in trace.violations for _, text in found)
+    return ""
+
+
+def elsewhere(rule: Callable) -> bool:
+    """Return whether a rule is from another cell of the notebook than the one that runs."""
+    cell, name = getattr(w.get_ipython(), "user_ns", {}).get("In", [""])[-1], getattr(rule, "__name__", "")
+    named = name.isidentifier() and rule.__module__ == "__main__"  # a lambda has no name
+    return bool(cell) and named and not re.search(rf"(def|class) {name}\b", cell)
+
+
+class Workshop:
+    """Test a rule or a whole class: with the published cases first, then with a search for a counterexample.
+
+    family: the name of a data type, such as "or_set".
+    rule: a function that takes the place of the one method in which the versions of this data type differ; or a class
+        of your own that has all the methods.
+    replicas, elements: the names that the search uses.
+    seconds: the time limit for each part of the search.
+
+    For example, to test a rule that gives each added element a tag:
+
+        def tag(self, replica, element, counter):
+            return replica, len(self.live)
+
+        Workshop("or_set", tag, ["ana", "ben"], ["milk", "eggs"])
+
+    A notebook shows the result: `said`, a list of sentences, and `page`, a player of the counterexample as HTML (or
+    ""), with `words`, the same as lines of text. Errors that the rule raises are part of the result. `hints` is a list
+    of hints for the mistake, from the first to the clearest.
+    """
+
+    def __init__(
+        self,
+        family: str,
+        rule: Callable,
+        replicas: Sequence[str] = ("a", "b"),
+        elements: Sequence[str] = ("x", "y"),
+        seconds: float = 20,
+    ):
+        self.family, self.page, self.mark = family, "", Markup("")
+        self.said: list[str] = []
+        self.words: list[str] = []
+        self.hints: list[str] = []
+        self.answered: tuple = ()
+        if not callable(rule):
+            self.said.append(f"Pass the function itself, as in Workshop({family!r}, {find(family).rule}).")
+            return
+        try:
+            with captured() as output:
+                if said := "" if isinstance(rule, type) else misfit(find(family), rule):
+                    self.said.append(said)
+                else:
+                    self.judge(self.version(rule), replicas, elements, seconds)
+        except KeyboardInterrupt as error:
+            busy = plot(getattr(error, "schedule", ()))
+            why = f"The search was interrupted, so nothing else is known. It was trying: {busy}."
+            self.said.append(str(Found(None, getattr(error, "done", 0), (), f"{why} {LOOP}")))
+        except ScheduleError as error:
+            self.said.append(str(error))
+        if output.getvalue().strip():
+            self.said.append(printed(output.getvalue()))
+        if elsewhere(rule):
+            self.said.append(f"(This cell does not define `{rule.__name__}`: the one from another cell was tested.)")
+
+    def version(self, rule: Callable) -> type:
+        """Return the class to test: `rule` if it is one, or else the data type with this function as its rule."""
+        family = find(self.family)
+
+        def kept(*arguments: Any) -> Any:
+            self.answered = (rule(*arguments),)
+            return self.answered[0]
+
+        return rule if isinstance(rule, type) else type(YOURS, (family.base,), {family.rule: kept})
+
+    def judge(self, version: type, replicas: Sequence[str], elements: Sequence[str], seconds: float) -> None:
+        """Report how many cases pass, then the result of the search, with a player of the counterexample."""
+        with meanwhile(self.said, "Running the tests …"), captured():  # the search reports what a rule prints
+            cases = answers(self.family, version)
+        failing = [case["check"] for case in cases if not case["passed"]]
+        if cases:
+            self.said.append(f"{len(cases) - len(failing)} of {len(cases)} tests pass.")
+        if any(case["actual"] == LATE for case in cases):
+            seconds = min(seconds, 3)  # it does not end there either
+        with meanwhile(self.said, "Now searching for a counterexample …") as progress:
+            found = seek(self.family, version, replicas, elements, seconds, progress)
+        found = found._replace(note=found.note.replace(MEANT, ""))  # here it is no question what a class should do
+        stopped = found.error and found.schedule is not None  # at a time limit there is no schedule
+        if stopped and not found.line:  # our code failed, because of what the rule returned
+            because = [f", after your function returned {short(one)}" for one in self.answered if one is not None]
+            found = found._replace(error="".join([found.error, *because]))
+        if found.schedule and not found.error and cases and not failing:
+            self.said[-1] += " But tests do not try everything."
+        self.said += found.summary()
+        family = find(self.family)
+        right = found.schedule is None and not found.error and not failing
+        self.mark = solved("rule" if family.knows(version) else self.family, now=right)
+        if found.schedule is not None and family.knows(version):
+            long = next(stories(family, found.replicas, elements))
+            wrong = found.error or faults(family, version, found.schedule, found.replicas)
+            self.hints = hints(self.family, wrong, lambda: faults(family, version, long, found.replicas))
+        if found.error:
+            return
+        if found.schedule is None:
+            self.said[-1] = f"✓ Solved. {found}" if right else f"{found} But it fails the test “{failing[0]}”."
+            return
+        beside = [] if family.telling else ["fixed"]
+        name = "yours" if family.knows(version) else version.__name__
+        versions = {name: version} | {other: other for other in beside}
+        player = Player(self.family, found.schedule, replicas, versions, end=True, graph="offered")
+        self.page, self.words = player.html(), player.words()
+        if any(family.roles(event).get("timestamp") == 0 for event in found.schedule):
+            self.said.append("(A phone whose clock was never set says time 0.)")
+
+    def _repr_mimebundle_(self, **_: Any) -> dict[str, str]:
+        page = paragraphs(self.said) + folded(self.hints) + Markup(self.page) + self.mark
+        return {"text/html": page, "text/plain": "\n".join(self.said + self.words)}
