@@ -58,28 +58,28 @@ fuzz: $(STAMP) ## Test with random input and classes for some minutes
 	@$(BIN) -m pytest -n 2 tests/test_fuzz.py --hypothesis-profile=fuzz $(ARGS_ALL)
 
 site: $(SITE) ## Write the whole course as a web site into build/site; needs npm
-	@$(BIN) binder/website.py build/site
+	@$(BIN) -m binder.site.build build/site
 
 handouts: $(STAMP) ## Write only its pages, into build/handouts
-	@$(BIN) binder/handouts.py build/handouts
+	@$(BIN) -m binder.site.handouts build/handouts
 
 slides: $(STAMP) ## Write slides and notes for two classes; ARGS=https://… is where students open the lessons
-	@$(BIN) binder/slides.py build/slides $(ARGS)
+	@$(BIN) -m binder.slides.build build/slides $(ARGS)
 
 worksheets: $(STAMP) ## Write a sheet to print for each lesson, and the answers; ARGS=letter for US paper
-	@$(BIN) binder/worksheets.py build/worksheets $(ARGS)
+	@$(BIN) -m binder.worksheets.build build/worksheets $(ARGS)
 
 links: ## Print the links that open the lessons on Binder; with ARGS=https://…, on that JupyterHub too
-	@$(PYTHON) binder/links.py $(ARGS_ALL)
+	@$(PYTHON) -m binder.shared.links $(ARGS_ALL)
 
 notebooks: $(STAMP) ## Execute every notebook again, in place
 	@$(BIN) -m tests.notebooks.execute $(ARGS_ALL)
 
 bench: $(STAMP) ## Compare costs, and write them into tests/README.md
-	@$(BIN) -m tests.benchmark $(ARGS_ALL)
+	@$(BIN) -m tests.tools.benchmark $(ARGS_ALL)
 
 mutants: $(STAMP) ## Mutation testing: print small faults that no test notices
-	@PYTHONHASHSEED=1 $(BIN) -m tests.mutants $(ARGS_ALL)
+	@PYTHONHASHSEED=1 $(BIN) -m tests.tools.mutants $(ARGS_ALL)
 
 check: $(STAMP) ## Check every version against the published cases
 	@$(BIN) -m crdtviz check $(ARGS_ALL)

@@ -1,7 +1,7 @@
 # For conda users, in place of make's .venv:
 #   conda env create -f environment.yml && conda activate crdtviz
 #   pip install --no-deps -e . && crdtviz lab notebooks
-# The versions are those of pyproject.toml; tests/test_setup.py fails when they disagree.
+# The versions are those of pyproject.toml; tests/project/test_setup.py fails when they disagree.
 name: crdtviz
 channels:
   - conda-forge

@@ -1,5 +1,5 @@
 # What Binder installs: what the notebooks need, without the tools of the tests.
-# The versions are those of pyproject.toml; tests/test_setup.py fails when they disagree.
+# The versions are those of pyproject.toml; tests/project/test_setup.py fails when they disagree.
 name: crdtviz
 channels:
   - conda-forge

@@ -19,7 +19,7 @@ from crdtviz.pictures.player import Player
 from crdtviz.records import RECORDS, fixtures
 from crdtviz.schedules.reading import named_replicas, read_schedule, show_schedule
 from crdtviz.widgets.workshop import Workshop
-from tests.test_user_classes import Hostile
+from tests.search.test_user_classes import Hostile
 
 # an interrupt may come while Hypothesis listens to the garbage collector: it is lost there, and comes again
 pytestmark = pytest.mark.filterwarnings("ignore:Exception ignored")

@@ -12,13 +12,12 @@ from tests.notebooks.execute import NOTEBOOKS
 
 pytestmark = pytest.mark.slow
 LESSONS = sorted(path.stem for path in NOTEBOOKS.glob("*.ipynb"))
-TOOL = NOTEBOOKS.parent / "binder" / "handouts.py"
 
 
 @pytest.fixture(scope="session")
 def site(tmp_path_factory):
     folder = tmp_path_factory.mktemp("site") / "handouts"
-    done = subprocess.run([sys.executable, str(TOOL), str(folder)], capture_output=True, text=True)
+    done = subprocess.run([sys.executable, "-m", "binder.site.handouts", str(folder)], capture_output=True, text=True)
     assert done.returncode == 0, done.stderr
     return folder
 

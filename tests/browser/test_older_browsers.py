@@ -12,7 +12,7 @@ from tests import REPOSITORY
 from tests.browser.test_player import ASK, STORY, story
 
 THEMES = Path(sys.prefix, "share", "jupyter", "lab", "themes", "@jupyterlab")
-HANDOUT = (REPOSITORY / "binder" / "handout.html.j2").read_text(encoding="utf-8")
+HANDOUT = (REPOSITORY / "binder" / "site" / "handout.html.j2").read_text(encoding="utf-8")
 BODY = "<style>body{color:var(--jp-ui-font-color1);background:var(--jp-layout-color0)}</style>"
 PLACES = {  # where a player stands: the style of the page around it
     theme: f"<style>{(THEMES / f'theme-{theme}-extension' / 'index.css').read_text(encoding='utf-8')}</style>{BODY}"

@@ -30,7 +30,7 @@ class Quiet(SimpleHTTPRequestHandler):
 
 
 def build(folder: Path) -> Path:
-    command = [sys.executable, "binder/website.py", str(folder)]
+    command = [sys.executable, "-m", "binder.site.build", str(folder)]
     done = subprocess.run(command, cwd=REPOSITORY, capture_output=True, text=True)
     assert done.returncode == 0, done.stderr
     return folder

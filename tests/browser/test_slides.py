@@ -7,8 +7,6 @@ import sys
 import pytest
 from playwright.sync_api import expect
 
-from tests import REPOSITORY
-
 pytestmark = pytest.mark.slow
 CLASSES = ("class-1", "class-2")
 LEGIBLE = 1 / 29  # of the screen's height: the smallest text that is to be read
@@ -27,9 +25,10 @@ SMALLEST = """() => Math.min(...[...document.querySelectorAll(
 @pytest.fixture(scope="module")
 def folder(tmp_path_factory):
     made = tmp_path_factory.mktemp("slides")
-    tool = REPOSITORY / "binder" / "slides.py"
     done = subprocess.run(
-        [sys.executable, str(tool), str(made), "https://example.edu/~course/crdts/"], capture_output=True, text=True
+        [sys.executable, "-m", "binder.slides.build", str(made), "https://example.edu/~course/crdts/"],
+        capture_output=True,
+        text=True,
     )
     assert done.returncode == 0, done.stderr
     return made

@@ -7,8 +7,8 @@ import sys
 
 import pytest
 
+from tests.binder.test_worksheets import LESSONS, TOOL
 from tests.browser.conftest import CHROMIUM
-from tests.notebooks.test_worksheets import LESSONS, TOOL
 
 pytestmark = pytest.mark.slow
 
@@ -16,7 +16,7 @@ pytestmark = pytest.mark.slow
 @pytest.fixture(scope="module", params=["a4", "letter"])
 def folder(chromium, tmp_path_factory, request):
     folder = tmp_path_factory.mktemp(request.param)
-    command = [sys.executable, str(TOOL), str(folder), request.param]
+    command = [sys.executable, "-m", TOOL, str(folder), request.param]
     subprocess.run(command, check=True, env=os.environ | {"CHROMIUM": str(CHROMIUM)})
     return folder
 

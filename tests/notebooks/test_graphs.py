@@ -8,8 +8,8 @@ import pytest
 from crdtviz import draw_merge_graph, merge_graph
 from crdtviz.pictures.graphs.captions import captions
 from crdtviz.pictures.graphs.model import StateGraph
-from tests.graphs.test_model import taken
 from tests.notebooks.test_lessons import LESSONS
+from tests.pictures.graphs.test_model import taken
 
 
 def on_main_path(path, code):

@@ -14,7 +14,7 @@ from crdtviz.runs.trace import Trace, copied, following, play
 from crdtviz.types import FAMILIES, find
 from crdtviz.types.family import joined
 from tests.meaning import EVENTS, History, possible
-from tests.test_runs import NAMES, at_random
+from tests.runs.test_runs import NAMES, at_random
 
 VALUES = ["red", "blue"]  # equal ones as well
 each_family = pytest.mark.parametrize("family", EVENTS)

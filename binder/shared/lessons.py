@@ -1,0 +1,147 @@
+"""Read the main path of a lesson: its sections, with their text, questions, programs and results, in order.
+
+Slides and worksheets are made from it, so that nothing is written twice.
+"""
+
+from __future__ import annotations
+
+import ast
+import re
+from contextlib import redirect_stdout
+from functools import cache
+from io import StringIO
+from typing import Any, NamedTuple
+
+import nbformat
+
+from crdtviz import Player
+from crdtviz.base.words import capitalized
+from crdtviz.pictures.player.quiz import questions
+
+from .links import ROOT
+
+EXERCISES = "nbval-ignore-output"  # the tag of cells in which learners write or play
+# What answers a question: folded text, as (summary, answer), and sentences that tell how an earlier question ends.
+FOLDED = re.compile(r"<details><summary>(.*?)</summary>(.*?)</details>", re.DOTALL)
+SPOILER = re.compile(r'<span class="spoiler">(.*?)</span> ?', re.DOTALL)
+
+
+class Piece(NamedTuple):
+    """A part of a section.
+
+    kind: "text" (Markdown), "question" (with a schedule, as for a Player), "quiz", "exercise" (a cell to change) or
+        "result" (a cell to read, and what it shows).
+    text: the Markdown text, the name of the question, or the code.
+    code: the code of the cell, or "". A cell can ask several questions.
+    html: what the cell shows, as stored in the notebook: a page, or "".
+    """
+
+    kind: str
+    text: str
+    code: str = ""
+    html: str = ""
+
+
+class Section(NamedTuple):
+    """A section of a lesson: its heading ("" before the first one), and its pieces."""
+
+    heading: str
+    pieces: list[Piece]
+
+
+class Lesson(NamedTuple):
+    """The main path of a lesson, up to "Further on".
+
+    remember: its last paragraphs, which say what to take away.
+    """
+
+    name: str
+    title: str
+    sections: list[Section]
+    remember: str
+
+
+def spoilers(text: str) -> str:
+    """Return the marked sentences of a text; where only a part of a sentence is marked, its whole paragraph."""
+    told = []
+    for paragraph in text.split("\n\n"):
+        if marked := " ".join(SPOILER.findall(paragraph)):
+            told.append(marked if marked[-1] in ".?!”" else SPOILER.sub(r"\1 ", paragraph))
+    return "\n\n".join(told)
+
+
+def without_clicks(text: str) -> str:
+    """Return a text without what to click, for paper and slides: "Click step 4: who has it?" becomes "Who has it?"."""
+    text = re.sub(r"\b(?:Click|Look at) [^.:]*: (\w)", lambda found: found[1].upper(), text)
+    text = re.sub(r"\bPress \*\*Next\*\* until", "Go on until", text).removesuffix(" Try it:")
+    return re.sub(r" ?\b(?:Click|Look at|Tap) (?:[^.:`]|`[^`]*`)*\.(?= |$)", "", text, flags=re.M).strip()
+
+
+def options(asked: dict[str, Any]) -> list[dict[str, Any]]:
+    """Return the answers to a question: each with its letter, its box, the reply, and whether it is right."""
+    boxes = asked.get("boxes") or [""] * len(asked["options"])
+    return [
+        {"letter": letter, "text": text, "box": box, "right": said.startswith("Correct.")}
+        | {"reply": without_clicks(said.removeprefix("Correct."))}
+        for letter, (text, said), box in zip("ABCDEFGH", asked["options"], boxes)
+    ]
+
+
+def cause(player: Player) -> str:
+    """Return why the last screen of a question is wrong, or ""."""
+    return capitalized(player.verdict(player.traces[0], len(player.schedule)).cause)
+
+
+def pieces(cell: Any) -> list[Piece]:
+    """Return the pieces of a code cell: each of its questions, or the cell itself."""
+    code = cell.source
+    html = "".join(output["data"].get("text/html", "") for output in cell.outputs if "data" in output)
+    asked = [name for name in re.findall(r'"([^"\n]+)"', code) if name in questions()]
+    if asked:
+        return [Piece("question" if "schedule" in questions()[name] else "quiz", name, code, html) for name in asked]
+    return [Piece("exercise" if EXERCISES in cell.metadata.get("tags", []) else "result", code, code, html)]
+
+
+def run(code: str) -> Any:
+    """Run the code of a cell, and return the value of its last line, such as a Player."""
+    *before, last = ast.parse(code).body
+    names: dict[str, Any] = {}
+    exec(compile(ast.Module(before, []), "lesson", "exec"), names)
+    return eval(compile(ast.Expression(last.value), "lesson", "eval"), names) if isinstance(last, ast.Expr) else None
+
+
+def printed(code: str) -> str:
+    """Run the code of a cell, and return what it prints."""
+    with redirect_stdout(StringIO()) as out:
+        run(code)
+    return out.getvalue().strip()
+
+
+@cache
+def lesson(name: str) -> Lesson:
+    """Return the main path of a lesson, such as `01_lww_element_set`."""
+    notebook = nbformat.read(ROOT / "notebooks" / f"{name}.ipynb", as_version=4)
+    title, remember, sections = "", "", [Section("", [])]
+    for cell in notebook.cells:
+        if cell.cell_type == "code":
+            sections[-1].pieces.extend(pieces(cell))
+            continue
+        for part in re.split(r"^(?=#{1,2} )", cell.source, flags=re.M):
+            first, _, rest = part.partition("\n")
+            if first == "## Further on":
+                return Lesson(name, title, sections, remember)
+            if first.startswith("# "):
+                title, part = first[2:], rest
+            elif first.startswith("## "):
+                sections.append(Section(first[3:], []))
+                part = rest
+            part, found, says = part.partition("**Remember.**")
+            remember = says.strip() if found else remember
+            if part.strip():
+                sections[-1].pieces.append(Piece("text", part.strip()))
+    return Lesson(name, title, sections, remember)
+
+
+def alone(page: str) -> str:
+    """Return the result of a cell for a page that has no README next to it."""
+    return page.replace('<a href="../README.md">README</a>', "README")

@@ -1,0 +1,118 @@
+"""Write the whole course as a web site: a start page, the pages of handouts.py, and live notebooks.
+
+python -m binder.site.build build/site
+
+Any web server can serve the folder, under any address.
+"""
+
+from __future__ import annotations
+
+import shutil
+import sys
+import tempfile
+from pathlib import Path
+from typing import Any
+
+import nbformat
+from jinja2 import Environment, FileSystemLoader
+from markupsafe import Markup
+
+from crdtviz import Player
+from crdtviz.pictures.colours import REPLICAS
+from crdtviz.pictures.player.quiz import questions
+
+from ..shared import PAGE_STYLE
+from ..shared.lessons import alone
+from ..shared.links import LESSONS, ROOT, remote
+from . import handouts
+from .browser_python import TOOLS
+from .jupyterlite import add_notebooks
+
+HERE = Path(__file__).parent
+PAGES = Environment(loader=FileSystemLoader(HERE), autoescape=True, trim_blocks=True)
+
+
+class Usual:
+    """The shopping list that most people would write first."""
+
+    def __init__(self, me: str, members: list[str]):
+        self.items: set[str] = set()
+
+    def add(self, item: str) -> None:
+        self.items.add(item)
+
+    def rem(self, item: str) -> None:
+        self.items.discard(item)
+
+    def merge(self, source: Usual) -> None:
+        self.items |= source.items
+
+    def view(self) -> list[str]:
+        return sorted(self.items)
+
+
+COMES_BACK = """
+add phone milk
+merge phone tablet
+rem phone milk
+merge tablet phone
+merge phone tablet
+"""
+
+
+def phones(name: str) -> dict[str, Any]:
+    """Return what the replicas of a lesson's first scene show before its last event, which a question is about."""
+    source = (ROOT / "notebooks" / f"{name}.ipynb").read_text(encoding="utf-8")
+    scenes = [key for key, asked in questions().items() if "schedule" in asked and f'ask=\\"{key}\\"' in source]
+    if not scenes:
+        return {"yours": ["?"], "right": ["?"]}
+    trace = Player(ask=scenes[0]).traces[0]
+    return {replica: trace.view(len(trace) - 1, replica) for replica in trace.replicas}
+
+
+def write_start_page(folder: Path) -> None:
+    """Write index.html, with a player and a picture of each lesson."""
+    table = nbformat.read(ROOT / "notebooks" / "00_start_here.ipynb", as_version=4).cells[-1].source
+    rows = [row.strip("| ").split(" | ") for row in table.splitlines() if ".ipynb" in row]
+    situations = {"00_start_here": "two phones share a shopping list"}
+    situations |= {link.partition("(")[2].removesuffix(".ipynb)"): situation for link, situation in rows}
+    lessons = []
+    for name in LESSONS:
+        title = handouts.title_of(nbformat.read(ROOT / "notebooks" / f"{name}.ipynb", as_version=4))
+        lessons.append({"name": name, "title": title, "situation": situations.get(name), "phones": phones(name)})
+    player = Player(
+        "or_set",
+        COMES_BACK,
+        ["phone", "tablet"],
+        {"a usual program": Usual, "a correct one": "fixed"},
+        explain="faults",
+    )
+    css = Markup(PAGE_STYLE.read_text(encoding="utf-8"))
+    page = PAGES.get_template("start.html.j2").render(
+        css=css, lessons=lessons, player=Markup(alone(player.html())), link=link, colours=REPLICAS
+    )
+    (folder / "index.html").write_text(page, encoding="utf-8")
+
+
+def link(path: str, text: str) -> Markup:
+    """Return a link to a file of the project, or the file's name if this clone has no public address."""
+    if not (address := remote()):
+        return Markup("{} (<code>{}</code> in the project)").format(text, path)
+    return Markup('<a href="{}/blob/HEAD/{}">{}</a>').format(address, path, text)
+
+
+def main(folder: Path) -> None:
+    """Write the site into `folder`, in place of what is there."""
+    if not TOOLS.exists() or not shutil.which("npm"):
+        sys.exit("site: this needs npm, which comes with Node.js, and the packages that `make site` installs")
+    shutil.rmtree(folder, ignore_errors=True)
+    handouts.main(folder, live=True)
+    write_start_page(folder)
+    with tempfile.TemporaryDirectory() as work:
+        add_notebooks(folder.resolve() / "live", Path(work))
+    size = sum(path.stat().st_size for path in folder.rglob("*") if path.is_file())
+    print(f"The site is in {folder}: {size / 1e6:.0f} MB")
+
+
+if __name__ == "__main__":
+    main(Path(sys.argv[1]))

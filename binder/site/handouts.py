@@ -1,0 +1,80 @@
+"""Write each notebook as a page that needs no kernel, JavaScript or network, and an index of them.
+
+python -m binder.site.handouts build/handouts
+"""
+
+from __future__ import annotations
+
+import re
+import sys
+from pathlib import Path
+
+import nbformat
+from nbconvert import HTMLExporter
+from nbformat.v4 import new_markdown_cell, new_notebook
+
+from ..shared import PAGE_STYLE
+from ..shared.lessons import alone, spoilers
+from ..shared.links import LESSONS, ROOT, on_binder, remote
+
+INDEX = """# Why replicated data goes wrong
+
+These pages work on a phone, without a network, and on paper. [Start here](00_start_here.ipynb): it takes 10 minutes.
+"""
+
+
+def title_of(notebook: nbformat.NotebookNode) -> str:
+    """Return the title of a lesson: its first line."""
+    return notebook.cells[0].source.partition("\n")[0].removeprefix("# ")
+
+
+def mark_questions(notebook: nbformat.NotebookNode) -> None:
+    """Mark the pictures that answer a question in the text: a folded answer follows them. The mark is their heading."""
+    heading = ""
+    for cell, after in zip(notebook.cells, notebook.cells[1:]):
+        if cell.cell_type == "markdown":
+            heading = (re.findall(r"^#+ (.*)", cell.source, flags=re.M) or [heading])[-1]
+        elif after.source.startswith("<details>"):
+            cell.metadata["answers"] = heading
+
+
+def press(found: re.Match[str]) -> str:
+    return "Press" if found[1] == "C" else "press"
+
+
+def for_touch(text: str) -> str:
+    """Return the text of a lesson for the live notebooks: a ▶ at each cell, no Ctrl key, and what you write is kept."""
+    text = re.sub(r"(\*+)Ctrl\+Enter\1( \(or ▶ at the top\)| or ▶)?", "**▶**", text)
+    text = re.sub(r"([Cc])lick into (?:it|its cell|the cell(?: below)?),? and press", press, text)
+    text = text.replace("Save the notebook (*Ctrl+S*) to keep it.", "This browser keeps it, and what you write.")
+    return text.replace("*Ctrl+Z* takes back what you typed.", "*Reset lesson* brings back the original.")
+
+
+FILTERS = {"alone": alone, "spoilers": spoilers}
+
+
+def main(folder: Path, live: bool = False) -> None:
+    """Write all pages into `folder`. They link to the `live` notebooks next to them, or to Binder if this clone has a
+    public address.
+    """
+    folder.mkdir(parents=True, exist_ok=True)
+    exporter = HTMLExporter(template_file=str(Path(__file__).with_name("handout.html.j2")), filters=FILTERS)
+    pages = {name: nbformat.read(ROOT / "notebooks" / f"{name}.ipynb", as_version=4) for name in LESSONS}
+    _, lessons = pages["00_start_here"].cells[-1].source.split("## The lessons\n")
+    pages["index"] = new_notebook(cells=[new_markdown_cell(INDEX + lessons)])
+    address, css = remote(), PAGE_STYLE.read_text(encoding="utf-8")
+    for name, notebook in pages.items():
+        about = {"name": name, "title": title_of(notebook), "css": css, "binder": address and on_binder(address, name)}
+        about["live"] = f"live/notebooks/index.html?path={name}.ipynb" if live else ""
+        mark_questions(notebook)
+        for cell in notebook.cells:
+            if live:  # here, a button opens the cell
+                cell.source = for_touch(cell.source).replace("▶", "▶ Run this part live")
+        page, _ = exporter.from_notebook_node(notebook, resources={"handout": about})
+        page = re.sub('(<div class="[^"]*highlight[^"]*"><pre)>', r'\1 tabindex="0">', page)  # keys can scroll it
+        (folder / f"{name}.html").write_text(page, encoding="utf-8")
+    print(f"{len(LESSONS)} lessons, and index.html, are in {folder}")
+
+
+if __name__ == "__main__":
+    main(Path(sys.argv[1]))

@@ -1,0 +1,127 @@
+"""Build the live notebooks of the web site with JupyterLite, which is JupyterLab in the browser."""
+
+from __future__ import annotations
+
+import gzip
+import json
+import os
+import re
+import shutil
+import sys
+from hashlib import sha256
+from pathlib import Path
+
+import nbformat
+
+from ..shared.links import LESSONS, ROOT
+from .browser_python import START, TOOLS, add_python, run
+from .handouts import for_touch
+
+sys.path.append(str(TOOLS))
+OURS = Path(__file__).with_name("live")
+# What the kernel in the browser says of itself. With other metadata, a notebook would count as changed once it is
+# open. It would then be saved, and the learner's copy would hide the published one.
+KERNEL_METADATA = {
+    "kernelspec": {"name": "python", "display_name": "Python (Pyodide)", "language": "python"},
+    "language_info": {
+        "codemirror_mode": {"name": "python", "version": 3},
+        "file_extension": ".py",
+        "mimetype": "text/x-python",
+        "name": "python",
+        "nbconvert_exporter": "python",
+        "pygments_lexer": "ipython3",
+        "version": "3.8",
+    },
+}
+# Jupyter's libraries for diagrams, charts and terminals, and fonts for old browsers: no lesson uses them.
+UNUSED, OLD = re.compile("chevrotain|cytoscape|dagre|vega|xterm"), (".eot", ".svg", ".ttf")
+PACKED = (".css", ".ipynb", ".js", ".json", ".mjs", ".wasm")  # as TYPES in unpack.js
+# JupyterLite reads its settings from every index.html on the way; this one only leads back.
+INDEX = """\
+<script id="jupyter-config-data" type="application/json" data-jupyter-lite-root=".">{}</script>
+<meta http-equiv="refresh" content="0;url=../index.html">
+"""
+
+
+def add_lessons(folder: Path) -> dict[str, str]:
+    """Write the notebooks as JupyterLite wants them. Return a code for the text of each, its edition."""
+    folder.mkdir(parents=True)
+    editions = {}
+    for name in LESSONS:
+        # nbformat joins lines of text, which JupyterLite would show with commas between them
+        notebook = nbformat.read(ROOT / "notebooks" / f"{name}.ipynb", as_version=4)
+        texts = []
+        for cell in notebook.cells:
+            cell.source = for_touch(cell.source)
+            texts += [cell.source, *(str(one.get("data", one).get("text/plain")) for one in cell.get("outputs", []))]
+            cell.metadata.deletable = False  # a key pressed in the wrong place would be enough
+            cell.metadata.editable = cell.cell_type == "code"
+            if cell.cell_type == "code":
+                cell.metadata.trusted = True  # shows saved players before Python is there
+                if "remove-input" in cell.metadata.get("tags", []):
+                    cell.metadata.jupyter = {"source_hidden": True}
+        editions[name] = sha256("\n".join(texts).encode()).hexdigest()[:12]
+        notebook.metadata = KERNEL_METADATA | {"lesson": editions[name]}
+        (folder / f"{name}.ipynb").write_text(json.dumps(notebook, ensure_ascii=False), encoding="utf-8")
+    return editions
+
+
+def add_notebooks(folder: Path, work: Path) -> None:
+    """Build JupyterLite with the lessons into `folder`."""
+    add_python(work / "static" / "pyodide", work)
+    editions = add_lessons(work / "contents")
+    settings = json.loads((ROOT / "binder/labconfig/default_setting_overrides.json").read_text())
+    settings["@jupyterlab/apputils-extension:themes"] = {"adaptive-theme": True}
+    settings["@jupyterlab/notebook-extension:tracker"] |= {
+        "showEditorForReadOnlyMarkdown": False,
+        "codeCellConfig": {"lineWrap": True},  # on a phone, nothing shows that a line goes on
+    }
+    (work / "overrides.json").write_text(json.dumps(settings))
+    kernel = {"@jupyterlite/pyodide-kernel-extension:kernel": {"loadPyodideOptions": {"packages": START}}}
+    config = {"exposeAppInBrowser": "true", "litePluginSettings": kernel, "lessons": json.dumps(editions)}
+    (work / "jupyter-lite.json").write_text(json.dumps({"jupyter-config-data": config}))
+    extensions = [Path(sys.prefix) / "share/jupyter/labextensions/@jupyter-widgets/jupyterlab-manager"]
+    extensions += [TOOLS / "share/jupyter/labextensions/@jupyterlite/pyodide-kernel-extension"]
+    options = ["--apps=notebooks", "--no-sourcemaps", "--no-unused-shared-packages", "--ignore-sys-prefix"]
+    options += [f"--LiteBuildConfig.federated_extensions={path}" for path in extensions]
+    options += ["--contents=contents", "--lite-dir=.", f"--output-dir={folder}"]
+    environment = os.environ | {"PYTHONPATH": str(TOOLS), "SOURCE_DATE_EPOCH": "315532800"}
+    run(sys.executable, "-m", "jupyterlite_core", "build", *options, cwd=work, env=environment)
+    add_our_part(folder)
+    pack(folder)
+
+
+def add_our_part(folder: Path) -> None:
+    """Add the scripts in live/, and load them in JupyterLite's page."""
+    for path in OURS.iterdir():
+        if path.name != "unpack.js":
+            shutil.copy(path, folder)
+    worker = folder / "service-worker.js"
+    worker.write_text((OURS / "unpack.js").read_text() + worker.read_text())
+    (folder / "index.html").write_text(INDEX)
+    (folder / "static" / "favicons").mkdir()
+    for name in ("favicon-notebook.ico", "favicon-busy-1.ico"):  # JupyterLite asks for them, but does not have them
+        shutil.copy(folder / "notebooks" / "favicon.ico", folder / "static" / "favicons" / name)
+    head = '<link rel="icon" href="favicon.ico"><link rel="stylesheet" href="../live.css">'
+    changes = {
+        "</head>": f'{head}<script type="module" src="../live.js"></script></head>',
+        "Loading JupyterLite...": "",
+        'rel="preload"': 'rel="later"',
+        "await import(": "await import('../first.js'); await import(",
+    }
+    page = folder / "notebooks" / "index.html"
+    text = page.read_text()
+    for old, new in changes.items():
+        assert text.count(old) == 1, f"JupyterLite's page has changed: {old}"
+        text = text.replace(old, new)
+    page.write_text(text)
+
+
+def pack(folder: Path) -> None:
+    """Leave out what no lesson uses, and add a compressed copy of each text and program: see unpack.js."""
+    for path in [path for path in folder.rglob("*") if path.is_file() and path.name != "service-worker.js"]:
+        large = path.match("build/[0-9]*.js") and path.stat().st_size > 200_000
+        if path.suffix in OLD or large and UNUSED.search(path.read_text()):
+            path.unlink()
+        elif path.suffix in PACKED:
+            path.with_name(f"{path.name}.packed").write_bytes(gzip.compress(path.read_bytes(), mtime=0))

@@ -1,0 +1,1 @@
+"""What building the package needs besides pyproject.toml."""

@@ -1,0 +1,191 @@
+"""Write a worksheet for each lesson, to print and write on, and a page with all answers for the teacher.
+
+python -m binder.worksheets.build build/worksheets         # with PDFs for A4, if there is a Chromium
+python -m binder.worksheets.build build/worksheets letter  # with PDFs for US Letter
+"""
+
+from __future__ import annotations
+
+import ast
+import re
+import sys
+from pathlib import Path
+from typing import Any
+
+from jinja2 import Environment, FileSystemLoader
+from markupsafe import Markup
+from nbconvert.filters import markdown2html
+
+from crdtviz import Player
+from crdtviz.base.words import short, shown
+from crdtviz.pictures.player.quiz import questions
+from crdtviz.runs.trace import Trace
+from crdtviz.widgets.exercises import EXERCISES
+
+from ..shared import PAGE_STYLE
+from ..shared.lessons import FOLDED, SPOILER, Lesson, Piece, cause, lesson, options, printed, run, spoilers
+from ..shared.links import LESSONS
+from .pdfs import write_pdfs
+
+HERE = Path(__file__).parent
+PAGES = Environment(loader=FileSystemLoader(HERE), autoescape=True, trim_blocks=True, lstrip_blocks=True)
+PAGES.filters["markdown"] = lambda text: Markup(markdown2html(text))
+TAUGHT = [name for name in LESSONS if "01" <= name[:2] <= "05"]  # 00 and 06 need a screen
+PAPERS = {"a4": "A4", "letter": "Letter"}
+
+ON_SCREEN = re.compile(r"▶|\b(?:click|press|tap)\b", re.IGNORECASE)
+Part = dict[str, Any]  # a part of a worksheet: its kind, and what the templates show of it
+
+
+def on_paper(text: str) -> str:
+    """Return a text of a lesson without what makes sense only on a screen: links, the list of exercises, and how to run
+    a cell.
+    """
+    text = re.sub(r"\[[^]]*\]\((\d\d)_\w+\.ipynb\)", r"lesson \1", text)
+    text = text.replace(" in the cell", "").replace("The cell has", "Here is")
+    code_or_prose = re.split(r"(```.*?```)", text, flags=re.DOTALL)
+    for place in range(0, len(code_or_prose), 2):
+        code_or_prose[place] = "\n\n".join(map(paragraph, code_or_prose[place].split("\n\n")))
+    return "".join(code_or_prose).strip()
+
+
+def paragraph(text: str) -> str:
+    """Return a paragraph up to where it tells what to press, and the remarks in brackets after that."""
+    if text.startswith("**To do:**"):
+        return ""
+    sentences = re.split(r"(?<=[.?!)]) +", re.sub(r"^\*Lesson \d+ of \d+, \d+ minutes\. ", "*", text))
+    end = next((place for place, one in enumerate(sentences) if ON_SCREEN.search(one)), len(sentences))
+    return " ".join([*sentences[:end], *(one for one in sentences[end:] if one.startswith("("))])
+
+
+def steps(player: Player, trace: Trace, covered: int) -> list[Part]:
+    """Return the steps of a run: what happens, and what each screen shows; from step `covered` on, as an answer."""
+    return [
+        {
+            "event": player.timeline.title(k),
+            "covered": k >= covered,
+            "screens": [screen(trace, k, name) for name in trace.replicas],
+        }
+        for k in range(1, len(trace) + 1)
+    ]
+
+
+def screen(trace: Trace, k: int, name: str) -> Part:
+    """Return what a replica shows after k events, what it should show if that differs, and whether event k was here."""
+    right = trace.screens[k][name][1]
+    return {
+        "shows": shown(trace.drawn(k, name)),
+        "should": shown(right) if name in trace.wrong(k) else "",
+        "here": trace.family.parties(trace.schedule[k - 1])[1] == name,
+    }
+
+
+def vote(piece: Piece, earlier: list[Any]) -> Part:
+    """Return a question about a run. Its steps are covered from the first one that shows a mistake, or that answers one
+    of the `earlier` questions, which are given by their schedules.
+    """
+    player = run(piece.code)
+    trace = player.traces[0]
+    answers = [k for k in range(1, len(trace)) if trace.wrong(k) or trace.schedule[:k] in earlier]
+    earlier.append(trace.schedule)
+    return {
+        "kind": "vote",
+        "question": player.ask["question"],
+        "options": options(player.ask),
+        "names": trace.replicas,
+        "steps": steps(player, trace, min([*answers, len(trace)])),
+        "cause": cause(player),
+    }
+
+
+def scene(piece: Piece) -> Part:
+    """Return a run of several versions: its steps, and what each version shows at the end."""
+    player = run(piece.code)
+    ends = [steps(player, trace, 0)[-1]["screens"] for trace in player.traces]
+    events = [player.timeline.title(k) for k in range(1, len(player.schedule) + 1)]
+    names = player.traces[0].replicas
+    return {"kind": "scene", "names": names, "events": events, "ends": [*zip(player.versions, ends)]}
+
+
+def exercise(piece: Piece) -> Part:
+    """Return an exercise: a rule to write, with the first try, or a table to complete."""
+    if found := re.search(r'Exercise\("(\w+)"', piece.code):
+        right = {check.given[0]: check.right for check in EXERCISES[found[1]]}
+        return {"kind": "table", "answer": shown(right)}
+    tried = next(node for node in ast.parse(piece.code).body if isinstance(node, ast.FunctionDef))
+    code = ast.get_source_segment(piece.code, tried) or ""
+    return {"kind": "rule", "first": code.partition("\n")[0], "tried": code, "lines": max(3, code.count("\n") + 1)}
+
+
+def fixed(solution: Part) -> list[str]:
+    """Return the lines of code in a solution."""
+    return "".join(re.findall(r"```python\n(.*?)```", solution["answer"], flags=re.DOTALL)).splitlines()
+
+
+def text_parts(text: str, before: str) -> list[Part]:
+    """Return a text of a lesson, and each folded answer in it as a question to answer in writing.
+
+    before: the kind of part that comes before it. After a rule to write or a scene, what is folded is its solution.
+    """
+    shut = FOLDED.findall(text)
+    told = spoilers(text)
+    text = on_paper(SPOILER.sub("", FOLDED.sub("", text)))
+    parts: list[Part] = [{"kind": "text", "text": text, "told": told}]
+    kind = "solution" if before in ("rule", "scene") else "why"
+    return parts * bool(text or told) + [{"kind": kind, "question": asked, "answer": said} for asked, said in shut]
+
+
+def worksheet(lesson: Lesson) -> list[Part]:
+    """Return the parts of a lesson's worksheet, in order. What is asked has a number."""
+    parts: list[Part] = []
+    earlier: list[Any] = []
+    for section in lesson.sections:
+        if any("BreakIt(" in piece.code for piece in section.pieces):  # it is played, not written
+            continue
+        if any("draw_merge_graph(" in piece.code for piece in section.pieces):  # it answers the question before it
+            continue
+        parts += [{"kind": "heading", "text": section.heading}] * bool(section.heading)
+        for piece in section.pieces:
+            if piece.kind == "text":
+                parts += text_parts(piece.text, parts[-1]["kind"] if parts else "")
+            elif piece.kind == "question":
+                parts.append(vote(piece, earlier))
+            elif piece.kind == "quiz":
+                asked = questions()[piece.text]
+                parts.append(asked | {"kind": "quiz", "options": options(asked)})
+            elif piece.kind == "exercise":
+                parts.append(exercise(piece))
+            else:
+                parts.append(scene(piece) if piece.html else {"kind": "printed", "text": printed(piece.code)})
+    for rule, solution in zip(parts, parts[1:]):
+        if (rule["kind"], solution["kind"]) == ("rule", "solution") and {*fixed(solution)} <= {
+            *rule["tried"].splitlines()
+        }:
+            rule["tried"] = ""  # it contains the whole fix
+    asked = [part for part in parts if part["kind"] in ("vote", "quiz", "why", "table", "rule", "scene")]
+    for number, part in enumerate(asked, 1):
+        part["number"] = number
+    return parts
+
+
+def main(folder: Path, paper: str = "a4") -> None:
+    """Write all worksheets into `folder`, and answers.html; as PDFs too, if there is a Chromium.
+
+    paper: "a4" or "letter", for the PDFs.
+    """
+    if paper.lower() not in PAPERS:
+        sys.exit(f"worksheets: {short(paper)} is no paper size here; write ARGS=letter, or nothing for A4")
+    folder.mkdir(parents=True, exist_ok=True)
+    css = Markup("\n".join(file.read_text(encoding="utf-8") for file in (PAGE_STYLE, HERE / "worksheet.css")))
+    lessons = [{"name": name, "lesson": lesson(name), "parts": worksheet(lesson(name))} for name in TAUGHT]
+    pages = {one["name"]: PAGES.get_template("worksheet.html.j2").render(one, css=css) for one in lessons}
+    pages["answers"] = PAGES.get_template("answers.html.j2").render(lessons=lessons, css=css)
+    for name, page in pages.items():
+        (folder / f"{name}.html").write_text(page, encoding="utf-8")
+        (folder / f"{name}.pdf").unlink(missing_ok=True)  # an old one would not match
+    print(f"{len(lessons)} worksheets, and answers.html for you, are in {folder}")
+    print(write_pdfs([folder / f"{name}.html" for name in pages], PAPERS[paper.lower()]))
+
+
+if __name__ == "__main__":
+    main(Path(sys.argv[1]), *sys.argv[2:3])

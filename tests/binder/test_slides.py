@@ -1,0 +1,75 @@
+"""The plan of the classes: it has all votes, it fits into 90 minutes, and each slide shows something of a lesson."""
+
+import re
+
+import pytest
+
+from binder.slides import build
+from crdtviz.base.errors import ScheduleError
+from crdtviz.pictures.player.quiz import questions
+from tests import says
+
+MINUTES = 90
+
+
+@pytest.fixture(scope="module")
+def classes():
+    """The slides of each class. An entry that refers to nothing raises an error here."""
+    return {name: build.slides(name, about["slides"]) for name, about in build.plan().items()}
+
+
+def test_every_vote_of_these_lessons_is_in_the_plan(classes):
+    planned = {slide["name"] for slides in classes.values() for slide in slides if "name" in slide}
+    lessons = [build.named(number) for number in ("01", "02", "04", "05")]
+    pieces = [piece for lesson in lessons for section in lesson.sections for piece in section.pieces]
+    votes = {piece.text for piece in pieces if piece.kind == "question"}
+    assert len(votes) >= 8 and votes <= planned
+
+
+def test_there_is_something_to_ask_everybody_whatever_they_chose():
+    for about in build.plan().values():
+        for entry in about["slides"]:
+            asked = questions().get(entry.get("vote"), {})
+            if "schedule" in asked:
+                assert {*entry["ask"]} == {option for option, _ in asked["options"]}, entry["vote"]
+                assert all(entry["ask"].values())
+
+
+def test_a_class_leaves_time_for_questions(classes):
+    for slides in classes.values():
+        assert sum(slide["minutes"] for slide in slides) <= MINUTES - 10
+        begins = [60 * int(hours) + int(minutes) for hours, minutes in (slide["clock"].split(":") for slide in slides)]
+        assert begins[0] == 0 and [*map(int.__sub__, begins[1:], begins)] == [s["minutes"] for s in slides[:-1]]
+
+
+def test_each_slide_shows_something_and_has_notes(classes):
+    for slide in [slide for slides in classes.values() for slide in slides]:
+        assert re.sub("<.*?>", "", slide["text"]).strip() or "question" in slide, slide["number"]
+        assert slide["notes"].strip(), slide["number"]
+
+
+def test_the_fix_is_not_on_the_slide_of_its_exercise(classes):
+    for slides in classes.values():
+        turns = [place for place, slide in enumerate(slides) if slide.get("turn") == "Your turn"]
+        assert len(turns) == 2
+        for place in turns:
+            assert "<pre" not in slides[place]["text"] and "<pre" in slides[place + 1]["text"]
+
+
+@pytest.mark.parametrize(
+    ("entry", "told"),
+    [
+        ({"vote": "who-sees-milc"}, "class-1, slide 1 … question … who-sees-milc … who-sees-milk"),
+        ({"lesson": "01", "scene": "The programme"}, "class-1, slide 1 … section … The programme … The program"),
+        ({"lesson": "1", "scene": ""}, "class-1, slide 1 … lesson … 01"),
+        ({"vote": "who-sees-milk", "ask": {"Ana": "Why?"}}, "class-1, slide 1 … answer … Ana … only Ana"),
+        ({"lesson": "01", "turn": "The program"}, "class-1, slide 1 … The program … exercise"),
+        ({"text": "Hello"}, "class-1, slide 1 … one of … title"),
+        ({"title": "Hello", "minutes": None}, "class-1, slide 1 … minutes"),
+    ],
+)
+def test_an_entry_that_cannot_be_shown_says_why(entry, told):
+    entry = {"minutes": 1} | entry
+    with pytest.raises(ScheduleError) as error:
+        build.slides("class-1", [{key: value for key, value in entry.items() if value is not None}])
+    assert says(str(error.value), told), error.value

@@ -1,0 +1,120 @@
+"""The worksheets ask all that a lesson asks, and answer nothing. The answers are on a page of their own."""
+
+import os
+import re
+import subprocess
+import sys
+from html import unescape
+
+import nbformat
+import pytest
+from markupsafe import Markup
+
+from crdtviz import Player
+from crdtviz.pictures.player.quiz import questions
+from tests.notebooks.execute import NOTEBOOKS
+
+LESSONS = sorted(path.stem for path in NOTEBOOKS.glob("0[1-5]_*.ipynb"))
+TOOL = "binder.worksheets.build"
+
+
+def run(folder, *arguments):
+    """Write the pages, without PDFs: no browser has this name."""
+    command = [sys.executable, "-m", TOOL, str(folder), *arguments]
+    return subprocess.run(command, capture_output=True, text=True, env=os.environ | {"CHROMIUM": "no-browser"})
+
+
+@pytest.fixture(scope="module")
+def pages(tmp_path_factory):
+    folder = tmp_path_factory.mktemp("worksheets")
+    done = run(folder)
+    assert done.returncode == 0, done.stderr
+    return {path.stem: path.read_text(encoding="utf-8").partition("</head>")[2] for path in folder.glob("*.html")}
+
+
+def words(text):
+    """The words of a page or of Markdown, without what formats them."""
+    return " ".join(re.sub("[*`]", "", Markup(text).striptags()).split())
+
+
+def main_path(name):
+    """The text and the code of a lesson up to "Further on"."""
+    cells = nbformat.read(NOTEBOOKS / f"{name}.ipynb", as_version=4).cells
+    text = "\n\n".join(cell.source for cell in cells if cell.cell_type == "markdown").partition("## Further on")[0]
+    end = next(place for place, cell in enumerate(cells) if "## Further on" in cell.source)
+    return text, "\n".join(cell.source for cell in cells[:end] if cell.cell_type == "code")
+
+
+def asked(name):
+    """The questions of a lesson, by name."""
+    _, code = main_path(name)
+    return {key: value for key, value in questions().items() if f'"{key}"' in code}
+
+
+def lines_of_code(page):
+    code = "\n".join(re.findall("<(?:pre|code).*?</(?:pre|code)>", page, re.DOTALL))
+    return {line.strip() for line in unescape(re.sub("<[^>]+>", "", code)).splitlines()}
+
+
+def test_every_lesson_has_a_sheet_and_one_page_has_the_answers(pages):
+    assert {*pages} == {*LESSONS, "answers"}
+
+
+@pytest.mark.parametrize("name", LESSONS)
+def test_a_sheet_asks_every_question_and_replies_to_none(pages, name):
+    sheet, answers = words(pages[name]), words(pages["answers"])
+    assert len(asked(name)) >= 4
+    for question in asked(name).values():
+        assert words(question["question"]) in sheet and words(question["question"]) in answers
+        for option, reply in question["options"]:
+            assert words(option) in sheet and words(option) in answers
+            for sentence in re.split(r"(?<=[.?!]) ", reply):
+                assert len(sentence.split()) < 3 or words(sentence) not in sheet
+
+
+@pytest.mark.parametrize("name", LESSONS)
+def test_no_screen_shows_what_a_question_is_about(pages, name):
+    rows = [words(re.sub("<", " <", row)) for row in re.findall("<tr>.*?</tr>", pages[name], re.DOTALL)]
+    for key, question in asked(name).items():
+        if "schedule" in question:
+            player = Player(ask=key)
+            (trace,) = player.traces[:1]
+            for k in {len(trace), *(k for k in range(len(trace)) if trace.wrong(k))}:
+                assert words(f"{k} {player.timeline.title(k)}") in rows
+
+
+@pytest.mark.parametrize("name", LESSONS)
+def test_what_a_lesson_folds_or_marks_as_a_spoiler_is_only_in_the_answers(pages, name):
+    text, _ = main_path(name)
+    folded = re.findall("</summary>(.*?)</details>", text, re.DOTALL)
+    told = [part for answer in folded for part in re.sub("```.*?```", "", answer, flags=re.DOTALL).split("\n\n")]
+    told = [part for part in told + re.findall('<span class="spoiler">(.*?)</span>', text) if part.strip()]
+    assert told
+    for part in told:
+        assert words(part) in words(pages["answers"]) and words(part) not in words(pages[name])
+
+
+@pytest.mark.parametrize("name", LESSONS)
+def test_the_fix_is_only_in_the_answers(pages, name):
+    """Some of its lines are in other versions too."""
+    text, _ = main_path(name)
+    (fix,) = re.findall("<summary>The fix</summary>.*?```python\n(.*?)```", text, re.DOTALL)
+    code = {line.strip() for line in fix.splitlines()}
+    assert code <= lines_of_code(pages["answers"]) and not code <= lines_of_code(pages[name])
+
+
+def test_nothing_on_a_sheet_needs_a_screen(pages):
+    for name in LESSONS:
+        assert not re.search(r"▶|Ctrl|\b(click|tap|press)\b|<a ", pages[name], re.IGNORECASE)
+    assert not re.search(r"▶|Ctrl|\bclick\b|<a ", pages["answers"], re.IGNORECASE)
+
+
+def test_without_a_browser_it_says_how_to_get_pdfs(tmp_path):
+    done = run(tmp_path)
+    assert done.returncode == 0 and "CHROMIUM" in done.stdout and not [*tmp_path.glob("*.pdf")]
+
+
+def test_an_unknown_paper_size_gets_a_sentence(tmp_path):
+    done = run(tmp_path / "new", "a5")
+    assert done.returncode == 1 and "a5" in done.stderr and "letter" in done.stderr
+    assert len(done.stderr.splitlines()) == 1 and not (tmp_path / "new").exists()

@@ -1,0 +1,137 @@
+"""What a merge graph says about a run is true."""
+
+from dataclasses import replace
+from uuid import uuid4
+
+import pytest
+
+from crdtviz import FAMILIES, Player, ScheduleError, Trace, merge_graph
+from crdtviz.pictures.graphs.captions import captions
+from crdtviz.pictures.graphs.model import StateGraph
+from crdtviz.types.or_set import OrSet
+from tests.runs.test_runs import at_random
+
+
+def run(family, version, schedule, **more):
+    return Trace(family, version, schedule.replace("; ", "\n"), ["a", "b"], **more)
+
+
+def graph_of(*arguments):
+    return merge_graph(run(*arguments), nodes="states")
+
+
+def taken(graph, step):
+    """The edge that each replica took in a step, as (start, end, direction)."""
+    return {
+        who: (start, end, edge["direction"])
+        for start, end, edge in graph.edges(data=True)
+        for k, who in zip(edge["steps"], edge["replicas"])
+        if k == step
+    }
+
+
+def test_concurrent_updates_and_their_merges_form_a_diamond():
+    graph = graph_of("or_set", "fixed", "add a x; add b y; merge a b; merge b a")
+    assert sorted(graph.edges(data="steps")) == [(0, 1, [1]), (0, 2, [2]), (1, 3, [4]), (2, 3, [3])]
+    assert graph.edges[1, 3]["merged"] == [3] and dict(graph.nodes("row")) == {0: 0, 1: 1, 2: 1, 3: 2}
+    top = graph.nodes[3]
+    assert (top["shows"], top["includes"], top["replicas"], top["wrong"]) == ("x, y", [0, 1, 2], ["a", "b"], [])
+    assert all(tag in " ".join(top["stores"]) for tag in ("(a, 1)", "(b, 1)"))
+
+
+def test_different_states_that_include_each_other_are_level():
+    graph = graph_of("or_set", "broken", "add a x; rem a x; merge a b; add b y")  # y gets a removed tag
+    start, end, direction = taken(graph, 4)["b"]
+    assert start != end and direction == "equivalent" and graph.edges[start, end]["up"] is False
+    assert graph.nodes[start]["row"] == graph.nodes[end]["row"]
+
+
+def test_a_reset_goes_down_to_the_start():
+    assert taken(graph_of("or_set", "fixed", "add a x; reset a"), 2) == {"a": (1, 0, "down")}
+
+
+@pytest.mark.parametrize("family", [*FAMILIES, "playlist:2", "lww_element_set:remove-wins"])
+@pytest.mark.parametrize("version", ["broken", "attempt", "fixed"])
+def test_edges_replay_the_run_and_states_are_above_those_they_include(family, version):
+    events = "or_set" if family.startswith("playlist") else family.partition(":")[0]
+    for seed in range(15):
+        trace = Trace(family, version, [*at_random(events, 12, seed)], [*"abc"])
+        graph, places = merge_graph(trace, nodes="states"), dict.fromkeys("abc", 0)
+        for k, event in enumerate(trace.schedule, 1):
+            assert taken(graph, k)
+            for who, (start, end, direction) in taken(graph, k).items():
+                assert places[who] == start
+                places[who] = end
+                if version == "fixed" and event[0] != "purge":
+                    assert direction in ("up", "same")
+            for who, place in places.items():
+                assert graph.nodes[place]["shows"] == (", ".join(map(str, trace.view(k, who))) or "nothing")
+        for high, node in graph.nodes.items():
+            for low in map(graph.nodes.get, node["includes"]):
+                assert high in low["includes"] or low["row"] < node["row"]
+
+
+def test_a_learners_rule_is_compared_like_ours():
+    class Constant(OrSet):
+        def tag(self, replica, element, counter):
+            return "same"
+
+    assert [*graph_of("or_set", Constant, "add a x; add b x").edges(data="up")] == [(0, 1, True)]
+
+
+def test_a_rule_that_stores_what_the_fixed_version_cannot_read_still_has_a_graph():
+    class Odd(OrSet):
+        def tag(self, replica, element, counter):
+            self.buried = []  # not a set
+            return replica, counter
+
+    graph = graph_of("or_set", Odd, "add a x; add b y")
+    assert "Odd" in graph.graph["note"] and taken(graph, 2)
+
+
+def test_a_data_type_that_does_not_describe_its_states_shows_their_attributes():
+    stores = graph_of(replace(FAMILIES["or_set"], stores=None), "fixed", "add a x").nodes[1]["stores"]
+    assert [line.partition(":")[0] for line in stores] == ["live", "buried"]
+
+
+class Union:
+    """A user's own class, with random tags, in which a merge brings back what was removed."""
+
+    def __init__(self, me, members):
+        self.tags = {}
+
+    def add(self, element):
+        self.tags[element] = uuid4()
+
+    def rem(self, element):
+        self.tags.pop(element, None)
+
+    def merge(self, source):
+        self.tags |= source.tags
+
+    def view(self):
+        return list(self.tags)
+
+
+def test_nothing_is_claimed_about_what_a_users_class_stores():
+    schedule = "add a x\nmerge a b\nrem a x\nmerge a b"
+    graph = graph_of("or_set", Union, schedule)
+    ends = [(node["shows"], node["replicas"], node["wrong"]) for node in graph.nodes.values() if node["replicas"]]
+    assert ends == [("nothing", ["a"], []), ("x", ["b"], ["b"])]
+    assert {up for *_, up in graph.edges(data="up")} == {stores for _, stores in graph.nodes("stores")} == {None}
+    assert "Union" in graph.graph["note"]
+    assert graph.graph["note"] in Player("or_set", schedule, ["a", "b"], [Union, "fixed"], graph=True).html()
+    assert captions(StateGraph(run("or_set", Union, schedule)))[-1].step == 4
+
+
+def test_a_wrong_clock_is_blamed_on_its_step():
+    trace = run("lww_element_set", "fixed", "add a x 5; merge a b; rem b x 6; merge b a", clocks={"b": -3})
+    last = captions(StateGraph(trace))[-1]
+    assert last.step == 3 and "clock" in last.fault
+
+
+def test_unknown_options_are_rejected_with_the_known_ones():
+    with pytest.raises(ScheduleError, match="states"):
+        merge_graph(run("or_set", "fixed", "add a x"), nodes="boxes")
+    with pytest.raises(ScheduleError, match="offered"):
+        Player("or_set", "add a x", ["a"], graph="yes")

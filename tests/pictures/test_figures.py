@@ -1,0 +1,104 @@
+"""Pictures: what they say is true, can be read, and is the same in every run."""
+
+import subprocess
+import sys
+from dataclasses import replace
+from itertools import combinations, cycle
+
+import pytest
+from matplotlib.figure import Figure
+
+from crdtviz.base.errors import ScheduleError
+from crdtviz.pictures.figures import draw_merge_graph, save, timeline
+from crdtviz.pictures.graphs.export import merge_graph
+from crdtviz.pictures.player import Player
+from crdtviz.runs.trace import Trace
+from crdtviz.types import FAMILIES
+from tests.runs.test_runs import at_random
+
+STORY = "add ana milk 1\nmerge ana ben\nrem ben milk 2\nmerge ben ana"
+MILK = [Trace("lww_element_set", version, STORY, ["ana", "ben"]) for version in ("broken", "fixed")]
+NAMES = {"a": "constantinople1", "b": "$\\frac$ 5% <b>", "c": "שלום", "d": "dora", "e": "e_1^2"}
+NAMES |= {"w": "mmmmmmmmmmmmmmm", "x": "$y_2$ & 5%", "y": "תפוח ירוק", "z": "<script>"}
+
+
+def test_a_merge_graph_says_which_states_are_equal_and_what_they_came_from():
+    broken, fixed = map(merge_graph, MILK)
+    start = {("ana", 0): "∅", ("ben", 0): "∅", ("ana", 1): "A", ("ben", 2): "A", ("ben", 3): "B"}
+    assert dict(broken.nodes("letter")) == {**start, ("ana", 4): "A"}  # the removal does not arrive
+    assert dict(fixed.nodes("letter")) == {**start, ("ana", 4): "B"}
+    assert [[node for node, wrong in graph.nodes("wrong") if wrong] for graph in (broken, fixed)] == [[("ana", 4)], []]
+    assert sorted(broken.pred["ana", 4]) == [("ana", 1), ("ben", 3)] and [*broken.pred["ben", 3]] == [("ben", 2)]
+
+
+def test_a_delta_comes_from_the_event_that_made_it():
+    late = merge_graph(Trace("causal_context", "fixed", "add a x\nadd a y\ndelta a b 1", ["a", "b"]))
+    assert sorted(late.pred["b", 3]) == [("a", 1), ("b", 0)] and late.nodes["b", 3]["letter"] == "A"
+
+
+@pytest.mark.parametrize(("family", "change"), [("mv_register", "write"), ("or_set", "add"), ("tombstone_gc", "add")])
+def test_who_merged_the_same_has_equal_states(family, change):
+    schedule = f"{change} a x\n{change} a y\n{change} b z\nmerge a b\nmerge b a"
+    graph = merge_graph(Trace(family, "fixed", schedule, ["a", "b"]))
+    assert graph.nodes["a", 5]["letter"] == graph.nodes["b", 4]["letter"]
+
+
+def test_what_a_type_calls_private_makes_no_states_differ():
+    equal = []
+    for private in (("me", "count"), ()):
+        family = replace(FAMILIES["or_set"], private=private)
+        nodes = merge_graph(Trace(family, "fixed", "add a x\nmerge a b", ["a", "b"])).nodes
+        equal.append(nodes["a", 1]["letter"] == nodes["b", 2]["letter"])
+    assert equal == [True, False]
+
+
+def test_a_lane_holds_the_words_and_marks_of_the_player():
+    story = "add a x\nmerge a b\nrem a x\nmerge a c\nack c a\npurge a\nmerge b a"
+    trace = Trace("tombstone_gc", "broken", story, ["a", "b", "c"])
+    drawn = [text.get_text().strip("\u2009") for text in timeline(trace).texts]
+    said = ["+ x", "merge", "− x", "merge", "confirm", "purge", "!", "merge", "✗"]
+    assert [text for text in drawn if text in said] == said
+
+
+def test_wrong_is_a_word_and_not_only_a_colour():
+    assert [[text.get_text() for text in timeline(trace).texts].count("✗ wrong") for trace in MILK] == [1, 0]
+
+
+@pytest.mark.parametrize(("family", "replicas"), [*zip(FAMILIES, cycle(["ab", "abcde", "abc", "abcde", "abcd"]))])
+def test_every_text_lies_inside_and_on_no_other(family, replicas):
+    schedule = [[NAMES.get(part, part) for part in event] for event in at_random(family, 12, 1, replicas)]
+    traces = [Trace(family, version, schedule, [NAMES[name] for name in replicas]) for version in ("broken", "attempt")]
+    given = Figure((6, 4), dpi=500).subplots()
+    for ax in timeline(traces), draw_merge_graph(traces[0]), draw_merge_graph(traces[1], given):
+        ax.figure.draw_without_rendering()
+        boxes = [text.get_window_extent() for text in ax.texts if text.get_text()]
+        assert all(ax.figure.bbox.count_contains(box.corners()) == 4 for box in boxes)
+        assert not any(one.overlaps(other) for one, other in combinations(boxes, 2))
+
+
+@pytest.mark.parametrize(("steps", "people", "said"), [(100, 9, "9 replicas.* 8"), (101, 8, "101 steps")])
+def test_a_picture_has_a_limit(steps, people, said):
+    story = "add p0 x\n" * steps, [f"p{number}" for number in range(people)]
+    for draw in (Player("or_set", *story, "fixed").html, lambda: timeline(Trace("or_set", "fixed", *story))):
+        with pytest.raises(ScheduleError, match=f"the picture: {said}"):
+            draw()
+
+
+def test_a_picture_shows_one_schedule():
+    for traces in [], [MILK[0], Trace("lww_element_set", "fixed", "add ana milk 1", ["ana", "ben"])]:
+        with pytest.raises(ScheduleError, match="one schedule"):
+            timeline(traces)
+
+
+def test_files_are_the_same_in_every_run_and_a_notebook_shows_a_figure(tmp_path):
+    code = (
+        "import sys; from tests.pictures.test_figures import *; [save(timeline(MILK), file) for file in sys.argv[1:]]"
+    )
+    here, there = ([tmp_path / f"{run}.{ending}" for ending in ("svg", "pdf", "png")] for run in "ab")
+    for file in here:
+        save(timeline(MILK), file)
+    subprocess.run([sys.executable, "-c", code, *there], check=True)
+    assert [file.read_bytes() for file in here] == [file.read_bytes() for file in there]
+    assert timeline(MILK).figure._repr_png_()[0] == here[2].read_bytes()
+    with pytest.raises(ScheduleError, match="milk.gif.*.svg, .pdf or .png"):
+        save(timeline(MILK), "milk.gif")

@@ -1,0 +1,223 @@
+"""The set-up: versions pinned once, nothing imported that is not pinned, and a tidy top level."""
+
+from __future__ import annotations
+
+import ast
+import importlib.metadata
+import os
+import re
+import shutil
+import subprocess
+import sys
+import tomllib
+from pathlib import Path
+from urllib.parse import parse_qs, urlsplit
+
+import nbformat
+import pytest
+import yaml
+from nbformat.sign import NotebookNotary
+
+import crdtviz
+from binder.shared.links import on_pages
+from crdtviz.cli.lab import lay_out
+from tests import FIGURES, README, REPOSITORY, mark
+from tests.tools import benchmark, mutants, visits
+
+PROJECT = tomllib.loads((REPOSITORY / "pyproject.toml").read_text())["project"]
+RUNTIME, TEST = (PROJECT["optional-dependencies"][extra] for extra in ("pinned", "test"))
+SITE = PROJECT["optional-dependencies"]["site"]
+PUBLISHED = {"crdt_merge", "nexus", "xotl"}  # the tests find them, where make has put them
+BROWSER = {"pyodide", "pyodide_js"}  # Python in a browser has them
+TOP_LEVEL = {
+    "notebooks", "crdtviz", "tests", "binder", "environment.yml", "pyproject.toml", "Makefile",
+    "README.md", "CONTRIBUTING.md", "LICENSE", "CHANGELOG.md", ".ci",
+}  # fmt: skip
+
+
+def conda(path: str) -> tuple[list[str], list[str]]:
+    """What an environment file asks of conda, and what of pip."""
+    asked = yaml.safe_load((REPOSITORY / path).read_text())["dependencies"]
+    (pip,) = [entry["pip"] for entry in asked if isinstance(entry, dict)]
+    return [entry for entry in asked if isinstance(entry, str)], pip
+
+
+def distribution(requirement: str) -> str:
+    return re.split(r"[=<>!~ \[]", requirement)[0].lower().replace("_", "-")
+
+
+def imported(folder: str) -> dict[str, Path]:
+    """The top-level packages that a folder's files import, each with one file that does."""
+    found = {}
+    for path in sorted((REPOSITORY / folder).rglob("*.py")):
+        for node in ast.walk(ast.parse(path.read_text())):
+            if isinstance(node, ast.Import):
+                names = [alias.name for alias in node.names]
+            elif isinstance(node, ast.ImportFrom) and node.level == 0:
+                names = [node.module]
+            else:
+                continue
+            found.update({name.split(".")[0]: path.relative_to(REPOSITORY) for name in names})
+    return found
+
+
+def files() -> list[str]:
+    """The project's files: what git ignores, such as environments and caches, is no part of it."""
+    listed = ["git", "ls-files", "--cached", "--others", "--exclude-standard"]
+    names = subprocess.run(listed, cwd=REPOSITORY, capture_output=True, text=True, check=True).stdout.splitlines()
+    return [name for name in names if (REPOSITORY / name).exists()]
+
+
+def make(*arguments: str) -> str:
+    # Under `make test`, the outer make's flags and arguments would reach this one.
+    clean = {k: v for k, v in os.environ.items() if not k.startswith("MAKE") and k not in ("MFLAGS", "ARGS")}
+    done = subprocess.run(["make", *arguments], cwd=REPOSITORY, env=clean, capture_output=True, text=True)
+    assert done.returncode == 0, done.stderr
+    return done.stdout
+
+
+@pytest.mark.parametrize("requirement", RUNTIME + TEST)
+def test_each_dependency_has_one_version(requirement):
+    assert re.fullmatch(r"[A-Za-z0-9._-]+==[0-9][0-9a-z.]*", requirement)
+    name, version = requirement.split("==")
+    assert importlib.metadata.version(name) == version, "another version is installed: run make again"
+
+
+def test_the_tools_of_the_web_site_are_pinned_and_are_not_in_the_way_of_jupyterlab():
+    assert all(re.fullmatch(r"[a-z-]+==[0-9.]+", requirement) for requirement in SITE)
+    extensions = Path(sys.prefix, "share", "jupyter", "labextensions")
+    assert not (extensions / "@jupyterlite").exists()
+
+
+def test_what_a_wheel_asks_for_is_pinned():
+    # that each pin lies in its range, pip has seen to
+    assert [*map(distribution, PROJECT["dependencies"])] == [*map(distribution, RUNTIME)]
+
+
+def test_conda_installs_the_same_versions():
+    assert sorted(conda("environment.yml")[1]) == sorted(RUNTIME + TEST)
+
+
+def test_binder_installs_the_same_versions():
+    # A learner on Binder runs notebooks, not tests.
+    assert sorted(conda("binder/environment.yml")[1]) == sorted(RUNTIME)
+
+
+@pytest.mark.parametrize("path", ["environment.yml", "binder/environment.yml"])
+def test_both_ask_for_python_3_12(path):
+    assert conda(path)[0] == ["python=3.12", "pip"]
+
+
+@pytest.mark.parametrize(("folder", "allowed"), [("crdtviz", RUNTIME), ("tests", RUNTIME + TEST)])
+def test_every_import_is_a_direct_dependency(folder, allowed):
+    known = {distribution(requirement) for requirement in allowed}
+    providers = importlib.metadata.packages_distributions()
+    missing = {
+        name: str(path)
+        for name, path in imported(folder).items()
+        if name not in sys.stdlib_module_names | {"binder", "crdtviz", "tests"} | PUBLISHED | BROWSER
+        and not known & {distribution(provider) for provider in providers.get(name, [])}
+    }
+    assert missing == {}, f"{folder} imports what pyproject.toml does not pin"
+
+
+def test_the_top_level_holds_nothing_else():
+    top = {Path(name).parts[0] for name in files()}
+    assert {name for name in top if not name.startswith(".")} <= TOP_LEVEL
+    assert {"Makefile", "pyproject.toml", "environment.yml", "LICENSE", "README.md", ".ci"} <= top
+
+
+@pytest.mark.parametrize(
+    ("page", "command", "text"),
+    [
+        (FIGURES, "bench", benchmark.TABLE),
+        (FIGURES, "bench ARGS=site", visits.TABLE),
+        (FIGURES, "mutants", mutants.TABLE),
+        (README, "bench", benchmark.HEADLINE),
+    ],
+)
+def test_figures_stand_where_they_are_written(page, command, text):
+    _, written, _ = page.read_text(encoding="utf-8").split(mark(command))
+    assert re.sub(r"\*\*[\d.]+\*\*|(?<=\| )\d+(?= \|)", "{}", written) == text
+
+
+def test_one_version_number():
+    assert "version" in PROJECT["dynamic"] and importlib.metadata.version("crdtviz") == crdtviz.__version__
+
+
+def test_help_lists_every_target():
+    listed = re.findall(r"^  make ([\w-]+) +\S", make("help"), re.MULTILINE)
+    pages = "site handouts slides worksheets links notebooks"
+    assert listed == f"help lab test test-all fuzz {pages} bench mutants check clean".split()
+    assert make() == make("help")
+
+
+@pytest.mark.parametrize(
+    "arguments", [["ARGS=--no-browser --port=9"], ["--", "--no-browser", "--port=9"]], ids=" ".join
+)
+def test_arguments_reach_jupyterlab(arguments):
+    (line,) = [line for line in make("-n", "lab", *arguments).splitlines() if "-m crdtviz lab notebooks" in line]
+    assert line.split()[-2:] == ["--no-browser", "--port=9"] and line.count("--port") == 1
+
+
+def test_lessons_are_copied_once_and_never_over_what_somebody_wrote(tmp_path, monkeypatch):
+    monkeypatch.setenv("JUPYTER_DATA_DIR", str(tmp_path / "signatures"))
+    mine, gone = (tmp_path / "mine" / f"{name}.ipynb" for name in ("01_lww_element_set", "02_or_set"))
+    lay_out(mine.parent)
+    original = mine.read_bytes()
+    mine.write_text(original.decode().replace("Ana", "Eva"), encoding="utf-8")
+    gone.unlink()
+    lay_out(mine.parent)
+    assert gone.exists() and b"Eva" in mine.read_bytes() and b"Ana" not in mine.read_bytes()
+    trusted = {path.stem: NotebookNotary().check_signature(nbformat.read(path, 4)) for path in (mine, gone)}
+    assert trusted == {mine.stem: False, gone.stem: True}
+
+
+@pytest.mark.parametrize("path", ["binder/postBuild", ".ci/run"])
+def test_scripts_can_be_run(path):
+    assert os.access(REPOSITORY / path, os.X_OK)
+    subprocess.run(["bash", "-n", path], cwd=REPOSITORY, check=True)
+
+
+@pytest.mark.parametrize(
+    ("origin", "address", "where"),
+    [
+        ("git@github.com:ann/crdtviz.git", "https://github.com/ann/crdtviz", "gh/ann/crdtviz"),
+        ("https://token@github.com/ann/crdtviz", "https://github.com/ann/crdtviz", "gh/ann/crdtviz"),
+        ("https://gitlab.com/uni/spring/viz.git", "https://gitlab.com/uni/spring/viz", "gl/uni%2Fspring%2Fviz"),
+        ("ssh://git@uni.edu:2222/ann/viz.git", "https://uni.edu/ann/viz", "git/https%3A%2F%2Funi.edu%2Fann%2Fviz"),
+        ("/home/ann/crdtviz", "", ""),
+        ("../crdtviz.git", "", ""),
+        ("file:///srv/crdtviz.git", "", ""),
+    ],
+)  # fmt: skip
+def test_links_follow_the_remote(tmp_path, origin, address, where):
+    (tmp_path / "notebooks").mkdir()
+    (tmp_path / "notebooks" / "00_start_here.ipynb").touch()
+    shutil.copytree(REPOSITORY / "binder", tmp_path / "binder")
+    for command in (["init", "-q"], ["remote", "add", "origin", origin]):
+        subprocess.run(["git", "-C", tmp_path, *command], check=True)
+    links = [sys.executable, "-m", "binder.shared.links", "https://hub.uni.edu/"]
+    done = subprocess.run(links, cwd=tmp_path, capture_output=True, text=True)
+    if not address:
+        assert "git remote set-url origin" in done.stderr and len(done.stderr.splitlines()) == 1 == done.returncode
+        return
+    opens = "HEAD?urlpath=lab%2Ftree%2Fnotebooks%2F00_start_here.ipynb"
+    assert done.stdout.count(f"https://mybinder.org/v2/{where}/{opens}") == 2  # the link, and the badge's
+    (pulls,) = [line for line in done.stdout.splitlines() if line.startswith("https://hub.uni.edu/hub/")]
+    asked = parse_qs(urlsplit(pulls).query)
+    assert asked["repo"] == [address]
+    assert asked["urlpath"] == [f"lab/tree/{address.split('/')[-1]}/notebooks/00_start_here.ipynb"]
+
+
+@pytest.mark.parametrize(
+    ("address", "site"),
+    [
+        ("https://github.com/Ann/crdtviz", "https://ann.github.io/crdtviz/"),
+        ("https://github.com/ann/ann.github.io", "https://ann.github.io/"),
+        ("https://gitlab.com/uni/spring/viz", "https://uni.gitlab.io/spring/viz/"),
+        ("https://uni.edu/ann/viz", ""),
+    ],
+)
+def test_links_lead_to_the_published_site(address, site):
+    assert on_pages(address) == site
