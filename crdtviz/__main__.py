@@ -13,7 +13,7 @@ def leave(*_: object) -> None:
 
 signal(SIGINT, leave)
 
-from .cli.commands import main  # noqa: E402
+from .cli.entry import main  # noqa: E402
 
 signal(SIGINT, default_int_handler)
 if __name__ == "__main__":

@@ -16,8 +16,9 @@ from hypothesis import strategies as st
 
 from crdtviz import FAMILIES, ScheduleError, run, solve
 from crdtviz.pictures.player import Player
-from crdtviz.records import RECORDS, fixtures
-from crdtviz.schedules.reading import named_replicas, read_schedule, show_schedule
+from crdtviz.records.cases import RECORDS, fixtures
+from crdtviz.schedules.reading import named_replicas, read_schedule
+from crdtviz.schedules.writing import show_schedule
 from crdtviz.widgets.workshop import Workshop
 from tests.search.test_user_classes import Hostile
 

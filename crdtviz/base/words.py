@@ -1,4 +1,4 @@
-"""Write events and values as text: for messages, verdicts and pictures."""
+"""Write values, lists and numbers as text: for messages, verdicts and pictures."""
 
 from __future__ import annotations
 
@@ -11,16 +11,6 @@ from reprlib import recursive_repr
 from typing import Any
 
 RIGHT_TO_LEFT = "\u2068?([\u0590-\u08ff\ufb1d-\ufefc]+(?: [\u0590-\u08ff\ufb1d-\ufefc]+)*)\u2069?"
-SAYS = {  # an event that is not here is described by its name: ana adds milk
-    "set": "{0} sets {1} to {2}",
-    "rem": "{0} removes {1}",
-    "merge": "{1} merges {0}'s copy",
-    "delta": "{1} gets {0}'s change {2}",
-    "ack": "{0} confirms to {1} what it has received",
-    "depart": "{0} leaves",
-    "reset": "{0} loses its data and starts again",
-    "observe": "{0} reports to {1}, but has no list",
-}
 
 
 def series(names: Sequence[str], last: str = "and") -> str:
@@ -31,19 +21,6 @@ def series(names: Sequence[str], last: str = "and") -> str:
 def capitalized(text: str) -> str:
     """Return a text with a capital letter at its start; the rest stays as it is."""
     return text[:1].upper() + text[1:]
-
-
-def sentence(event: tuple) -> str:
-    """Describe an event: who does what."""
-    kind, *parts = event
-    said = SAYS[kind].format(*parts) if kind in SAYS else " ".join([parts[0], f"{kind}s", *parts[1:2]])
-    timed = kind != "delta" and isinstance(parts[-1], int)  # a delta ends with its number
-    return f"{said} at time\xa0{parts[-1]}" if timed else said
-
-
-def plot(schedule: Sequence[tuple]) -> str:
-    """Describe a schedule on one line."""
-    return "; ".join(map(sentence, schedule)) or "nothing"
 
 
 def steps(schedule: Sequence) -> str:

@@ -7,7 +7,7 @@ and an exit status. `terminal` shows progress and errors, and `lab` opens the le
 import sys
 
 from ..compat.importer import restore_names
-from .commands import main
+from .entry import main
 
 __all__ = ["main"]
 

@@ -10,7 +10,7 @@ from time import monotonic
 from typing import Any
 
 from ..base.words import amount, printable
-from ..search.hunt import Progress
+from ..search.exhaustive import Progress
 
 
 @contextmanager

@@ -1,7 +1,9 @@
 """Released helpers whose arguments had other names, or that the package no longer needs."""
 
 from ..base.aliases import formerly
-from ..search.user_classes import check_class, check_repeatable, first_schedule, shared_state
+from ..runs.possible import first_schedule
+from ..search.advice import shared_state
+from ..search.user_classes import check_class, check_repeatable
 
 with_names = formerly(names="replicas")
 greet = with_names(check_class)

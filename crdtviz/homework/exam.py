@@ -7,12 +7,13 @@ from itertools import islice
 from random import Random
 from typing import NamedTuple
 
-from ..records import RECORDS, SOLVES, fixtures
-from ..runs.trace import Trace, refusal
-from ..schedules.reading import Event
-from ..search.hunt import stories, until_wrong
+from ..records.cases import RECORDS, SOLVES, fixtures
+from ..runs.trace import Trace
+from ..schedules.events import Event
+from ..search.random_runs import stories, until_wrong
 from ..search.user_classes import calls
 from ..types import Family, find
+from ..types.roles import refusal
 
 # What a class has to do, and its weight. Most of it needs merges, because these are what the homework is about. The
 # short schedules show whether the usual cases work, and the published and long ones whether unusual ones do as well.

@@ -7,23 +7,25 @@ from pathlib import Path
 from shlex import quote
 from typing import Any
 
+from jinja2 import FileSystemLoader
 from markupsafe import Markup
 
 from ..base.errors import ScheduleError
 from ..base.limits import captured
-from ..base.words import plot, printed, sentence
+from ..base.tracebacks import describe
+from ..base.words import printed
 from ..pictures.player import Player
 from ..pictures.player.pages import PAGES
 from ..runs.verdicts import wrong_screens
-from ..schedules.reading import show_schedule
-from ..search.hunt import MEANT, hunt
-from ..search.loading import describe
+from ..schedules.writing import plot, sentence, show_schedule
+from ..search.advice import IGNORED, MEANT, RANDOM, SHARED
+from ..search.hunt import hunt
 from ..search.shrink import shrink
-from ..search.user_classes import IGNORED, RANDOM, SHARED
 from ..types import Family, find
 from ..types.playlist import task
 from .exam import ELEMENTS, NAMES, PARTS, Test
 
+TEMPLATES = PAGES.overlay(loader=FileSystemLoader(Path(__file__).parent))
 MADE = '<meta name="generator" content="crdtviz marks">'  # in pages that the next run may delete
 
 
@@ -101,5 +103,5 @@ def write_page(to: Path, most: dict[str, int], result: dict[str, Any], **shown: 
     shown["task"] = task(find(shown["family"]).fixed) if find(shown["family"]).bounded else ""
     shown["table"] = [(PARTS[part][1], parts[part], most[part]) for part in parts]
     shown["place"] = quote(f"{file}:{result.get('class')}") if file.endswith(".py") else ""
-    page = PAGES.get_template("feedback.html").render(shown)
+    page = TEMPLATES.get_template("feedback.html").render(shown)
     to.write_text(page, encoding="utf-8", errors="backslashreplace")

@@ -18,8 +18,8 @@ from types import FunctionType
 from typing import Any, NoReturn
 
 from ..base.copies import Freezer
-from ..runs.trace import views
-from ..search.loading import users_line
+from ..base.tracebacks import users_line
+from ..runs.world import views
 
 LINES = 20_000  # that one call may run; usually there are fewer than a hundred
 MEMORY = 2 << 30  # bytes

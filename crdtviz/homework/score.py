@@ -8,11 +8,12 @@ from typing import Any
 from ..base.copies import Freezer
 from ..base.errors import ScheduleError
 from ..base.limits import TooLong, at_most
-from ..records import RECORDS, answers
+from ..records.cases import RECORDS, answers
 from ..runs.laws import LAWS
-from ..runs.trace import copied, play
+from ..runs.world import copied, play
 from ..search.found import Found
-from ..search.hunt import STORIES, fails, hunt, stories
+from ..search.hunt import hunt
+from ..search.random_runs import STORIES, fails, stories
 from ..types import Family, find
 
 

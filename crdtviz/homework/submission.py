@@ -14,12 +14,13 @@ from typing import Any
 
 from ..base.errors import ScheduleError
 from ..base.limits import captured
+from ..base.tracebacks import describe
 from ..base.words import capitalized, listed, series
 from ..runs.trace import Trace
 from ..schedules.formats import decoded
-from ..search.hunt import until_wrong
-from ..search.loading import describe
-from ..search.user_classes import calls, lacking, other_semantics
+from ..search.advice import other_semantics
+from ..search.random_runs import until_wrong
+from ..search.user_classes import calls, lacking
 from ..types import Family, find
 from .exam import CHANGED, Test, points
 from .feedback import explain

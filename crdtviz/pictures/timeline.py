@@ -7,12 +7,14 @@ from collections.abc import Iterator, Sequence
 from itertools import groupby
 from typing import Any
 
-from ..base.errors import ScheduleError
+from ..base.errors import ScheduleError, bounded
 from ..base.words import series
 from ..runs.clocks import told
 from ..runs.trace import Trace
-from ..schedules.reading import check_picture
+from ..schedules.events import Event
 from .colours import replica_colours
+
+STEPS, PEOPLE = 100, 8  # most events and replicas in a picture: drawing time grows with the square
 
 # The short form of an event: (sign, text). A narrow page shows only the sign.
 SIGNS = {"add": ("+", "{2}"), "rem": ("\u2212", "{2}"), "write": ("\u270e", "{2}"), "merge": ("", "merge")}
@@ -118,3 +120,9 @@ class Timeline:
     def change(self, source: str, number: int) -> tuple[str, str]:
         """Return the short form of the change with this number, counted among those that `source` made."""
         return self.short(self.traces[0].update_steps[source, number])
+
+
+def check_picture(schedule: Sequence[Event], replicas: Sequence[str]) -> None:
+    """Raise ScheduleError if a schedule has too many events or replicas for a picture."""
+    bounded(schedule, STEPS, "steps", "the picture")
+    bounded(replicas, PEOPLE, "replicas", "the picture")

@@ -8,7 +8,8 @@ from dataclasses import replace
 from typing import Any
 
 from ..base.errors import ScheduleError, check_integer, pick
-from ..base.words import sentence, short
+from ..base.words import short
+from ..schedules.writing import sentence
 from ..types import Family
 
 UNITS = {"s": 1, "min": 60, "h": 3600, "d": 86_400}

@@ -5,8 +5,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Sequence
 
-from ..schedules.phrases import Grammar
-from ..schedules.reading import Event
+from ..schedules.events import Event, Grammar
 
 LAWS = {
     "shows": "every replica shows the right state",

@@ -1,151 +1,28 @@
 """Run a schedule on plain objects, next to the fixed version, which defines the right result.
 
-A world maps the name of each replica to its object and, for data types that send single changes (deltas), also
-(name, number) to each delta. Real replicas share no memory: if a merge leaves two of them with the same set object, a
-Trace copies it before the next event.
+Real replicas share no memory: if a merge leaves two of them with the same set object, a Trace copies it before the next
+event.
 """
 
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from functools import cached_property
-from itertools import islice, product
 from typing import Any
 
 from ..base.copies import Freezer
 from ..base.errors import ScheduleError, pick
-from ..base.words import plot, sentence, short
-from ..schedules.formats import EVENTS
-from ..schedules.phrases import REPLICA_ROLES, keyed
-from ..schedules.reading import Event, read_schedule
+from ..schedules.events import Event
+from ..schedules.reading import read_schedule
+from ..schedules.writing import plot, sentence
 from ..types import Family, find
+from ..types.replica import World
+from ..types.roles import refusal
 from .clocks import stamped, with_clocks, wrong_clock
 from .laws import LAWS, disagree, knowledge
-
-NO_RETURN = "Is a `return` missing, or inside a loop that had nothing to do?"
-COLOURS = "red", "blue", "green", "yellow", "white", "black", "orange", "brown", "grey"  # values of an element
-World = dict  # name of a replica, or (name, number) of a delta -> the object
-
-
-def call_parts(event: Event, world: World, family: Family) -> tuple[list, list, list]:
-    """Return who runs the event (all replicas if it names none), the keys of the objects they get, other arguments."""
-    roles = family.roles(event)
-    called = [roles.pop(role) for role in ("replica", "destination") if role in roles] or list(world)
-    given = [roles.pop(role) for role in ("source", "number") if role in roles]
-    return called, [tuple(given)] if len(given) == 2 else given, list(roles.values())
-
-
-def play(world: World, event: Event, family: Family, identities: Sequence[str] = ()) -> None:
-    """Apply `event` to `world`. For data types with deltas, an add or a remove returns one, which is stored as well.
-
-    identities: what replicas call themselves after a reset, up to this event. Each is new, because others know what the
-        old one did.
-    """
-    if event[0] not in family.events:
-        before, names = world[event[1]], [part for part in world if isinstance(part, str)]
-        world[event[1]] = type(before)(identities[-1], [*names, *identities])
-        if family.rejoin and not isinstance(before, family.base):
-            what = f"{type(before).__name__} cannot be reset in this data type, because its other replicas have to know"
-            raise ScheduleError(f"{what}; let {event[1]} depart instead")
-        if family.rejoin:
-            family.rejoin(world, event[1], before)
-        return
-    called, given, rest = call_parts(event, world, family)
-    for name in called:
-        made = getattr(world[name], event[0])(*(world[part] for part in given), *rest)
-    if "delta" in family.events and not given:
-        world[next_delta(world, name)] = made  # an add or a remove: the loop ran once
-
-
-def next_delta(world: World, name: str) -> tuple[str, int]:
-    """Return the key of the next delta that `name` makes."""
-    return name, 1 + sum(isinstance(part, tuple) and part[0] == name for part in world)
-
-
-def copied(world: World, parts: Collection | None = None, freezer: Freezer | None = None) -> World:
-    """Return a world in which some `parts`, or all, are copies that share no mutable data with anything else."""
-    freezer, parts = freezer or Freezer(), world if parts is None else parts
-    return {part: freezer.thaw(freezer.freeze(held)) if part in parts else held for part, held in world.items()}
-
-
-def gone(replica: Any) -> bool:
-    """Return whether a replica of the fixed version has left the group."""
-    return hasattr(replica, "departed") and replica.me in replica.departed
-
-
-def views(replica: Any, model: Any) -> tuple[list, list]:
-    """Return what a replica shows and what it should show. Once it has left the group, anything it shows is right."""
-    shown = replica.view()
-    try:
-        seen = sorted(islice(shown, EVENTS + 1))  # it may have no end
-        hash((*seen,))  # arrays and the like cannot be compared
-        if isinstance(shown, (str, dict)) or len(seen) > EVENTS:
-            raise TypeError
-    except TypeError:
-        right = f"{NO_RETURN} " * (shown is None) + "It must return a list of the visible items"
-        if isinstance(shown, dict):
-            right += ", such as the keys: list(…)"
-        elif isinstance(shown, (list, tuple, set, frozenset)):
-            right += ", which can be sorted and hashed, such as strings"
-        raise TypeError(f"view returned {short(shown)}. {right}") from None
-    return seen, seen if gone(model) else model.view()
-
-
-def refusal(event: Event, world: World, family: Family) -> str | None:
-    """Return why `event` cannot happen next, or None if it can. `world` holds the replicas of the fixed version."""
-    roles = family.roles(event)
-    for role in REPLICA_ROLES:
-        if role in roles and gone(world[roles[role]]):
-            return f"{roles[role]} has left; choose a replica that is still in the group"
-    if "source" in roles and roles["source"] == roles["destination"]:
-        return "source and destination are the same; name two replicas"
-    if "number" in roles and (roles["source"], roles["number"]) not in world:
-        return f"{roles['source']} has not made that many changes; choose an earlier one"
-    if "new element" in roles and any(roles["new element"] in replica.added for replica in world.values()):
-        return f"{roles['new element']} was added before, and can be added only once; choose another name"
-    if "seen element" in roles and roles["seen element"] not in world[roles["replica"]].view():
-        return f"{roles['replica']} does not see {roles['seen element']}; let it arrive there first"
-    if "leaver" in roles and sum(not gone(replica) for replica in world.values()) == 1:
-        return f"{roles['leaver']} is the last replica in the group, and one has to stay"
-    return None
-
-
-def following(
-    world: World, family: Family, elements: Sequence[str], times: Sequence[int], blind: bool = False
-) -> Iterator[Event]:
-    """Yield every event that can happen next, in a fixed order. With `blind`, also removes of elements not shown.
-
-    A value is one of the elements or, if the event names an element as well, a new colour.
-    """
-    replicas = [part for part in world if not isinstance(part, tuple)]
-    pools: dict[str, Any] = dict.fromkeys(REPLICA_ROLES, replicas)
-    pools |= dict.fromkeys(("element", "value", "new element", "seen element"), elements)
-    pools |= {"timestamp": times, "outsider": ["printer"] if "printer" not in world else []}
-    pools["number"] = sorted({part[1] for part in world if isinstance(part, tuple)})
-    shown = {name: [family.names(item) for item in world[name].view()] for name in replicas}
-    for kind, roles in family.events.items():
-        if coloured := keyed(roles):
-            new = {element: new_colour(element, shown) for element in elements}
-        for parts in product(*([None] if coloured and role == "value" else pools[role] for role in roles)):
-            if coloured:
-                parts = tuple(new[parts[roles.index("element")]] if part is None else part for part in parts)
-            unseen = kind == "rem" and not blind and all(names[0] != parts[1] for names in shown[parts[0]])
-            if not unseen and not refusal((kind, *parts), world, family):
-                yield kind, *parts
-
-
-def new_colour(element: str, shown: dict[str, list[tuple]]) -> str:
-    """Return a colour that no replica shows as the value of an element, so that it makes a difference to write it."""
-    taken = {names for view in shown.values() for names in view}
-    return next((colour for colour in COLOURS if (element, colour) not in taken), COLOURS[0])
-
-
-def outside(replica: Any, family: Family) -> tuple:
-    """Return all that `following` depends on in a replica of the fixed version."""
-    once = any("new element" in roles for roles in family.events.values())
-    return gone(replica), tuple(replica.view()), frozenset(replica.added if once else ())
+from .world import call_parts, copied, play, views
 
 
 def blame(error: BaseException, schedule: Sequence[Event]) -> None:

@@ -6,6 +6,8 @@ or sentences. The rest parses what people and programs write: `formats` a whole 
 """
 
 from ..base.errors import ScheduleError
-from .reading import Event, grammar, read_schedule, show_schedule
+from .events import Event, grammar
+from .reading import read_schedule
+from .writing import show_schedule
 
 __all__ = ["Event", "ScheduleError", "grammar", "read_schedule", "show_schedule"]

@@ -16,26 +16,12 @@ from contextlib import suppress
 from typing import Any, NamedTuple
 
 from ..base.errors import ScheduleError, bounded
-from ..base.words import SAYS, listed, short
-from .phrases import (
-    COLUMNS,
-    COUNT_ROLES,
-    EVENT,
-    IN_FRONT,
-    LINKS,
-    SYNONYMS,
-    WHOSE,
-    Grammar,
-    Reader,
-    column,
-    columns,
-    example,
-    keyed,
-    loose_words,
-    with_common,
-)
+from ..base.words import listed, short
+from .events import COUNT_ROLES, EVENTS, Grammar, keyed, with_common
+from .phrases import COLUMNS, EVENT, IN_FRONT, LINKS, SYNONYMS, WHOSE, Reader, column, columns, example, loose_words
+from .writing import SAYS
 
-EVENTS, TEXT = 1000, 500_000  # most events in a schedule, and characters in its text
+TEXT = 500_000  # most characters in the text of a schedule
 INVISIBLE = "\u200b\u200e\u200f\u2060\ufeff\u2066\u2067\u2068\u2069\u202a\u202b\u202c\u202d\u202e"
 PLAIN = str.maketrans({**dict.fromkeys("“”„‟«»", '"'), **dict.fromkeys("‘’‚‛", "'"), **dict.fromkeys(INVISIBLE, "")})
 PLAIN |= dict.fromkeys(map(ord, "\xa0\u202f\u2007\u2009\u3000"), " ")

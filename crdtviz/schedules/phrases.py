@@ -5,18 +5,16 @@ from __future__ import annotations
 import csv
 import json
 import re
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from itertools import pairwise
 from typing import Any
 
 from ..base.errors import ScheduleError
-from ..base.words import SAYS, listed
+from ..base.words import listed
 from .dates import CLOCK, MOMENT, Calendar
+from .events import COUNT_ROLES, REPLICA_ROLES, Grammar, keyed, with_common
+from .writing import SAYS
 
-Grammar = Mapping[str, tuple[str, ...]]  # kind of event -> the roles of its arguments, in order
-
-COMMON: Grammar = {"reset": ("device",)}  # the events that every data type has
-COUNT_ROLES = {"timestamp": 0, "number": 1}  # role -> the smallest integer allowed
 SYNONYMS = {
     "rem": "remove delete del rm discard erase unset",
     "add": "insert append put",
@@ -25,7 +23,6 @@ SYNONYMS = {
     "merge": "sync synchronize synchronise send push copy replicate rep transfer join",
     "ack": "acknowledge confirm",
 }
-REPLICA_ROLES = ("replica", "source", "destination", "leaver", "device")
 WHOSE = {*"the my your his her its our their".split()}  # these stand before a name
 NO_NAMES = WHOSE | {*"this that these those it them again also then now all both everything to from with and".split()}
 NO_NAMES |= {*"changes notes data files successfully completely automatically manually".split()}
@@ -84,16 +81,6 @@ MERGES = [  # a sentence about two replicas, and who sends to whom
         (rf"A\s+and\s+B\s+{SYNC}", ()),
     )
 ]
-
-
-def with_common(grammar: Grammar) -> Grammar:
-    """Return a grammar with the events that every data type has."""
-    return {**grammar, **{kind: roles for kind, roles in COMMON.items() if kind not in grammar}}
-
-
-def keyed(roles: Iterable[str]) -> bool:
-    """Return whether an event with these arguments sets the value of an element, as in a map."""
-    return {"element", "value"} <= {*roles}
 
 
 def column(name: Any) -> str:

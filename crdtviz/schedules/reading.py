@@ -1,32 +1,17 @@
-"""Read, check and write schedules: JSON, or text with one event per line.
-
-A schedule is a list of events. An event is a tuple: its kind, then the arguments that the data type's grammar lists for
-that kind, for example `("merge", source, destination)`.
-"""
+"""Read a schedule, from a list or a text, and check it against a grammar and the names of its replicas."""
 
 from __future__ import annotations
 
 import json
-import shlex
-from collections.abc import Mapping, Sequence
 from typing import Any
 
-from ..base.errors import ScheduleError, bounded, check_integer, check_list, check_name
+from ..base.errors import ScheduleError, check_integer, check_list, check_name
 from ..base.words import listed, short
-from .formats import EVENTS, Parsed, event_place, parse
-from .phrases import COUNT_ROLES, REPLICA_ROLES, Grammar, with_common
-from .spelling import doubtful
-
-Event = tuple
+from .events import COUNT_ROLES, EVENTS, REPLICA_ROLES, Event, Grammar, with_common
+from .formats import Parsed, event_place, parse
+from .spelling import check_names
 
 NAMES = 50  # most replicas in a schedule
-STEPS, PEOPLE = 100, 8  # most events and replicas in a picture: drawing time grows with the square
-
-
-def grammar(text: str) -> Grammar:
-    """Return the grammar of a data type that is written as `add: replica, element; merge: source, destination`."""
-    forms = (form.split(": ") for form in text.split("; "))
-    return {kind: tuple(roles.split(", ")) for kind, roles in forms}
 
 
 def read_schedule(schedule: Any, replicas: Any, grammar: Grammar) -> tuple[list[Event], tuple[str, ...]]:
@@ -73,32 +58,6 @@ def named_replicas(schedule: Any, grammar: Grammar) -> list[str]:
     return list(uses)
 
 
-def check_names(
-    events: Sequence[Sequence], uses: Mapping[str, Sequence[int]], idle: set[str], lines: Sequence[int]
-) -> None:
-    """Raise ScheduleError if the names in a text are probably not meant like that.
-
-    uses: the places of the events that name each replica.
-    idle: the replicas that send their state before they have done or received anything.
-    lines: the lines of the events.
-    """
-
-    def where(at: int) -> str:
-        return event_place(at + 1, lines[at]) if lines else f"event {at + 1}"
-
-    told = {at: [part for part in event if isinstance(part, str)] for at, event in enumerate(events)}
-    merging = {name for words in told.values() if words[:1] == ["merge"] for name in words[1:]}
-    changes = [at for at, words in told.items() if len(words) > 2 and words[0] in ("add", "rem", "write", "set")]
-    if merging and changes and all(told[at][2] in merging and told[at][1] not in merging for at in changes):
-        kind, item, replica = told[changes[0]][:3]
-        remedy = f"the replica comes first, as in {kind} {short(replica)} {short(item)}"
-        raise ScheduleError(f"{where(changes[0])}: {short(replica)} takes part in merges, so it is no item; {remedy}")
-    if pair := doubtful({name: len(uses[name]) for name in uses}, idle):
-        what = f"{short(pair[0])} and {short(pair[1])} may be the same replica"
-        remedy = "use one spelling, or list all replicas yourself, as in --replicas a,b"
-        raise ScheduleError(f"{where(max(uses[name][0] for name in pair))}: {what}; {remedy}")
-
-
 def check_event(event: Any, number: int, replicas: frozenset[str], grammar: Grammar, where: str = "") -> Event:
     """Return event `number` as a tuple if the grammar and the replicas allow it; raises ScheduleError otherwise."""
     where = where or f"event {number}"
@@ -138,33 +97,7 @@ def check_replicas(replicas: Any, what: str = "replicas") -> tuple[str, ...]:
     return names
 
 
-def check_picture(schedule: Sequence[Event], replicas: Sequence[str]) -> None:
-    """Raise ScheduleError if a schedule has too many events or replicas for a picture."""
-    bounded(schedule, STEPS, "steps", "the picture")
-    bounded(replicas, PEOPLE, "replicas", "the picture")
-
-
 def as_list(grammar: Grammar) -> str:
     """Return the form of the grammar's first event as JSON, for error messages."""
     kind, roles = next(iter(grammar.items()))
     return json.dumps([kind, *roles])
-
-
-def show_event(event: Event) -> str:
-    """Write an event as a line of text that `read_schedule` accepts: `merge a b`, with quotes where needed."""
-    return " ".join(str(part) if isinstance(part, int) else quoted(part) for part in event)
-
-
-def quoted(name: str) -> str:
-    """Write a name as in the text of a schedule, with quotes where needed."""
-    safe = name if name.isalnum() else shlex.quote(name)
-    return f"'{name}'" if safe == name and name.endswith((",", ";", ".")) else safe
-
-
-def show_schedule(schedule: str | Sequence[Event]) -> str:
-    """Write a schedule as text that `read_schedule` accepts: one event per line, or JSON if a name has a line break."""
-    if isinstance(schedule, str):  # it is text already
-        return schedule
-    if any(str(part).splitlines() != [str(part)] for event in schedule for part in event):
-        return json.dumps(schedule, ensure_ascii=False)
-    return "\n".join(show_event(event) for event in schedule)

@@ -3,8 +3,12 @@
 from __future__ import annotations
 
 import unicodedata
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from itertools import combinations
+
+from ..base.errors import ScheduleError
+from ..base.words import short
+from .formats import event_place
 
 ROWS = "qwertyuiop", "asdfghjkl", "zxcvbnm"  # of a keyboard
 KEYS = {letter: (row, place) for row, keys in enumerate(ROWS) for place, letter in enumerate(keys)}
@@ -47,3 +51,29 @@ def doubtful(uses: Mapping[str, int], idle: set[str]) -> tuple[str, str] | None:
             if (uses[rare] == 1 or folded(one) == folded(other)) and same_name(rare, often, rare in idle):
                 return one, other
     return None
+
+
+def check_names(
+    events: Sequence[Sequence], uses: Mapping[str, Sequence[int]], idle: set[str], lines: Sequence[int]
+) -> None:
+    """Raise ScheduleError if the names in a text are probably not meant like that.
+
+    uses: the places of the events that name each replica.
+    idle: the replicas that send their state before they have done or received anything.
+    lines: the lines of the events.
+    """
+
+    def where(at: int) -> str:
+        return event_place(at + 1, lines[at]) if lines else f"event {at + 1}"
+
+    told = {at: [part for part in event if isinstance(part, str)] for at, event in enumerate(events)}
+    merging = {name for words in told.values() if words[:1] == ["merge"] for name in words[1:]}
+    changes = [at for at, words in told.items() if len(words) > 2 and words[0] in ("add", "rem", "write", "set")]
+    if merging and changes and all(told[at][2] in merging and told[at][1] not in merging for at in changes):
+        kind, item, replica = told[changes[0]][:3]
+        remedy = f"the replica comes first, as in {kind} {short(replica)} {short(item)}"
+        raise ScheduleError(f"{where(changes[0])}: {short(replica)} takes part in merges, so it is no item; {remedy}")
+    if pair := doubtful({name: len(uses[name]) for name in uses}, idle):
+        what = f"{short(pair[0])} and {short(pair[1])} may be the same replica"
+        remedy = "use one spelling, or list all replicas yourself, as in --replicas a,b"
+        raise ScheduleError(f"{where(max(uses[name][0] for name in pair))}: {what}; {remedy}")

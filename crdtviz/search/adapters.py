@@ -11,10 +11,11 @@ from textwrap import fill
 
 from ..base.errors import ScheduleError
 from ..base.words import short
+from ..runs.possible import first_schedule
 from ..runs.trace import Trace
 from ..types import Family, find
 from ..types.playlist import task
-from .user_classes import first_schedule, signatures
+from .user_classes import signatures
 
 HEAD = """\
 # A test of your own class, or of a package, as {family}. One {name} object is one replica.

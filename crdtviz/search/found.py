@@ -4,11 +4,12 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
-from ..base.words import plot, sentence, series, steps
+from ..base.words import series, steps
 from ..runs.clocks import wrong_clock
 from ..runs.trace import Trace
 from ..runs.verdicts import items, shown_steps, wrong_screens
-from ..schedules.reading import Event
+from ..schedules.events import Event
+from ..schedules.writing import plot, sentence
 from .regression import regression_test
 
 

@@ -1,55 +1,33 @@
-"""Search for the shortest schedule on which a version differs from the fixed one.
-
-This is bounded model checking with the fixed version as the reference: a breadth-first search of all states, in which
-each step of a replica and its fixed twin is run once and cached. Random schedules follow. Any class that can be pickled
-will do, even with random tags, because the search needs to know nothing about its data.
-"""
+"""The public searches: `hunt` tries every schedule within limits, and `seek` goes on with longer and random ones."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from inspect import signature
-from itertools import islice
-from random import Random
 from time import monotonic
 from typing import Any
 
 from ..base.aliases import formerly
 from ..base.errors import ScheduleError, check_integer, pick
-from ..base.limits import TooLong, at_most
-from ..base.words import amount, plot, series, short, steps
-from ..runs.clocks import stamped, with_clocks
-from ..runs.laws import LAWS, disagree, knowledge
-from ..runs.trace import Trace, blame, following, play, views
-from ..schedules.reading import Event, check_replicas
+from ..base.limits import TooLong
+from ..base.words import amount, series, short, steps
+from ..runs.clocks import with_clocks
+from ..runs.laws import LAWS
+from ..runs.trace import Trace
+from ..schedules.reading import check_replicas
 from ..types import Family, find
+from .advice import MEANT, other_reason, shared_state
+from .exhaustive import Progress, deepest, shortest
 from .found import Found, explained
-from .loading import describe, users_line
+from .random_runs import STORIES, roam
 from .regression import name_of_type, name_of_version
-from .shrink import retold, shrink
-from .twins import Twins, astray, key_of
-from .user_classes import check_class, check_repeatable, other_reason, shared_state
+from .shrink import retold
+from .stopping import watched
+from .user_classes import check_class, check_repeatable
 
-STORIES, LENGTH = 200, 20  # random schedules, and the events in each
 DEEP = 7  # up to so many steps, every schedule of two replicas and one element is tried
-SHRUNK = 10  # so many failing schedules are shrunk, the shortest first: it takes time
 SHORTEST = "The shortest counterexample breaks it"  # … after 3 steps:
-MEANT = (
-    "Is this a bug, or what your class should do? If it should, check only that replicas converge: "
-    'with --law agrees on the command line, or hunt(…, law="agrees") in Python.'
-)
-LOOP = "If it always stops there, look for an infinite loop."
-SLOW = "That schedule alone ends soon, so this is no infinite loop: the search was slow. Give it more seconds."
-STUCK = "That schedule alone does not end either: look for an infinite loop."
-ALONE = 5  # seconds for the schedule at which a search reached its time limit, to tell a slow class from a loop
-MEMORY = 10**9  # a search stops when it stores more than about so many bytes
-SITUATION, OBJECT = 1000, 5  # bytes that it takes to remember a situation, and an object for each of its pickled bytes
-Progress = Callable[..., object]
-
-
-class TooLarge(Exception):
-    """Raised when a search would need too much memory."""
 
 
 @formerly(names="replicas", most="max_events", tell="progress")
@@ -141,200 +119,6 @@ def takes_four(progress: Progress) -> bool:
     return False
 
 
-def watched(
-    family: Family,
-    version: type,
-    search: Callable[[], Found],
-    nothing: Found,
-    seconds: float,
-    unbounded: bool = False,
-) -> Found:
-    """Return the result of a search, or what ended it: a limit, or an error in the class.
-
-    An `unbounded` search is meant to reach its time limit, so only an infinite loop is an error then.
-    """
-    try:
-        with at_most(seconds):
-            return search()
-    except (TooLong, TooLarge) as error:
-        schedule: tuple[Event, ...] = getattr(error, "schedule", ())
-        most, tried = getattr(error, "done", nothing.most), getattr(error, "tried", nothing.tried)
-        known = nothing._replace(most=most, tried=tried)
-        if isinstance(error, TooLarge):
-            return known._replace(note=str(error)) if unbounded else known._replace(error=str(error))
-        why = f"The search reached its time limit while trying: {plot(schedule)}."
-        if not ends(family, version, schedule, nothing.replicas):
-            return known._replace(error=f"{why} {STUCK}")
-        return known if unbounded else known._replace(error=f"{why} {SLOW}")
-    except ScheduleError:
-        raise
-    except (Exception, SystemExit) as error:  # users' code can raise anything
-        schedule, line = getattr(error, "schedule", ()), users_line(error)
-        return nothing._replace(schedule=schedule, error=f"It stopped: {describe(error)}", line=line)
-
-
-def ends(family: Family, version: type, schedule: Sequence[Event], replicas: Sequence[str]) -> bool:
-    """Return whether a schedule ends soon if nothing else runs. An exception ends it too."""
-    try:
-        with at_most(ALONE):
-            Trace(family, version, schedule, replicas)
-    except TooLong:
-        return False
-    except (Exception, SystemExit):
-        pass
-    return True
-
-
-def deepest(
-    family: Family, version: type, law: str, replicas: Sequence[str], elements: Sequence[str], progress: Progress
-) -> tuple[tuple[Event, ...] | None, int, int]:
-    """Call `shortest` with a growing limit. Return its result and this limit, once nothing new can happen.
-
-    Starting again costs little, because there are many more schedules of the greatest length, and `shortest` only looks
-    at the screens after those.
-    """
-    before = done = 0
-
-    def tell(length: int, at: int, total: int, tried: int) -> None:
-        progress(done + 1, at if length > done else 0, total, max(tried, before))
-
-    while True:
-        try:
-            path, tried = shortest(family, version, law, replicas, elements, done + 1, tell)
-        except BaseException as error:
-            known = vars(error)
-            known.update(done=max(done, known.get("done", 0)), tried=max(before, known.get("tried", 0)))
-            raise
-        if path is not None or tried == before:
-            return path, tried, done + 1
-        before, done = tried, done + 1
-
-
-def shortest(
-    family: Family,
-    version: type,
-    law: str,
-    replicas: Sequence[str],
-    elements: Sequence[str],
-    max_events: int,
-    progress: Progress,
-) -> tuple[tuple[Event, ...] | None, int]:
-    """Return the first schedule, shortest first, that violates a law, or None; and how many were tried.
-
-    An exception carries the schedule that led to it as `schedule`, and as `done`, up to which length all were tried.
-    """
-    roles = {role for arguments in family.events.values() for role in arguments}
-    # by its own rules, a class may show what the fixed version does not, and the other way round
-    twins, tried = Twins(family, elements, blind=law == "agrees"), 0
-    path: tuple[Event, ...] = ()
-    try:
-        here = {name: twins.number((version(name, replicas), family.fixed(name, replicas))) for name in replicas}
-        if law == "agrees":
-            wrong = disagree(twins.world(here, 0), knowledge(path, replicas, family.events)[-1])
-        else:
-            wrong = astray(twins.pairs[number] for number in here.values())
-        if wrong:
-            return (), 0
-        # replicas that start with the same bytes and are never told a name cannot know which one they are
-        alike = (law, len({*here.values()}), roles & {"leaver", "number"}) == ("shows", 1, set()) and not family.clocks
-        # where there are many other arguments to combine, times can be equal, but do not go back
-        steady = {"element", "value", "timestamp"} <= roles and not family.clocks
-
-        def key_of_all(here: dict, path: tuple[Event, ...], known: dict) -> tuple:
-            return key_of(here, alike), *known.values(), *[latest(path, family)] * steady
-
-        seen, layer = {key_of_all(here, path, {})}, [(path, here)]
-        for length in range(1, max_events + 1):
-            nearer, layer = layer, []
-            times = clock(length) if "timestamp" in roles else ()
-            times = times[:1] if family.clocks else times
-            for done, (past, here) in enumerate(nearer):
-                progress(length, done, len(nearer), tried)
-                if steady:
-                    times = ticks(past, family)
-                for event, calls in twins.able(here, times):
-                    if twins.blind and event[0] == "rem":
-                        if not family.shows(views(*twins.pairs[here[event[1]]])[0], event[2]):
-                            continue  # people remove only what they see
-                    path, tried = (*past, event), tried + 1
-                    then, wrong = twins.after(here, calls, last=length == max_events and law == "shows")
-                    known = knowledge(path, replicas, family.events)[-1] if law == "agrees" else {}
-                    if law == "own":
-                        wrong = bool(
-                            family.violations(
-                                version, stamped(event, family), twins.world(here, 0), twins.world(then, 0)
-                            )
-                        )
-                    if law == "agrees":
-                        wrong = disagree(twins.world(then, 0), known)
-                    if wrong:
-                        return path, tried
-                    if length < max_events and (key := key_of_all(then, path, known)) not in seen:
-                        seen.add(key)
-                        layer.append((path, then))
-                if len(seen) * SITUATION + twins.stored * OBJECT > MEMORY:
-                    raise TooLarge("The search stopped there because it would need too much memory.")
-    except BaseException as error:  # also an interrupt: an endless loop shows where it began
-        blame(error, path)
-        vars(error).update(done=len(path[1:]), tried=tried)  # one less than the path, but not below 0
-        raise
-    return None, tried
-
-
-def latest(path: Sequence[Event], family: Family) -> int:
-    """Return the latest timestamp in a schedule, or 0."""
-    return max((family.roles(event).get("timestamp", 0) for event in path), default=0)
-
-
-def ticks(path: Sequence[Event], family: Family) -> tuple[int, ...]:
-    """Return the timestamps that can follow a schedule if clocks agree, but are coarse: the next one, or the latest."""
-    now = latest(path, family)
-    return (now + 1, now) if now else (1,)
-
-
-def clock(number: int) -> tuple[int, ...]:
-    """Return the timestamps to try for an event: they can be equal or go back, and 0 catches `if not time`."""
-    return tuple(dict.fromkeys((number, max(number - 1, 1), 0)))
-
-
-@formerly(names="replicas")
-def stories(family: Family, replicas: Sequence[str], elements: Sequence[str]) -> Iterator[list[Event]]:
-    """Yield STORIES random schedules of LENGTH events, the same in every run. Few elements, so that much repeats."""
-    # with timestamps, a remove has an effect even if it comes before the add
-    chance, timed = Random(0), "timestamp" in family.events.get("rem", ())
-    for _ in range(STORIES):
-        model, schedule = {name: family.fixed(name, replicas) for name in replicas}, []
-        for k in range(LENGTH):
-            able: dict[str, list[Event]] = {}
-            for event in following(model, family, elements, times=clock(k + 1), blind=timed):
-                able.setdefault(event[0], []).append(event)
-            # first choose a kind, then an event of that kind
-            schedule.append(chance.choice(able[chance.choice([*able])]))
-            play(model, schedule[-1], family)
-        yield schedule
-
-
-@formerly(names="replicas")
-def roam(
-    family: str | Family,
-    version: str | type,
-    replicas: Sequence[str] = ("a", "b", "c"),
-    elements: Sequence[str] = ("x", "y"),
-) -> tuple[Event, ...] | None:
-    """Return a short schedule on which a version shows a wrong state or raises an exception; or None.
-
-    It is found among random schedules, so it can be longer than those a hunt can reach, and much is missed. Half of
-    them have only two replicas: what goes wrong there is easier to follow.
-    """
-    family, found = find(family), []
-    for some in (replicas[:2], replicas):
-        for long in islice(stories(family, some, elements), STORIES // 2):
-            if (wrong := until_wrong(family, version, long, replicas)) is not None:
-                found.append(wrong)
-    short = [shrink(family, [version], wrong, replicas) for wrong in sorted(found, key=len)[:SHRUNK]]
-    return retold(family, version, min(short, key=len), replicas, elements) if short else None
-
-
 @formerly(names="replicas")
 def seek(
     family: str | Family,
@@ -412,20 +196,15 @@ def varied(family: Family, version: type, found: Found, elements: Sequence[str])
     return explained(found._replace(schedule=schedule), Trace(family, version, schedule, found.replicas))
 
 
-def until_wrong(
-    family: str | Family, version: str | type, schedule: Sequence[Event], replicas: Sequence[str]
-) -> Sequence[Event] | None:
-    """Return a schedule up to the first wrong state or exception; None if there is neither."""
+def go_on(found: Found, family: str, version: str | type, seconds: float, progress: Progress) -> Found:
+    """Try longer and longer schedules after a search that `found` nothing. Return what is known from both."""
     try:
-        trace = Trace(family, version, schedule, replicas)
-    except ScheduleError:
+        longer = hunt(family, version, max_events=None, seconds=seconds, progress=progress)
+    except KeyboardInterrupt as error:
+        known = vars(error)
+        known.update(done=max(found.most, known.get("done", 0)), tried=max(found.tried, known.get("tried", 0)))
         raise
-    except (Exception, SystemExit) as error:
-        return getattr(error, "schedule", ())
-    return next((schedule[:k] for k in range(len(trace) + 1) if trace.wrong(k)), None)
-
-
-@formerly(names="replicas")
-def fails(family: str | Family, version: str | type, schedule: Sequence[Event], replicas: Sequence[str]) -> bool:
-    """Return whether a version ever shows a wrong state or raises an exception."""
-    return until_wrong(family, version, schedule, replicas) is not None
+    if longer.schedule is not None:
+        return longer
+    note = "" if longer.error else f"{longer.note} {found.note}"
+    return longer._replace(most=max(found.most, longer.most), tried=max(found.tried, longer.tried), note=note)

@@ -9,7 +9,8 @@ from collections.abc import Mapping, Sequence
 from pathlib import Path
 
 from ..base.words import printable
-from ..schedules.reading import Event, show_schedule
+from ..schedules.events import Event
+from ..schedules.writing import show_schedule
 from ..types import KNOWN, Family
 
 

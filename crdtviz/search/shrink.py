@@ -9,7 +9,8 @@ from typing import Any
 from ..base.aliases import formerly
 from ..base.errors import ScheduleError
 from ..runs.trace import Trace
-from ..schedules.reading import Event, read_schedule
+from ..schedules.events import Event
+from ..schedules.reading import read_schedule
 from ..types import Family, find
 
 

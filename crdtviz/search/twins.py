@@ -8,9 +8,12 @@ from typing import Any, NamedTuple
 
 from ..base.copies import Freezer
 from ..runs.clocks import stamped
-from ..runs.trace import World, call_parts, following, next_delta, outside, views
-from ..schedules.reading import Event
+from ..runs.possible import following
+from ..runs.world import call_parts, next_delta, views
+from ..schedules.events import Event
 from ..types import Family
+from ..types.replica import World
+from ..types.roles import outside
 
 
 class Step(NamedTuple):

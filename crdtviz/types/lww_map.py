@@ -1,6 +1,6 @@
 """Last-writer-wins map: a last-writer-wins register for each key (after Shapiro et al. 2011, INRIA RR-7506)."""
 
-from ..schedules.reading import grammar
+from ..schedules.events import grammar
 from .family import Family, previous
 
 NOTHING = -1, "", 0, ""  # the entry of a key that was never written

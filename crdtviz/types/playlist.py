@@ -5,7 +5,7 @@ Here is only what each rule means. It is written as a program that remembers eve
 
 from typing import Any
 
-from ..schedules.reading import grammar
+from ..schedules.events import grammar
 from .family import Family
 
 

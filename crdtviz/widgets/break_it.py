@@ -10,13 +10,16 @@ from markupsafe import Markup
 
 from ..base.errors import ScheduleError
 from ..base.limits import TooLong, at_most, captured
+from ..base.tracebacks import describe
 from ..base.words import capitalized, series, steps
 from ..pictures.player import Player
 from ..pictures.player.pages import SCOPE
-from ..runs.trace import Trace, following
-from ..schedules.reading import Event, check_picture, check_replicas
+from ..pictures.timeline import check_picture
+from ..runs.possible import following
+from ..runs.trace import Trace
+from ..schedules.events import Event
+from ..schedules.reading import check_replicas
 from ..search.hunt import hunt
-from ..search.loading import describe
 from ..search.user_classes import check_class
 from ..types import find
 from .panel import AGAIN, Panel, paragraphs

@@ -8,8 +8,8 @@ from typing import Any, NamedTuple
 
 from ..base.errors import pick
 from ..base.limits import TooLong, at_most, captured
+from ..base.tracebacks import describe
 from ..base.words import short
-from ..search.loading import describe
 from .panel import paragraphs
 from .solved import solved
 

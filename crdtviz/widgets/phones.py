@@ -8,11 +8,12 @@ from typing import Any, cast
 
 import ipywidgets as w
 
-from ..base.words import isolate, sentence
+from ..base.words import isolate
 from ..pictures.colours import REPLICAS
 from ..pictures.player import Player
 from ..pictures.player.pages import PAGES, css
-from ..schedules.reading import Event
+from ..schedules.events import Event
+from ..schedules.writing import sentence
 from ..types import Family
 from .playground.edits import CHANGES
 

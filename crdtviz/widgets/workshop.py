@@ -14,14 +14,20 @@ from markupsafe import Markup
 
 from ..base.errors import ScheduleError
 from ..base.limits import TooLong, at_most, captured
-from ..base.words import plot, printed, short
+from ..base.tracebacks import YOURS
+from ..base.words import printed, short
 from ..pictures.player import Player
-from ..records import LATE, answers
-from ..runs.trace import NO_RETURN, Trace
-from ..schedules.reading import Event
+from ..records.cases import LATE, answers
+from ..runs.trace import Trace
+from ..runs.world import NO_RETURN
+from ..schedules.events import Event
+from ..schedules.writing import plot
+from ..search.advice import MEANT
+from ..search.exhaustive import Progress
 from ..search.found import Found
-from ..search.hunt import LOOP, MEANT, Progress, seek, stories
-from ..search.loading import YOURS
+from ..search.hunt import seek
+from ..search.random_runs import stories
+from ..search.stopping import LOOP
 from ..types import Family, find
 from .hints import folded, hints
 from .panel import Result, paragraphs

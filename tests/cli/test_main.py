@@ -13,8 +13,8 @@ import pytest
 
 from crdtviz import FAMILIES
 from crdtviz.base.words import printable
-from crdtviz.cli.commands import main
-from crdtviz.records import RECORDS, fixtures
+from crdtviz.cli.entry import main
+from crdtviz.records.cases import RECORDS, fixtures
 from tests import says
 
 LIST = "# a list\nadd a milk 1\nmerge a b\nrem b milk 2\nmerge b a\n"

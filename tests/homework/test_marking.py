@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from crdtviz import FAMILIES, ScheduleError
-from crdtviz.cli.commands import main
+from crdtviz.cli.entry import main
 from crdtviz.homework.exam import exam, points, shares
 from crdtviz.homework.marking import mark_folder
 from tests import says

@@ -11,7 +11,7 @@ from pathlib import Path
 import pytest
 
 import crdtviz
-from crdtviz.cli.commands import main
+from crdtviz.cli.entry import main
 from tests import REPOSITORY
 
 PAGES = ["README.md", "crdtviz/README.md", "binder/README.md", "tests/README.md", "CONTRIBUTING.md", "CHANGELOG.md"]

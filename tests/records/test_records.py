@@ -3,7 +3,8 @@
 import pytest
 
 from crdtviz import FAMILIES
-from crdtviz.records import RECORDS, fixtures, links, reports
+from crdtviz.records.bug_reports import links, reports
+from crdtviz.records.cases import RECORDS, fixtures
 from crdtviz.runs.trace import Trace
 
 SIZES = {"lww_element_set": 9, "or_set": 8, "mv_register": 9, "causal_context": 10, "tombstone_gc": 9}

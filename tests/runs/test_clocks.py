@@ -5,9 +5,9 @@ import json
 import pytest
 
 from crdtviz import FAMILIES, Player, ScheduleError, Trace, hunt
-from crdtviz.cli.commands import main
+from crdtviz.cli.entry import main
 from crdtviz.runs.clocks import parse_clocks
-from crdtviz.search.user_classes import first_schedule
+from crdtviz.runs.possible import first_schedule
 from tests import says
 
 NOTE = "set server note old 10\nmerge server phone\nset phone note new 20\nmerge phone server"

@@ -5,8 +5,11 @@ import random
 import pytest
 
 from crdtviz.base.errors import ScheduleError
-from crdtviz.runs.trace import Trace, following, outside, play, views
+from crdtviz.runs.possible import following
+from crdtviz.runs.trace import Trace
+from crdtviz.runs.world import play, views
 from crdtviz.types import FAMILIES
+from crdtviz.types.roles import outside
 from crdtviz.types.tombstone_gc import PlainSet
 from tests import says
 

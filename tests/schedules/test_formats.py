@@ -9,9 +9,9 @@ from hypothesis import assume, given, settings
 from hypothesis import strategies as st
 
 from crdtviz import FAMILIES, ScheduleError, read_schedule
-from crdtviz.base.words import sentence
 from crdtviz.schedules.formats import decoded
 from crdtviz.schedules.reading import named_replicas
+from crdtviz.schedules.writing import sentence
 from tests import says
 
 GRAMMARS = {name: family.events for name, family in FAMILIES.items()}

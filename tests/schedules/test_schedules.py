@@ -8,8 +8,10 @@ from hypothesis import strategies as st
 
 from crdtviz import FAMILIES, ScheduleError
 from crdtviz.base.errors import pick
-from crdtviz.base.words import sentence, short
-from crdtviz.schedules.reading import grammar, named_replicas, read_schedule, show_event, show_schedule
+from crdtviz.base.words import short
+from crdtviz.schedules.events import grammar
+from crdtviz.schedules.reading import named_replicas, read_schedule
+from crdtviz.schedules.writing import sentence, show_event, show_schedule
 from tests import says
 
 GRAMMARS = {name: family.events for name, family in FAMILIES.items()}

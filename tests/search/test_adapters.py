@@ -7,8 +7,8 @@ from pathlib import Path
 import pytest
 
 from crdtviz import ScheduleError, hunt, load
-from crdtviz.cli.commands import main
-from crdtviz.schedules.reading import grammar
+from crdtviz.cli.entry import main
+from crdtviz.schedules.events import grammar
 from crdtviz.search.adapters import write_adapter
 from crdtviz.search.user_classes import lacking
 from crdtviz.types import FAMILIES, find

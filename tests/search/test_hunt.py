@@ -11,10 +11,13 @@ import pytest
 
 from crdtviz.base.errors import ScheduleError
 from crdtviz.runs.laws import LAWS
-from crdtviz.runs.trace import Trace, copied, following, play
+from crdtviz.runs.possible import clock, following, ticks
+from crdtviz.runs.trace import Trace
+from crdtviz.runs.world import copied, play
 from crdtviz.schedules.reading import read_schedule
 from crdtviz.search.found import Found, mistake
-from crdtviz.search.hunt import SHORTEST, clock, fails, hunt, roam, seek, stories, ticks, until_wrong
+from crdtviz.search.hunt import SHORTEST, hunt, seek
+from crdtviz.search.random_runs import fails, roam, stories, until_wrong
 from crdtviz.search.shrink import blind, shrink, without
 from crdtviz.types import FAMILIES
 from tests import says

@@ -7,8 +7,8 @@ from pathlib import Path
 
 import pytest
 
-from crdtviz.base.words import plot
 from crdtviz.runs.trace import Trace
+from crdtviz.schedules.writing import plot
 from crdtviz.search.hunt import hunt, seek
 
 PUBLISHED = Path(sys.prefix, "published")  # `make` puts them there: their own pins do not go with ours

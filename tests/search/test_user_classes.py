@@ -13,8 +13,9 @@ import pytest
 from crdtviz import ScheduleError
 from crdtviz.pictures.player import Player
 from crdtviz.runs.laws import knowledge
-from crdtviz.schedules.reading import grammar
-from crdtviz.search.hunt import MEANT, hunt, seek
+from crdtviz.schedules.events import grammar
+from crdtviz.search.advice import MEANT
+from crdtviz.search.hunt import hunt, seek
 from crdtviz.search.loading import load
 from crdtviz.types import FAMILIES, find
 from crdtviz.widgets.workshop import Workshop

@@ -29,7 +29,9 @@ from playwright.sync_api import sync_playwright
 
 from crdtviz.pictures.figures import image, timeline
 from crdtviz.pictures.player import Player
-from crdtviz.runs.trace import Trace, following, play, views
+from crdtviz.runs.possible import following
+from crdtviz.runs.trace import Trace
+from crdtviz.runs.world import play, views
 from crdtviz.search.hunt import hunt
 from crdtviz.types import FAMILIES
 from tests import README, write_figures

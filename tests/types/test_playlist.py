@@ -12,7 +12,7 @@ from crdtviz import ScheduleError, Trace, hunt
 from crdtviz.homework.exam import PARTS, exam, shares
 from crdtviz.homework.score import marks
 from crdtviz.search.adapters import adapter
-from crdtviz.search.hunt import roam
+from crdtviz.search.random_runs import roam
 from crdtviz.types import KNOWN, find
 from crdtviz.types.or_set import OrFixed
 from crdtviz.types.playlist import RULES

@@ -9,8 +9,10 @@ import pytest
 from crdtviz.base.errors import ScheduleError
 from crdtviz.base.words import shown
 from crdtviz.pictures.player.screens import storage
-from crdtviz.records import RECORDS, fixtures, solve
-from crdtviz.runs.trace import Trace, copied, following, play
+from crdtviz.records.cases import RECORDS, fixtures, solve
+from crdtviz.runs.possible import following
+from crdtviz.runs.trace import Trace
+from crdtviz.runs.world import copied, play
 from crdtviz.types import FAMILIES, find
 from crdtviz.types.family import joined
 from tests.meaning import EVENTS, History, possible

@@ -12,10 +12,12 @@ import ipywidgets.widgets.widget as live
 import pytest
 
 from crdtviz.base.errors import ScheduleError
-from crdtviz.base.words import sentence
-from crdtviz.records import RECORDS, links, project, reports
+from crdtviz.pictures.timeline import STEPS
+from crdtviz.records.bug_reports import links, project, reports
+from crdtviz.records.cases import RECORDS
 from crdtviz.runs.trace import Trace
-from crdtviz.schedules.reading import STEPS, parse_text
+from crdtviz.schedules.reading import parse_text
+from crdtviz.schedules.writing import sentence
 from crdtviz.types import FAMILIES, find
 from crdtviz.widgets.playground.edits import translate
 from crdtviz.widgets.playground.fits import data_type_of, fits

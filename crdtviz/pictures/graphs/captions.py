@@ -4,9 +4,11 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
-from ...base.words import sentence, series
-from ...runs.trace import Trace, gone
+from ...base.words import series
+from ...runs.trace import Trace
 from ...runs.verdicts import expected, items, verdict, violated
+from ...schedules.writing import sentence
+from ...types.roles import gone
 from .model import Move, StateGraph
 
 LEGEND = (

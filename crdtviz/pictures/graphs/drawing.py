@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
 from ...base.words import printable, shown
-from ...runs.trace import gone
+from ...types.roles import gone
 from ..colours import replica_colours
 from .captions import captions, label
 from .layout import Layout, Route

@@ -6,9 +6,10 @@ from typing import TYPE_CHECKING
 
 from ...base.browser import loading
 from ...base.errors import pick
-from ...base.words import sentence, shown
+from ...base.words import shown
 from ...runs.states import states
 from ...runs.trace import Trace
+from ...schedules.writing import sentence
 from .captions import limitation
 from .model import StateGraph
 

@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from ...base.words import amount, plot
+from ...base.words import amount
+from ...schedules.writing import plot
 from .captions import LEGEND, limitation
 from .drawing import Drawing
 from .model import StateGraph

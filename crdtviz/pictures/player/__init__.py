@@ -1,4 +1,8 @@
-"""Pages that need no kernel, script or widget: a player that steps through a schedule, and a quiz."""
+"""Pages that need no kernel, script or widget: a player that steps through a schedule, and a quiz.
+
+`player` collects each step from the timeline, `screens` (the phones) and `graph`; `quiz` reads `questions.toml`.
+`pages` loads the HTML and the style sheets in `templates/`.
+"""
 
 from .player import Player
 from .quiz import Quiz

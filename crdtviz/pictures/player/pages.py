@@ -1,4 +1,4 @@
-"""Load the templates and style sheets in this folder. Templates escape any text that users typed."""
+"""Load the templates and style sheets in templates/. Templates escape any text that users typed."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from markupsafe import Markup, escape
 
 from ...base.words import isolate
 
-HERE = Path(__file__).parent
+HERE = Path(__file__).with_name("templates")
 SHEETS = {file.stem: file.read_text(encoding="utf-8") for file in sorted(HERE.glob("*.css"))}
 # The class `cz` of the style sheets gets a name that changes with them: a notebook can contain players that were saved
 # by different versions of the package.

@@ -11,11 +11,11 @@ from markupsafe import Markup
 from ...base.errors import ScheduleError, pick
 from ...base.words import isolate, series, shown
 from ...runs.states import states
-from ...runs.trace import Trace, gone
+from ...runs.trace import Trace
 from ...runs.verdicts import Verdict, verdict
-from ...schedules.reading import check_picture
 from ...types import Family
-from ..timeline import Timeline, neighbours
+from ...types.roles import gone
+from ..timeline import Timeline, check_picture, neighbours
 from .graph import graph_view
 from .pages import PAGES, css
 from .quiz import question

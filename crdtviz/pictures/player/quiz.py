@@ -8,17 +8,18 @@ from __future__ import annotations
 import tomllib
 from collections.abc import Sequence
 from functools import cache
+from pathlib import Path
 from typing import Any
 
 from ...base.errors import ScheduleError, pick
 from ...base.words import short
-from .pages import HERE, PAGES, css
+from .pages import PAGES, css
 
 
 @cache
 def questions() -> dict[str, dict[str, Any]]:
     """Return the questions of all lessons by name, in the order of the lessons. questions.toml describes their form."""
-    return tomllib.loads((HERE / "questions.toml").read_text(encoding="utf-8"))
+    return tomllib.loads(Path(__file__).with_name("questions.toml").read_text(encoding="utf-8"))
 
 
 def question(asked: str | dict[str, Any]) -> dict[str, Any]:

@@ -8,7 +8,7 @@ from typing import Any
 
 from ...base.words import shown
 from ...runs.trace import Trace
-from ...schedules.reading import Event
+from ...schedules.events import Event
 
 
 def changes(old: Sequence, new: Sequence) -> list[str]:

@@ -8,9 +8,10 @@ from collections.abc import Callable, Mapping, Sequence
 
 from ...base.errors import ScheduleError
 from ...base.words import series, short
+from ...schedules.events import REPLICA_ROLES, Event, with_common
 from ...schedules.formats import COMMENT, is_json, own_lines, parse, split_words, without_comment
-from ...schedules.phrases import REPLICA_ROLES, with_common
-from ...schedules.reading import Event, named_replicas, parse_text, read_schedule, show_event
+from ...schedules.reading import named_replicas, parse_text, read_schedule
+from ...schedules.writing import show_event
 from ...types import FAMILIES, Family
 
 CHANGES = ("add", "rem", "write", "set")  # (kind, replica, item) and, in some data types, a value or a time

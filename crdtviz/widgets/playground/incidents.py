@@ -6,7 +6,7 @@ from collections.abc import Container
 
 from markupsafe import Markup
 
-from ...records import Report, links, reports
+from ...records.bug_reports import Report, links, reports
 
 
 def symptom(report: Report) -> str:

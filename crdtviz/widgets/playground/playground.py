@@ -17,15 +17,18 @@ from ...base.limits import captured
 from ...base.words import isolate, steps
 from ...pictures.player import Player
 from ...pictures.player.pages import SCOPE
-from ...runs.trace import following, gone
+from ...pictures.timeline import STEPS
+from ...runs.possible import following
+from ...schedules.events import Event, keyed
 from ...schedules.formats import is_json, split_words
-from ...schedules.phrases import keyed
-from ...schedules.reading import STEPS, Event, check_replicas, named_replicas, quoted, show_event, show_schedule
+from ...schedules.reading import check_replicas, named_replicas
+from ...schedules.writing import quoted, show_event, show_schedule
 from ...search.found import Found
 from ...search.hunt import hunt
 from ...search.shrink import endless, shrink
 from ...search.user_classes import check_class
 from ...types import FAMILIES, Family, find
+from ...types.roles import gone
 from ..break_it import play
 from ..panel import Panel, close, paragraphs
 from ..phones import Phones

@@ -12,7 +12,7 @@ from matplotlib.path import Path
 from matplotlib.transforms import Bbox
 
 from crdtviz import FAMILIES, Player, Playground, Trace, Workshop, draw_merge_graph
-from crdtviz.cli.commands import main
+from crdtviz.cli.entry import main
 from crdtviz.pictures.graphs.drawing import Drawing, too_large
 from crdtviz.pictures.graphs.model import StateGraph
 from crdtviz.pictures.graphs.shapes import LEADING, Text

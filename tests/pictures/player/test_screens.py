@@ -4,7 +4,7 @@ from dataclasses import replace
 
 from crdtviz.pictures.player.screens import received, screen, storage, transfer
 from crdtviz.runs.trace import Trace
-from crdtviz.schedules.reading import grammar
+from crdtviz.schedules.events import grammar
 from crdtviz.types import FAMILIES
 from crdtviz.types.family import Family
 from tests import says

@@ -1,0 +1,56 @@
+"""Run one command, and turn its result or its error into output and an exit status.
+
+Exit status: 0; 1 if `check` finds a mistake; 2 for invalid input, with one line on stderr; 130 after Ctrl+C.
+"""
+
+from __future__ import annotations
+
+import sys
+
+from ..base.errors import ScheduleError
+from ..base.limits import captured
+from ..base.tracebacks import describe
+from ..base.words import amount, printable, steps
+from ..schedules.writing import plot
+from .lab import open_lab
+from .options import parser
+from .terminal import complain, drop_output
+
+
+def main(arguments: list[str] | None = None) -> int:
+    """Run one command and return its exit status."""
+    for stream in (sys.stdout, sys.stderr):
+        if hasattr(stream, "reconfigure"):
+            stream.reconfigure(errors="backslashreplace")  # for terminals that cannot print ✓
+    try:
+        options, more = parser().parse_known_args(arguments)
+        if options.act is open_lab:
+            open_lab(options.folder, more)
+            return 0
+        if more:
+            raise ScheduleError(f"unrecognized arguments: {' '.join(more)} (see python -m crdtviz --help)")
+        options.terminal = sys.stderr  # a class cannot write to it, but the progress of a hunt is shown there
+        with captured():
+            answer, status = options.act(options)
+        if answer and sys.stdout is not None:
+            print("\n".join(map(printable, answer.split("\n"))), flush=True)
+        return int(status)
+    except BrokenPipeError:
+        drop_output()  # the reading program has ended
+        return 2
+    except ScheduleError as error:
+        return complain(str(error))
+    except OSError as error:
+        if error.filename is None:
+            drop_output()  # the output itself failed, for example on a full disk
+        return complain(f"{error.strerror or error}: {error.filename}" if error.filename else str(error))
+    except (Exception, SystemExit) as error:
+        if not hasattr(error, "schedule"):
+            raise
+        when = f"after {plot(error.schedule)}" if error.schedule else "before the first event"
+        return complain(f"{describe(error)}, {when}")  # the user's class raised it
+    except KeyboardInterrupt as error:
+        done, tried = getattr(error, "done", 0), getattr(error, "tried", 0)
+        known = [f"no schedule of up to {steps(range(done))} breaks it"] * bool(done)
+        known += [f"{amount(tried, 'schedule')} tried"] * bool(tried)
+        return complain("; ".join(["stopped", *known, *filter(None, [getattr(error, "kept", "")])]), 130)

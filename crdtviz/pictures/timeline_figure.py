@@ -1,0 +1,143 @@
+"""Lay out a timeline, and draw it with matplotlib."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from functools import partial
+from itertools import accumulate, chain
+from textwrap import wrap
+from typing import Any, NamedTuple
+
+from matplotlib.axes import Axes
+from matplotlib.font_manager import FontProperties
+from matplotlib.textpath import text_to_path
+
+from ..base.words import isolate, shown
+from ..runs.trace import Trace
+from .canvas import canvas
+from .colours import WRONG
+from .graphs.painter import dark
+from .timeline import Timeline, neighbours
+
+SIZE, LEADING, GAP = 9, 12.5, 6  # font size, line height and space between items, in points
+
+
+class Box(NamedTuple):
+    """What a replica shows from event `start` to `end`, in neighbouring versions: rows `top` to `bottom`."""
+
+    replica: str
+    start: int
+    end: int
+    top: int
+    bottom: int
+    lines: list[str]
+    wrong: bool
+
+
+def wrapped(text: str) -> list[str]:
+    """Break a text into short lines. Words of up to 20 characters stay whole."""
+    longest = max(map(len, text.split()), default=0)
+    return [isolate(line) for line in wrap(text, min(max(14, longest), 20))]
+
+
+def width(lines: list[str]) -> float:
+    """Return the width of the longest line in bold, with a margin for glyphs that are rounded up to whole pixels."""
+    font = FontProperties(size=SIZE, weight="bold")
+    return max((1.08 * text_to_path.get_text_width_height_descent(line, font, False)[0] for line in lines), default=0)
+
+
+def boxes_of(traces: list[Trace]) -> Iterator[Box]:
+    """Yield what the replicas show in each version. Neighbouring versions and events with equal text share a box."""
+    for name in traces[0].replicas:
+        views = ([(shown(one.drawn(k, name)), name in one.wrong(k)) for k in range(len(one) + 1)] for one in traces)
+        columns = [[*neighbours(column)] for column in zip(*views)]
+        for run in dict.fromkeys(chain(*columns)):
+            top, (text, wrong), rows = run
+            for start, here, events in neighbours([run in column for column in columns]):
+                if here:
+                    lines = wrapped(text) + ["✗ wrong"] * wrong
+                    yield Box(name, start, start + events, top, top + rows, lines, wrong)
+
+
+def signs_of(step: dict[str, Any]) -> Iterator[tuple[str, list[tuple]]]:
+    """Yield the signs that a step puts on each lane: (replica, [(text, text colour, fill, edge, shape), …])."""
+    for mark in step["marks"]:
+        lane, flag = mark["lane"], mark["flag"]
+        signs: list[tuple] = []
+        if lane is step["at"]:
+            does = " ".join(step["does"]).strip()
+            does = isolate(does if len(does) < 25 else f"{does[:23]}…")
+            signs.append((does, "white", dark(lane["colour"]), "white", "round,pad=0.35,rounding_size=0.8"))
+        if flag:
+            sign = "✗" if flag == "wrong" else "\u2009!\u2009"
+            signs.append((sign, "white", WRONG, "white", "round,pad=0.15,rounding_size=0.2"))
+        if letter := mark["letter"]:
+            signs.append((letter, "black", "white", lane["colour"], "circle,pad=0.2"))
+        yield lane["name"], signs
+
+
+def plan(traces: list[Trace], heads: list[str], signs: dict, boxes: list[Box]) -> tuple[list[float], dict]:
+    """Make room for every text. Return the x of the columns and the end and, by replica, the y of its lane and rows."""
+    room, rows = [width([head]) for head in heads], range(len(traces))
+    heights = {(name, row): LEADING + GAP for name in traces[0].replicas for row in rows}
+    for box in boxes:
+        room[box.start] = max(room[box.start], width(box.lines) + 1.5 * GAP)
+        for row in range(box.top, box.bottom):
+            share = (len(box.lines) * LEADING + GAP) / (box.bottom - box.top)
+            heights[box.replica, row] = max(heights[box.replica, row], share)
+    for (_, k), here in signs.items():
+        room[k] = max(room[k], sum(width([text]) + 2 * GAP for text, *_ in here))
+    lanes, y = {}, 2 * LEADING + GAP
+    for name in traces[0].replicas:
+        lanes[name] = [y, *accumulate((heights[name, row] for row in rows), initial=y + 2 * GAP)]
+        y = lanes[name][-1] + 3 * GAP
+    left = 5 * GAP + width([*traces[0].replicas, *(trace.name for trace in traces)])
+    return [*accumulate((wide + 1.5 * GAP for wide in room), initial=left)], lanes
+
+
+def draw(traces: list[Trace], letters: Sequence[dict[str, str]], ax: Axes | None, note: str = "") -> Axes:
+    """Draw a timeline, with the `letters` of the states if there are any, and a note below it. See `timeline`."""
+    first, family = traces[0], traces[0].family
+    events = Timeline(traces, letters=letters)
+    steps = [events.column(k) for k in range(len(first) + 1)]
+    signs = {(name, k): here for k, step in enumerate(steps) for name, here in signs_of(step)}
+    times = [family.roles(event).get("timestamp") for event in first.schedule]
+    heads = ["0", *(f"{k}" if time is None else f"{k} (time {time})" for k, time in enumerate(times, 1))]
+    x, lanes = plan(traces, heads, signs, boxes := [*boxes_of(traces)])
+    faults = any(mark["flag"] == "fault" for step in steps for mark in step["marks"])
+    notes = ["Same letter: same state"] * bool(letters) + ["! a fault that no screen shows yet"] * faults
+    if note:
+        notes.append(note)
+    right, bottom = max(x[-1], width(notes) + GAP) + GAP, lanes[first.replicas[-1]][-1] + (1 + 2 * len(notes)) * GAP
+    ax, scale = canvas(ax, right, bottom, 72)
+    write: Any = partial(ax.text, color="black", size=SIZE * scale, parse_math=False, usetex=False)
+    write(GAP, bottom - GAP / 2, "\n".join(notes), va="bottom")
+    for box in boxes:
+        top, low = lanes[box.replica][1 + box.top] + 1, lanes[box.replica][1 + box.bottom] - 1
+        ink, weight, fill = (WRONG, "bold", "#f6e4e3") if box.wrong else ("black", "normal", "#f1f1f1")
+        ax.fill_between([x[box.start] + 5, x[box.end] - 1], top, low, fc=fill, ec=ink, lw=box.wrong * scale, zorder=0.5)
+        top = (top + low - len(box.lines) * LEADING) / 2 + SIZE
+        for line, text in enumerate(box.lines):
+            write(x[box.start] + 1.5 * GAP, top + line * LEADING, text, color=ink, weight=weight)
+    for lane in events.lanes.values():
+        y, *rows = lanes[lane["name"]]
+        ax.hlines(y, x[0] - GAP, x[-1], lane["colour"], lw=2 * scale, alpha=0.6, zorder=1)
+        ax.plot(GAP + 3, y, "s", ms=6 * scale, color=lane["colour"])
+        write(GAP + 10, y, lane["name"], weight="bold", va="center_baseline")
+        for top, low, trace in zip(rows, rows[1:], traces):
+            write(x[0] - 2 * GAP, (top + low) / 2, trace.name, ha="right", va="center_baseline")
+    for k, step in enumerate(steps):
+        write(x[k], LEADING, heads[k], weight="bold", color="#555555")
+        for lane in (mark["lane"] for mark in step["marks"]):
+            place = x[k] if lane is step["at"] else x[k] + 1.5 * GAP  # next to the dot where an arrow starts
+            for text, ink, fill, edge, shape in signs[lane["name"], k]:
+                style = {"color": ink, "bbox": {"boxstyle": shape, "fc": fill, "ec": edge, "lw": 1.2 * scale}}
+                write(place, lanes[lane["name"]][0], text, weight="bold", va="center", zorder=4, **style)
+                place += width([text]) + 1.8 * GAP
+        if step["source"]:
+            start, end = ((x[k] + 2, lanes[step[who]["name"]][0]) for who in ("source", "at"))
+            arrow = {"arrowstyle": "-|>", "color": "black", "lw": 1.2 * scale, "mutation_scale": 9 * scale}
+            arrow |= {"shrinkA": 0, "shrinkB": 1.6 * GAP * scale, "linestyle": (0, (2, 1.5)) if step["tells"] else "-"}
+            ax.plot(*start, "o", ms=5 * scale, color="black", zorder=3)
+            ax.annotate("", end, start, arrowprops=arrow, zorder=3)
+    return ax

@@ -1,0 +1,126 @@
+"""The published cases, and the answers of a version to them."""
+
+from __future__ import annotations
+
+import json
+from importlib.resources import files
+from typing import Any, NamedTuple
+
+from ..base.errors import pick
+from ..base.limits import TooLong, at_most
+from ..base.tracebacks import describe
+from ..runs.trace import Trace
+from ..runs.world import views
+from ..types import find
+from .arguments import check_arguments
+
+RECORDS = {  # family -> name of its record, in the order of the lessons
+    "lww_element_set": "FA-74921",
+    "or_set": "FA-74931",
+    "mv_register": "FA-74961",
+    "causal_context": "FA-75001",
+    "tombstone_gc": "FA-75126",
+}
+LATE = "no answer in three seconds"
+
+
+class Fixture(NamedTuple):
+    """One boundary case in one variant: the arguments of `solve`, the expected answer, and each version's answer."""
+
+    record: str
+    family: str
+    variant: int
+    case: str
+    args: list
+    expected: Any
+    actual: dict[str, Any]
+
+
+def read(name: str) -> Any:
+    """Read a JSON file of the package data. Each call parses it again, so callers may change the result."""
+    return json.loads(files(__package__).joinpath(name).read_text(encoding="utf-8"))
+
+
+def fixtures(family: str) -> list[Fixture]:
+    """Return all fixtures of a family, ordered by variant. Raises KeyError for an unknown family."""
+    record = read(RECORDS[family] + ".json")
+    return [
+        Fixture(record["record"], family, int(variant), one["case"], one["args"], one["expected"], one["actual"])
+        for variant, cases in record["variants"].items()
+        for one in cases
+    ]
+
+
+def union(version: Any, *states: dict) -> Any:
+    """Return the answer to a case of causal_context: the join of two states."""
+    ours, theirs = (version("a", (), map(tuple, s["dots"]), s["vv"], map(tuple, s["cloud"])) for s in states)
+    ours.merge(theirs)
+    parts = {"dots": ours.dots, "vv": ours.vector.items(), "cloud": ours.cloud}
+    return {"elements": views(ours, ours)[0], **{name: sorted(map(list, part)) for name, part in parts.items()}}
+
+
+def purged(version: Any, tombstones: Any, acks: dict, members: Any, departed: Any) -> Any:
+    """Return the answer to a case of tombstone_gc: the elements whose tombstones are purged, and those kept."""
+    replica, stones = version("a", members), list(map(tuple, tombstones))
+    replica.departed = frozenset(departed)
+    gone = replica.stable(stones, acks)
+    return {"purged": sorted(s[0] for s in stones if s in gone), "kept": sorted(s[0] for s in stones if s not in gone)}
+
+
+SOLVES: dict[str, Any] = {"causal_context": union, "tombstone_gc": purged}  # the other families run schedules
+
+
+def solve(family: str, version: str | type, *arguments: Any) -> Any:
+    """Return the answer of a version to the arguments of a published case, as plain JSON data.
+
+    Most families take a schedule and its replicas; the answer is what each replica shows at the end. Two families take
+    states, and `crdtviz.records.fixtures(family)[0].args` is an example:
+
+    - causal_context joins two states `{"dots": [[element, replica, counter], …], "vv": {replica: counter}, "cloud":
+      [[replica, counter], …]}`. An answer can be joined again.
+    - tombstone_gc takes tombstones `[[element, origin, counter], …]`, acks `{replica: {origin: counter}}`, all members,
+      and those members that have departed. It returns which elements' tombstones are purged and which are kept.
+
+    Raises ScheduleError for invalid arguments. Errors of your own class are passed on unchanged.
+    """
+    runner = find(family).version(version)
+    check_arguments(family, arguments)
+    if family in SOLVES:
+        return SOLVES[family](runner, *arguments)
+    trace = Trace(family, version, *arguments)
+    return trace.views(len(trace))
+
+
+def answer(family: str, version: str | type, case: Fixture) -> Any:
+    """Return the answer of a version to a case, or a text that says why there is none."""
+    try:
+        with at_most(3):  # usually far less than a second, but the machine may be busy
+            return solve(family, version, *case.args)
+    except TooLong:
+        return LATE
+    except (Exception, SystemExit) as error:  # a third-party class may raise anything
+        return describe(error)
+
+
+def answers(family: str, version: str | type, variant: int | None = None) -> list[dict[str, Any]]:
+    """Return the results of a version on the published cases, as dictionaries: check, actual, expected, passed.
+
+    With `variant` (1 to 5), only the cases of that variant. The list is empty if no case applies: the cases of
+    causal_context and tombstone_gc need a subclass of the family's base class, and a family with another promise, such
+    as `lww_element_set:remove-wins`, has no cases. Raises ScheduleError for an unknown name.
+    """
+    data_type = find(family)
+    report: list[dict[str, Any]] = []
+    version = data_type.version(version)
+    cases = (
+        fixtures(family) if family in RECORDS and (family not in SOLVES or issubclass(version, data_type.base)) else []
+    )
+    if variant is not None:
+        pick(variant, range(1, 6), "variant")
+    for case in cases:
+        if variant in (None, case.variant):
+            late = report and report[-1]["actual"] == LATE  # after one timeout, the next cases are not run
+            actual = LATE if late else answer(family, version, case)
+            passed = actual == case.expected
+            report.append({"check": case.case, "actual": actual, "expected": case.expected, "passed": passed})
+    return report

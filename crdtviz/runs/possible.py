@@ -1,0 +1,66 @@
+"""List the events that can happen next."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from itertools import product
+from typing import Any
+
+from ..schedules.events import REPLICA_ROLES, Event, keyed
+from ..types import Family
+from ..types.replica import World
+from ..types.roles import refusal
+
+COLOURS = "red", "blue", "green", "yellow", "white", "black", "orange", "brown", "grey"  # values of an element
+
+
+def following(
+    world: World, family: Family, elements: Sequence[str], times: Sequence[int], blind: bool = False
+) -> Iterator[Event]:
+    """Yield every event that can happen next, in a fixed order. With `blind`, also removes of elements not shown.
+
+    A value is one of the elements or, if the event names an element as well, a new colour.
+    """
+    replicas = [part for part in world if not isinstance(part, tuple)]
+    pools: dict[str, Any] = dict.fromkeys(REPLICA_ROLES, replicas)
+    pools |= dict.fromkeys(("element", "value", "new element", "seen element"), elements)
+    pools |= {"timestamp": times, "outsider": ["printer"] if "printer" not in world else []}
+    pools["number"] = sorted({part[1] for part in world if isinstance(part, tuple)})
+    shown = {name: [family.names(item) for item in world[name].view()] for name in replicas}
+    for kind, roles in family.events.items():
+        if coloured := keyed(roles):
+            new = {element: new_colour(element, shown) for element in elements}
+        for parts in product(*([None] if coloured and role == "value" else pools[role] for role in roles)):
+            if coloured:
+                parts = tuple(new[parts[roles.index("element")]] if part is None else part for part in parts)
+            unseen = kind == "rem" and not blind and all(names[0] != parts[1] for names in shown[parts[0]])
+            if not unseen and not refusal((kind, *parts), world, family):
+                yield kind, *parts
+
+
+def new_colour(element: str, shown: dict[str, list[tuple]]) -> str:
+    """Return a colour that no replica shows as the value of an element, so that it makes a difference to write it."""
+    taken = {names for view in shown.values() for names in view}
+    return next((colour for colour in COLOURS if (element, colour) not in taken), COLOURS[0])
+
+
+def first_schedule(family: Family, replicas: Sequence[str], elements: Sequence[str] = ("x",)) -> list[Event]:
+    """Return the simplest schedule: one change and, if there are two replicas, a merge of it."""
+    change = next(following({name: family.fixed(name, replicas) for name in replicas}, family, elements, times=[1]))
+    return [change, *(("merge", replicas[0], name) for name in replicas[1:2])]
+
+
+def latest(path: Sequence[Event], family: Family) -> int:
+    """Return the latest timestamp in a schedule, or 0."""
+    return max((family.roles(event).get("timestamp", 0) for event in path), default=0)
+
+
+def ticks(path: Sequence[Event], family: Family) -> tuple[int, ...]:
+    """Return the timestamps that can follow a schedule if clocks agree, but are coarse: the next one, or the latest."""
+    now = latest(path, family)
+    return (now + 1, now) if now else (1,)
+
+
+def clock(number: int) -> tuple[int, ...]:
+    """Return the timestamps to try for an event: they can be equal or go back, and 0 catches `if not time`."""
+    return tuple(dict.fromkeys((number, max(number - 1, 1), 0)))

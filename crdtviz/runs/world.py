@@ -1,0 +1,76 @@
+"""Apply one event to a world, which holds all replicas, and ask a replica what it shows."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Sequence
+from itertools import islice
+from typing import Any
+
+from ..base.copies import Freezer
+from ..base.errors import ScheduleError
+from ..base.words import short
+from ..schedules.events import EVENTS, Event
+from ..types import Family
+from ..types.replica import World
+from ..types.roles import gone
+
+NO_RETURN = "Is a `return` missing, or inside a loop that had nothing to do?"
+
+
+def call_parts(event: Event, world: World, family: Family) -> tuple[list, list, list]:
+    """Return who runs the event (all replicas if it names none), the keys of the objects they get, other arguments."""
+    roles = family.roles(event)
+    called = [roles.pop(role) for role in ("replica", "destination") if role in roles] or list(world)
+    given = [roles.pop(role) for role in ("source", "number") if role in roles]
+    return called, [tuple(given)] if len(given) == 2 else given, list(roles.values())
+
+
+def play(world: World, event: Event, family: Family, identities: Sequence[str] = ()) -> None:
+    """Apply `event` to `world`. For data types with deltas, an add or a remove returns one, which is stored as well.
+
+    identities: what replicas call themselves after a reset, up to this event. Each is new, because others know what the
+        old one did.
+    """
+    if event[0] not in family.events:
+        before, names = world[event[1]], [part for part in world if isinstance(part, str)]
+        world[event[1]] = type(before)(identities[-1], [*names, *identities])
+        if family.rejoin and not isinstance(before, family.base):
+            what = f"{type(before).__name__} cannot be reset in this data type, because its other replicas have to know"
+            raise ScheduleError(f"{what}; let {event[1]} depart instead")
+        if family.rejoin:
+            family.rejoin(world, event[1], before)
+        return
+    called, given, rest = call_parts(event, world, family)
+    for name in called:
+        made = getattr(world[name], event[0])(*(world[part] for part in given), *rest)
+    if "delta" in family.events and not given:
+        world[next_delta(world, name)] = made  # an add or a remove: the loop ran once
+
+
+def next_delta(world: World, name: str) -> tuple[str, int]:
+    """Return the key of the next delta that `name` makes."""
+    return name, 1 + sum(isinstance(part, tuple) and part[0] == name for part in world)
+
+
+def copied(world: World, parts: Collection | None = None, freezer: Freezer | None = None) -> World:
+    """Return a world in which some `parts`, or all, are copies that share no mutable data with anything else."""
+    freezer, parts = freezer or Freezer(), world if parts is None else parts
+    return {part: freezer.thaw(freezer.freeze(held)) if part in parts else held for part, held in world.items()}
+
+
+def views(replica: Any, model: Any) -> tuple[list, list]:
+    """Return what a replica shows and what it should show. Once it has left the group, anything it shows is right."""
+    shown = replica.view()
+    try:
+        seen = sorted(islice(shown, EVENTS + 1))  # it may have no end
+        hash((*seen,))  # arrays and the like cannot be compared
+        if isinstance(shown, (str, dict)) or len(seen) > EVENTS:
+            raise TypeError
+    except TypeError:
+        right = f"{NO_RETURN} " * (shown is None) + "It must return a list of the visible items"
+        if isinstance(shown, dict):
+            right += ", such as the keys: list(…)"
+        elif isinstance(shown, (list, tuple, set, frozenset)):
+            right += ", which can be sorted and hashed, such as strings"
+        raise TypeError(f"view returned {short(shown)}. {right}") from None
+    return seen, seen if gone(model) else model.view()

@@ -1,0 +1,34 @@
+"""What an event is.
+
+A schedule is a list of events. An event is a tuple: its kind, then an argument for each role that the grammar of the
+data type lists for that kind, for example `("merge", source, destination)`. Each file in types/ has its own grammar.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+
+EVENTS = 1000  # most events in a schedule
+
+Event = tuple
+
+Grammar = Mapping[str, tuple[str, ...]]  # kind of event -> the roles of its arguments, in order
+COMMON: Grammar = {"reset": ("device",)}  # the events that every data type has
+COUNT_ROLES = {"timestamp": 0, "number": 1}  # role -> the smallest integer allowed
+REPLICA_ROLES = ("replica", "source", "destination", "leaver", "device")
+
+
+def with_common(grammar: Grammar) -> Grammar:
+    """Return a grammar with the events that every data type has."""
+    return {**grammar, **{kind: roles for kind, roles in COMMON.items() if kind not in grammar}}
+
+
+def keyed(roles: Iterable[str]) -> bool:
+    """Return whether an event with these arguments sets the value of an element, as in a map."""
+    return {"element", "value"} <= {*roles}
+
+
+def grammar(text: str) -> Grammar:
+    """Return the grammar of a data type that is written as `add: replica, element; merge: source, destination`."""
+    forms = (form.split(": ") for form in text.split("; "))
+    return {kind: tuple(roles.split(", ")) for kind, roles in forms}

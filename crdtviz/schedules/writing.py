@@ -1,0 +1,53 @@
+"""Write events: as lines that can be read again, and as sentences."""
+
+from __future__ import annotations
+
+import json
+import shlex
+from collections.abc import Sequence
+
+from .events import Event
+
+SAYS = {  # an event that is not here is described by its name: ana adds milk
+    "set": "{0} sets {1} to {2}",
+    "rem": "{0} removes {1}",
+    "merge": "{1} merges {0}'s copy",
+    "delta": "{1} gets {0}'s change {2}",
+    "ack": "{0} confirms to {1} what it has received",
+    "depart": "{0} leaves",
+    "reset": "{0} loses its data and starts again",
+    "observe": "{0} reports to {1}, but has no list",
+}
+
+
+def show_event(event: Event) -> str:
+    """Write an event as a line of text that `read_schedule` accepts: `merge a b`, with quotes where needed."""
+    return " ".join(str(part) if isinstance(part, int) else quoted(part) for part in event)
+
+
+def quoted(name: str) -> str:
+    """Write a name as in the text of a schedule, with quotes where needed."""
+    safe = name if name.isalnum() else shlex.quote(name)
+    return f"'{name}'" if safe == name and name.endswith((",", ";", ".")) else safe
+
+
+def show_schedule(schedule: str | Sequence[Event]) -> str:
+    """Write a schedule as text that `read_schedule` accepts: one event per line, or JSON if a name has a line break."""
+    if isinstance(schedule, str):  # it is text already
+        return schedule
+    if any(str(part).splitlines() != [str(part)] for event in schedule for part in event):
+        return json.dumps(schedule, ensure_ascii=False)
+    return "\n".join(show_event(event) for event in schedule)
+
+
+def sentence(event: tuple) -> str:
+    """Describe an event: who does what."""
+    kind, *parts = event
+    said = SAYS[kind].format(*parts) if kind in SAYS else " ".join([parts[0], f"{kind}s", *parts[1:2]])
+    timed = kind != "delta" and isinstance(parts[-1], int)  # a delta ends with its number
+    return f"{said} at time\xa0{parts[-1]}" if timed else said
+
+
+def plot(schedule: Sequence[tuple]) -> str:
+    """Describe a schedule on one line."""
+    return "; ".join(map(sentence, schedule)) or "nothing"

@@ -1,0 +1,120 @@
+"""Try every schedule, the shortest first.
+
+This is bounded model checking with the fixed version as the reference: a breadth-first search of all states, in which
+each step of a replica and its fixed twin is run once and cached. Any class that can be pickled will do, even with
+random tags, because the search needs to know nothing about its data.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+
+from ..runs.clocks import stamped
+from ..runs.laws import disagree, knowledge
+from ..runs.possible import clock, latest, ticks
+from ..runs.trace import blame
+from ..runs.world import views
+from ..schedules.events import Event
+from ..types import Family
+from .stopping import TooLarge
+from .twins import Twins, astray, key_of
+
+MEMORY = 10**9  # a search stops when it stores more than about so many bytes
+SITUATION, OBJECT = 1000, 5  # bytes that it takes to remember a situation, and an object for each of its pickled bytes
+Progress = Callable[..., object]
+
+
+def deepest(
+    family: Family, version: type, law: str, replicas: Sequence[str], elements: Sequence[str], progress: Progress
+) -> tuple[tuple[Event, ...] | None, int, int]:
+    """Call `shortest` with a growing limit. Return its result and this limit, once nothing new can happen.
+
+    Starting again costs little, because there are many more schedules of the greatest length, and `shortest` only looks
+    at the screens after those.
+    """
+    before = done = 0
+
+    def tell(length: int, at: int, total: int, tried: int) -> None:
+        progress(done + 1, at if length > done else 0, total, max(tried, before))
+
+    while True:
+        try:
+            path, tried = shortest(family, version, law, replicas, elements, done + 1, tell)
+        except BaseException as error:
+            known = vars(error)
+            known.update(done=max(done, known.get("done", 0)), tried=max(before, known.get("tried", 0)))
+            raise
+        if path is not None or tried == before:
+            return path, tried, done + 1
+        before, done = tried, done + 1
+
+
+def shortest(
+    family: Family,
+    version: type,
+    law: str,
+    replicas: Sequence[str],
+    elements: Sequence[str],
+    max_events: int,
+    progress: Progress,
+) -> tuple[tuple[Event, ...] | None, int]:
+    """Return the first schedule, shortest first, that violates a law, or None; and how many were tried.
+
+    An exception carries the schedule that led to it as `schedule`, and as `done`, up to which length all were tried.
+    """
+    roles = {role for arguments in family.events.values() for role in arguments}
+    # by its own rules, a class may show what the fixed version does not, and the other way round
+    twins, tried = Twins(family, elements, blind=law == "agrees"), 0
+    path: tuple[Event, ...] = ()
+    try:
+        here = {name: twins.number((version(name, replicas), family.fixed(name, replicas))) for name in replicas}
+        if law == "agrees":
+            wrong = disagree(twins.world(here, 0), knowledge(path, replicas, family.events)[-1])
+        else:
+            wrong = astray(twins.pairs[number] for number in here.values())
+        if wrong:
+            return (), 0
+        # replicas that start with the same bytes and are never told a name cannot know which one they are
+        alike = (law, len({*here.values()}), roles & {"leaver", "number"}) == ("shows", 1, set()) and not family.clocks
+        # where there are many other arguments to combine, times can be equal, but do not go back
+        steady = {"element", "value", "timestamp"} <= roles and not family.clocks
+
+        def key_of_all(here: dict, path: tuple[Event, ...], known: dict) -> tuple:
+            return key_of(here, alike), *known.values(), *[latest(path, family)] * steady
+
+        seen, layer = {key_of_all(here, path, {})}, [(path, here)]
+        for length in range(1, max_events + 1):
+            nearer, layer = layer, []
+            times = clock(length) if "timestamp" in roles else ()
+            times = times[:1] if family.clocks else times
+            for done, (past, here) in enumerate(nearer):
+                progress(length, done, len(nearer), tried)
+                if steady:
+                    times = ticks(past, family)
+                for event, calls in twins.able(here, times):
+                    if twins.blind and event[0] == "rem":
+                        if not family.shows(views(*twins.pairs[here[event[1]]])[0], event[2]):
+                            continue  # people remove only what they see
+                    path, tried = (*past, event), tried + 1
+                    then, wrong = twins.after(here, calls, last=length == max_events and law == "shows")
+                    known = knowledge(path, replicas, family.events)[-1] if law == "agrees" else {}
+                    if law == "own":
+                        wrong = bool(
+                            family.violations(
+                                version, stamped(event, family), twins.world(here, 0), twins.world(then, 0)
+                            )
+                        )
+                    if law == "agrees":
+                        wrong = disagree(twins.world(then, 0), known)
+                    if wrong:
+                        return path, tried
+                    if length < max_events and (key := key_of_all(then, path, known)) not in seen:
+                        seen.add(key)
+                        layer.append((path, then))
+                if len(seen) * SITUATION + twins.stored * OBJECT > MEMORY:
+                    raise TooLarge("The search stopped there because it would need too much memory.")
+    except BaseException as error:  # also an interrupt: an endless loop shows where it began
+        blame(error, path)
+        vars(error).update(done=len(path[1:]), tried=tried)  # one less than the path, but not below 0
+        raise
+    return None, tried
