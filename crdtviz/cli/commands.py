@@ -19,8 +19,9 @@ from ..pictures.graphs.model import StateGraph
 from ..pictures.player import Player
 from ..records.cases import answers
 from ..runs.possible import first_schedule
-from ..runs.trace import Trace
+from ..runs.trace import Trace, blamed
 from ..runs.verdicts import shown_steps
+from ..schedules.events import Event
 from ..schedules.formats import decoded, parse
 from ..schedules.reading import named_replicas, read_schedule
 from ..schedules.writing import plot, show_event
@@ -78,12 +79,12 @@ def named(version: str | type) -> dict[str, str | type]:
 def do_run(options: argparse.Namespace) -> tuple[str, int]:
     version = version_of(options)
     schedule, names = read(options)
-    seconds = SECONDS + schedule.count("\n")  # a long schedule may take longer
+    seconds = SECONDS + len(schedule)  # a long schedule may take longer
     try:
         with at_most(seconds):
             player = Player(options.family, schedule, names, named(version), clocks=options.clocks)
     except TooLong as error:
-        done = getattr(error, "schedule", ())
+        done = blamed(error)
         when = f"after {plot(done)}" if done else "before the first event"
         raise ScheduleError(f"no answer in {seconds} seconds, {when}: look for an infinite loop") from None
     if not options.json:
@@ -156,8 +157,8 @@ def do_draw(options: argparse.Namespace) -> tuple[str, int]:
     return "", 0
 
 
-def read(options: argparse.Namespace) -> tuple[str, list[str]]:
-    """Return the text of the schedule, and its replicas: those of `--replicas`, or those that occur in it."""
+def read(options: argparse.Namespace) -> tuple[list[Event], tuple[str, ...]]:
+    """Return the checked schedule, and its replicas: those of `--replicas`, or those that occur in it."""
     file = options.schedule
     if file == "-" and sys.stdin is None:
         raise ScheduleError("there is no standard input; name a file instead of -")
@@ -166,11 +167,13 @@ def read(options: argparse.Namespace) -> tuple[str, list[str]]:
         text = decoded(data)
     except ScheduleError as error:
         raise ScheduleError(f"{short(file)} is {error}") from None
-    options.clocks = options.clocks or parse(text, find(options.family).events).clocks
+    family = find(options.family)
+    parsed = parse(text, family.events)
+    options.clocks = options.clocks or parsed.clocks
     if options.replicas is not None:
-        return text, [name.strip() for name in options.replicas.split(",")]
-    if names := named_replicas(text, find(options.family).events):
-        return text, names
-    read_schedule(text, ["a"], find(options.family).events)  # reports the first malformed event, if there is one
-    line = show_event(first_schedule(find(options.family), ["a"])[0])
+        return read_schedule(parsed, [name.strip() for name in options.replicas.split(",")], family.events)
+    if names := named_replicas(parsed, family.events):
+        return read_schedule(parsed, names, family.events)
+    read_schedule(parsed, ["a"], family.events)  # reports the first malformed event, if there is one
+    line = show_event(first_schedule(family, ["a"])[0])
     raise ScheduleError(f"{short(file)} contains no event; write one event per line, such as: {line}")

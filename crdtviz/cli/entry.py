@@ -10,7 +10,7 @@ import sys
 from ..base.errors import ScheduleError
 from ..base.limits import captured
 from ..base.tracebacks import describe
-from ..base.words import amount, printable, steps
+from ..base.words import printable
 from ..schedules.writing import plot
 from .lab import open_lab
 from .options import parser
@@ -50,7 +50,4 @@ def main(arguments: list[str] | None = None) -> int:
         when = f"after {plot(error.schedule)}" if error.schedule else "before the first event"
         return complain(f"{describe(error)}, {when}")  # the user's class raised it
     except KeyboardInterrupt as error:
-        done, tried = getattr(error, "done", 0), getattr(error, "tried", 0)
-        known = [f"no schedule of up to {steps(range(done))} breaks it"] * bool(done)
-        known += [f"{amount(tried, 'schedule')} tried"] * bool(tried)
-        return complain("; ".join(["stopped", *known, *filter(None, [getattr(error, "kept", "")])]), 130)
+        return complain(f"stopped; {error}" if str(error) else "stopped", 130)

@@ -16,7 +16,10 @@ FORMER = {
     "colours": "pictures.colours",
     "edits": "widgets.playground.edits",
     "exercises": "widgets.exercises",
-    "figures": "pictures.figures pictures.graphs.export pictures.timeline_figure pictures.canvas",
+    "figures": """
+        folded=pictures.timeline_figure.wrapped pictures.figures pictures.graphs.export pictures.timeline_figure
+        pictures.canvas
+    """,
     "fits": "widgets.playground.fits",
     "formats": "schedules.formats",
     "found": "search.found",
@@ -32,15 +35,15 @@ FORMER = {
     "graphs.sheet": "pictures.graphs.sheet",
     "graphs.svg": "pictures.graphs.svg",
     "guests": """
-        alone=base.limits.captured told=base.tracebacks.describe compat.wrappers base.limits search.loading
-        base.tracebacks
+        alone=base.limits.captured told=base.tracebacks.describe CALLED=search.user_classes.IMPLICIT
+        HERE=base.tracebacks.OURS compat.wrappers base.limits search.loading base.tracebacks
     """,
     "hints": "widgets.hints",
     "history": "widgets.playground.history",
     "hunt": "search.hunt search.found search.twins search.exhaustive search.random_runs search.stopping",
     "incidents": "widgets.playground.incidents",
     "lab": "cli.lab",
-    "laws": "runs.laws",
+    "laws": "knowledge=compat.wrappers.knowledge runs.laws",
     "limits": "base.limits",
     "loading": "search.loading base.tracebacks",
     "panel": "widgets.panel",
@@ -49,27 +52,32 @@ FORMER = {
     "player": "pictures.player",
     "player.graph": "pictures.player.graph",
     "player.pages": "pictures.player.pages",
-    "player.player": "pictures.player.player",
+    "player.player": """
+        COLOURS=pictures.colours.REPLICAS apart=compat.wrappers.apart runs_of=pictures.timeline.neighbours
+        pictures.player.player pictures.player.pages base.words
+    """,
     "player.quiz": "pictures.player.quiz",
     "player.screens": "pictures.player.screens",
     "player.timeline": "pictures.timeline",
     "playground": "widgets.playground.playground",
     "records": "records.cases records.bug_reports",
+    "records.arguments": "compat.wrappers",
     "regression": "search.regression",
     "runs": "runs.trace runs.world runs.possible types.roles",
     "schedules": """
         STEPS=pictures.timeline.STEPS PEOPLE=pictures.timeline.PEOPLE check_picture=pictures.timeline.check_picture
-        schedules.reading base.errors base.words schedules.formats schedules.phrases schedules.events schedules.writing
-        schedules.spelling
+        bounded=compat.wrappers.bounded check_list=compat.wrappers.check_list LETTERS=base.errors.CHARACTERS
+        example=schedules.reading.as_list schedules.reading base.errors base.words schedules.formats schedules.phrases
+        schedules.events schedules.writing schedules.spelling
     """,
     "shrink": "search.shrink",
     "solved": "widgets.solved",
     "spelling": "schedules.spelling",
-    "stage": "widgets.break_it",
+    "stage": "Stage=widgets.break_it.BreakIt widgets.break_it",
     "states": "runs.states",
     "terminal": "cli.terminal",
     "twins": "search.twins",
-    "types.family": "shown=base.words.shown",
+    "types.family": "shown=base.words.shown inside=base.words.inside",
     "user_classes": "search.user_classes search.advice",
     "verdicts": "runs.verdicts",
     "widgets": "widgets.source",

@@ -93,7 +93,7 @@ def points(tests: Sequence[Test], results: Mapping[int, float], right: bool = Fa
     earned = {}
     for part, most in shares(tests).items():
         if part == "hunt":
-            earned[part] = most * right
+            earned[part] = most if right else 0
             continue
         own = [result for number, result in results.items() if tests[number].part == part]
         earned[part] = int(most * sum(own) / len(own)) if own else 0

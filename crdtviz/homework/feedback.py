@@ -12,13 +12,13 @@ from markupsafe import Markup
 
 from ..base.errors import ScheduleError
 from ..base.limits import captured
+from ..base.messages import kinds, without_kinds
 from ..base.tracebacks import describe
 from ..base.words import printed
 from ..pictures.player import Player
 from ..pictures.player.pages import PAGES
 from ..runs.verdicts import wrong_screens
 from ..schedules.writing import plot, sentence, show_schedule
-from ..search.advice import IGNORED, MEANT, RANDOM, SHARED
 from ..search.hunt import hunt
 from ..search.shrink import shrink
 from ..types import Family, find
@@ -48,8 +48,8 @@ def explain(
         found = hunt(family, version, replicas=replicas, elements=ELEMENTS, seconds=10)
         schedule, hint, right = found.schedule or (), for_homework(found.note), found.schedule is None
     except ScheduleError as error:  # the class fails at once, or not every time
-        hint = str(error).partition("was not tested: ")[2] or str(error)
-        told = not (SHARED in hint or RANDOM in hint)  # then the example says the same
+        hint = without_kinds(error.args[0], "untested")
+        told = kinds(error.args[0]).isdisjoint({"shared-data", "random"})  # then the example says the same
     if failed and not schedule:
         replicas = failed[0][1].replicas
         renew()
@@ -67,9 +67,7 @@ def explain(
 
 def for_homework(note: str) -> str:
     """Return the note of a hunt without what helps only people who test a package or choose a data type."""
-    note = note.replace(MEANT, "").replace(f" {IGNORED}.", "")
-    note = note.replace(", or choose a data type whose methods get a `timestamp`", "")
-    return "" if "as that data type" in note else note.strip()
+    return without_kinds(note, "intended", "package", "other-type")
 
 
 def example(family: Family, version: type, schedule: Sequence[Any], replicas: Sequence[str], title: str) -> dict:

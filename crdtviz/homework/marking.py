@@ -64,8 +64,8 @@ def mark_folder(
                 write_page(out / "feedback" / pages[each], most, marked[each], name=each.name, family=family)
                 progress(len(marked), len(found))
         except KeyboardInterrupt as error:
-            vars(error)["kept"] = f"{len(marked)} of {amount(len(found), 'submission')} marked in {out / 'marks.csv'}"
-            raise
+            saved = f"{len(marked)} of {amount(len(found), 'submission')} marked in {out / 'marks.csv'}"
+            raise KeyboardInterrupt(saved) from error
         finally:
             stop.set()
             pool.shutdown(cancel_futures=True)

@@ -135,7 +135,7 @@ def mark(job: dict[str, Any], guard: Guard) -> dict[str, Any]:
     examples, hint, right = explain(family, version, wrong, guard.renew)
     parts, remarks = points(tests, earned, right), []
     if family.bounded and (why := no_solution(tests, family, version, guard)):
-        half = " So it earns half of the points." * any(parts.values())
+        half = " So it earns half of the points." if any(parts.values()) else ""
         parts = {part: earned // 2 for part, earned in parts.items()}
         remarks.append(f"{capitalized(why)}.{half}")
     remarks += [example["remark"] for example in examples[:1]]

@@ -56,7 +56,7 @@ def draw_merge_graph(trace: Trace | list[Trace], ax: Axes | None = None) -> Axes
     graphs = [StateGraph(one) for one in traces]
     if message := too_large(graphs):
         letters = states(traces[0]) if len(graphs) == 1 and graphs[0].exact else []
-        ax = draw(traces, letters, ax, message)
+        ax = draw(traces, letters, ax, note=message)
         ax.set_label(message)
         return ax
     sheet = Sheet(graphs)

@@ -114,7 +114,7 @@ class Timeline:
         _, source, at, number = event
         known = self.traces[0].received[k - 1][at]
         missing = [str(earlier) for earlier in range(1, number) if (source, earlier) not in known]
-        but = f", but not change{'s' * (len(missing) > 1)} {series(missing)}" if missing else ""
+        but = f", but not {'changes' if len(missing) > 1 else 'change'} {series(missing)}" if missing else ""
         return f"{at} gets {source}'s change {number} ({' '.join(self.change(source, number))}){but}"
 
     def change(self, source: str, number: int) -> tuple[str, str]:

@@ -55,7 +55,9 @@ def boxes_of(traces: list[Trace]) -> Iterator[Box]:
             top, (text, wrong), rows = run
             for start, here, events in neighbours([run in column for column in columns]):
                 if here:
-                    lines = wrapped(text) + ["✗ wrong"] * wrong
+                    lines = wrapped(text)
+                    if wrong:
+                        lines.append("✗ wrong")
                     yield Box(name, start, start + events, top, top + rows, lines, wrong)
 
 
@@ -95,8 +97,8 @@ def plan(traces: list[Trace], heads: list[str], signs: dict, boxes: list[Box]) -
     return [*accumulate((wide + 1.5 * GAP for wide in room), initial=left)], lanes
 
 
-def draw(traces: list[Trace], letters: Sequence[dict[str, str]], ax: Axes | None, note: str = "") -> Axes:
-    """Draw a timeline, with the `letters` of the states if there are any, and a note below it. See `timeline`."""
+def draw(traces: list[Trace], letters: Sequence[dict[str, str]], ax: Axes | None, *, note: str = "") -> Axes:
+    """Draw a timeline, with the `letters` of the states if there are any, and a note below it. See `figures`."""
     first, family = traces[0], traces[0].family
     events = Timeline(traces, letters=letters)
     steps = [events.column(k) for k in range(len(first) + 1)]
@@ -105,7 +107,11 @@ def draw(traces: list[Trace], letters: Sequence[dict[str, str]], ax: Axes | None
     heads = ["0", *(f"{k}" if time is None else f"{k} (time {time})" for k, time in enumerate(times, 1))]
     x, lanes = plan(traces, heads, signs, boxes := [*boxes_of(traces)])
     faults = any(mark["flag"] == "fault" for step in steps for mark in step["marks"])
-    notes = ["Same letter: same state"] * bool(letters) + ["! a fault that no screen shows yet"] * faults
+    notes = []
+    if letters:
+        notes.append("Same letter: same state")
+    if faults:
+        notes.append("! a fault that no screen shows yet")
     if note:
         notes.append(note)
     right, bottom = max(x[-1], width(notes) + GAP) + GAP, lanes[first.replicas[-1]][-1] + (1 + 2 * len(notes)) * GAP
@@ -115,7 +121,8 @@ def draw(traces: list[Trace], letters: Sequence[dict[str, str]], ax: Axes | None
     for box in boxes:
         top, low = lanes[box.replica][1 + box.top] + 1, lanes[box.replica][1 + box.bottom] - 1
         ink, weight, fill = (WRONG, "bold", "#f6e4e3") if box.wrong else ("black", "normal", "#f1f1f1")
-        ax.fill_between([x[box.start] + 5, x[box.end] - 1], top, low, fc=fill, ec=ink, lw=box.wrong * scale, zorder=0.5)
+        border = scale if box.wrong else 0
+        ax.fill_between([x[box.start] + 5, x[box.end] - 1], top, low, fc=fill, ec=ink, lw=border, zorder=0.5)
         top = (top + low - len(box.lines) * LEADING) / 2 + SIZE
         for line, text in enumerate(box.lines):
             write(x[box.start] + 1.5 * GAP, top + line * LEADING, text, color=ink, weight=weight)

@@ -43,26 +43,27 @@ def check_arguments(family: Any, arguments: Sequence) -> None:
     if family == "causal_context":
         names = Names()
         for role, state in zip(roles, arguments):
-            check_state(state, f"the {role}", names)
+            check_state(state, f"the {role}", names=names)
     elif family == "tombstone_gc":
         check_collection(*arguments)
 
 
-def check_state(state: Any, where: str, names: Names) -> None:
+def check_state(state: Any, where: str, *, names: Names | None = None) -> None:
     """Check one state: its dots, its version vector and its dot cloud."""
+    names = names or Names()
     check_table(state, where, '{"dots": [], "vv": {}, "cloud": []}')
     for part in PARTS:
         if part not in state:
             raise ScheduleError(f'{where}: "{part}" is missing; a state has "dots", "vv" and "cloud"')
-    check_rows(state["dots"], f"{where}'s dots", ("element", "replica"), names)
+    check_rows(state["dots"], f"{where}'s dots", "element", "replica", names=names)
     vector = state["vv"]
     if is_list(vector):  # as in an answer
-        check_rows(vector, f"{where}'s vv", ("replica",), names)
+        check_rows(vector, f"{where}'s vv", "replica", names=names)
         if len(dict(vector)) < len({*map(tuple, vector)}):
             raise ScheduleError(f"{where}'s vv: a replica has two counters; list each replica once")
     else:
-        check_counters(vector, f"{where}'s vv", names)
-    check_rows(state["cloud"], f"{where}'s cloud", ("replica",), names)
+        check_counters(vector, f"{where}'s vv", names=names)
+    check_rows(state["cloud"], f"{where}'s cloud", "replica", names=names)
 
 
 def check_collection(tombstones: Any, acks: Any, members: Any, departed: Any) -> None:
@@ -73,14 +74,15 @@ def check_collection(tombstones: Any, acks: Any, members: Any, departed: Any) ->
             names.check(name, "replica", f"{what}, item {i}")
     if not set(members) - set(departed):
         raise ScheduleError("members: name at least one that has not departed, or nobody can confirm a removal")
-    check_rows(tombstones, "tombstones", ("element", "origin"), names)
+    check_rows(tombstones, "tombstones", "element", "origin", names=names)
     for name, counters in check_table(acks, "acks", '{"a": {"b": 2}}').items():
         names.check(name, "replica", "acks")
-        check_counters(counters, f"acks of {short(name)}", names)
+        check_counters(counters, f"acks of {short(name)}", names=names)
 
 
-def check_rows(rows: Any, what: str, roles: Sequence[str], names: Names) -> None:
+def check_rows(rows: Any, what: str, *roles: str, names: Names | None = None) -> None:
     """Check a list in which each item has a name for each role, then a counter."""
+    names = names or Names()
     for i, row in enumerate(check_items(rows, what), 1):
         where = f"{what}, item {i}"
         if not isinstance(row, (list, tuple)) or len(row) != len(roles) + 1:
@@ -90,8 +92,9 @@ def check_rows(rows: Any, what: str, roles: Sequence[str], names: Names) -> None
         check_counter(row[-1], f"{where}: the counter")
 
 
-def check_counters(table: Any, what: str, names: Names) -> None:
+def check_counters(table: Any, what: str, *, names: Names | None = None) -> None:
     """Check a dictionary from replicas to counters; 0 means the same as a missing replica."""
+    names = names or Names()
     for name, counter in check_table(table, what, '{"a": 2}').items():
         names.check(name, "replica", what)
         check_counter(counter, f"{what}: the counter of {short(name)}")

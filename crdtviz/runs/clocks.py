@@ -70,6 +70,5 @@ def told(event: tuple, family: Family) -> str:
 
 def wrong_clock(name: str, ahead: int, since: int = 0) -> str:
     """Say how wrong a clock is."""
-    return (
-        f"{name}'s clock is {abs(ahead):,} {'ahead' if ahead > 0 else 'behind'}{f' from time {since} on' * (since > 0)}"
-    )
+    text = f"{name}'s clock is {abs(ahead):,} {'ahead' if ahead > 0 else 'behind'}"
+    return f"{text} from time {since} on" if since > 0 else text

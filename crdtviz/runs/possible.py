@@ -4,12 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from itertools import product
-from typing import Any
 
-from ..schedules.events import REPLICA_ROLES, Event, keyed
+from ..schedules.events import Event, keyed
 from ..types import Family
 from ..types.replica import World
-from ..types.roles import refusal
+from ..types.roles import candidates, refusal
 
 COLOURS = "red", "blue", "green", "yellow", "white", "black", "orange", "brown", "grey"  # values of an element
 
@@ -21,12 +20,8 @@ def following(
 
     A value is one of the elements or, if the event names an element as well, a new colour.
     """
-    replicas = [part for part in world if not isinstance(part, tuple)]
-    pools: dict[str, Any] = dict.fromkeys(REPLICA_ROLES, replicas)
-    pools |= dict.fromkeys(("element", "value", "new element", "seen element"), elements)
-    pools |= {"timestamp": times, "outsider": ["printer"] if "printer" not in world else []}
-    pools["number"] = sorted({part[1] for part in world if isinstance(part, tuple)})
-    shown = {name: [family.names(item) for item in world[name].view()] for name in replicas}
+    pools = candidates(world, elements, times)
+    shown = {name: [family.names(item) for item in world[name].view()] for name in pools["replica"]}
     for kind, roles in family.events.items():
         if coloured := keyed(roles):
             new = {element: new_colour(element, shown) for element in elements}

@@ -31,6 +31,11 @@ def blame(error: BaseException, schedule: Sequence[Event]) -> None:
     error.add_note(f"The steps that led there: {plot(schedule)}.")
 
 
+def blamed(error: BaseException) -> tuple[Event, ...]:
+    """Return the schedule that led to an error, or () if it was not raised during a run."""
+    return getattr(error, "schedule", ())
+
+
 class Trace:
     """The run of one version: the state of every replica after 0, 1, … events.
 

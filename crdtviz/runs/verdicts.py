@@ -34,7 +34,7 @@ def verdict(trace: Trace, k: int, faults: bool = True) -> Verdict:
         return Verdict("good", "Correct for this data type:", "; ".join(surprises))
     if len({*trace.received[k].values()}) == 1 < len(trace.replicas) and k:
         return Verdict("good", "The screens are right, and the replicas have converged.")
-    return Verdict("good", f"The screens are right{' so far' * (k < len(trace))}.")
+    return Verdict("good", "The screens are right so far." if k < len(trace) else "The screens are right.")
 
 
 def violated(trace: Trace, k: int) -> str:
@@ -54,7 +54,7 @@ def wrong_screens(trace: Trace, k: int) -> str:
     for name in trace.wrong(k):
         seen, right = trace.screens[k][name]
         alike.setdefault(f"{items(seen)}. Should be: {expected(seen, right)}.", []).append(name)
-    return " ".join(f"{series(names)} show{'s' * (len(names) == 1)} {what}" for what, names in alike.items())
+    return " ".join(f"{series(names)} {'shows' if len(names) == 1 else 'show'} {what}" for what, names in alike.items())
 
 
 def shown_steps(trace: Trace) -> Iterator[str]:

@@ -4,14 +4,14 @@ from __future__ import annotations
 
 from collections.abc import Collection, Sequence
 from itertools import islice
-from typing import Any
+from typing import cast
 
 from ..base.copies import Freezer
 from ..base.errors import ScheduleError
 from ..base.words import short
 from ..schedules.events import EVENTS, Event
 from ..types import Family
-from ..types.replica import World
+from ..types.replica import Replica, World
 from ..types.roles import gone
 
 NO_RETURN = "Is a `return` missing, or inside a loop that had nothing to do?"
@@ -58,7 +58,7 @@ def copied(world: World, parts: Collection | None = None, freezer: Freezer | Non
     return {part: freezer.thaw(freezer.freeze(held)) if part in parts else held for part, held in world.items()}
 
 
-def views(replica: Any, model: Any) -> tuple[list, list]:
+def views(replica: Replica, model: Replica) -> tuple[list, list]:
     """Return what a replica shows and what it should show. Once it has left the group, anything it shows is right."""
     shown = replica.view()
     try:
@@ -67,10 +67,12 @@ def views(replica: Any, model: Any) -> tuple[list, list]:
         if isinstance(shown, (str, dict)) or len(seen) > EVENTS:
             raise TypeError
     except TypeError:
-        right = f"{NO_RETURN} " * (shown is None) + "It must return a list of the visible items"
-        if isinstance(shown, dict):
+        right = "It must return a list of the visible items"
+        if shown is None:
+            right = f"{NO_RETURN} {right}"
+        elif isinstance(shown, dict):
             right += ", such as the keys: list(…)"
         elif isinstance(shown, (list, tuple, set, frozenset)):
             right += ", which can be sorted and hashed, such as strings"
         raise TypeError(f"view returned {short(shown)}. {right}") from None
-    return seen, seen if gone(model) else model.view()
+    return seen, seen if gone(model) else cast(list, model.view())

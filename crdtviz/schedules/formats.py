@@ -106,8 +106,9 @@ def own_lines(text: str, grammar: Grammar) -> Parsed | None:
             event = with_counts(words, roles, "")
         except (ScheduleError, KeyError):
             return None
-        events += [event] * bool(words)
-        numbers += [number] * bool(words)
+        if words:
+            events.append(event)
+            numbers.append(number)
     sentences = len(numbers) > 1 and all(lines[number - 1].rstrip().endswith(".") for number in numbers)
     return None if sentences else Parsed(events, None, numbers)
 

@@ -6,7 +6,7 @@ import json
 from typing import Any
 
 from ..base.errors import ScheduleError, check_integer, check_list, check_name
-from ..base.words import listed, short
+from ..base.words import amount, listed, short
 from .events import COUNT_ROLES, EVENTS, REPLICA_ROLES, Event, Grammar, with_common
 from .formats import Parsed, event_place, parse
 from .spelling import check_names
@@ -25,10 +25,19 @@ def read_schedule(schedule: Any, replicas: Any, grammar: Grammar) -> tuple[list[
     Raises ScheduleError for any other input.
     """
     names = check_replicas(replicas)
-    events, _, lines, _ = parse(schedule, grammar) if isinstance(schedule, str) else Parsed(schedule)
-    known, places = frozenset(names), [event_place(*at) for at in enumerate(lines, 1)]
-    numbered = enumerate(check_list(events, EVENTS, "events", "the schedule"), 1)
-    return [check_event(event, number, known, grammar, *places[number - 1 :][:1]) for number, event in numbered], names
+    events, _, lines, _ = as_parsed(schedule, grammar)
+    known, checked = frozenset(names), []
+    for number, event in enumerate(check_list(events, EVENTS, "events", "the schedule"), 1):
+        where = event_place(number, lines[number - 1]) if lines else ""
+        checked.append(check_event(event, number, known, grammar, where))
+    return checked, names
+
+
+def as_parsed(schedule: Any, grammar: Grammar) -> Parsed:
+    """Return the content of a text, of a list of events, or of a text that was parsed before."""
+    if isinstance(schedule, Parsed):
+        return schedule
+    return parse(schedule, grammar) if isinstance(schedule, str) else Parsed(schedule)
 
 
 def parse_text(text: str, grammar: Grammar) -> Any:
@@ -42,7 +51,7 @@ def named_replicas(schedule: Any, grammar: Grammar) -> list[str]:
     Our own JSON output lists them itself. Malformed events are skipped: `read_schedule` reports them. Raises
     ScheduleError for text that cannot be parsed, or in which a replica seems to be spelled in two ways.
     """
-    events, given, lines, _ = parse(schedule, grammar) if isinstance(schedule, str) else Parsed(schedule)
+    events, given, lines, _ = as_parsed(schedule, grammar)
     if given:
         return [*check_replicas(given)]
     uses: dict[str, list[int]] = {}  # the events that name a replica
@@ -51,9 +60,10 @@ def named_replicas(schedule: Any, grammar: Grammar) -> list[str]:
         if isinstance(event, (list, tuple)) and event and isinstance(event[0], str):
             for role, name in zip(with_common(grammar).get(event[0], ()), event[1:]):
                 if role in REPLICA_ROLES and isinstance(name, str):
-                    idle |= {name} if role == "source" and name not in uses else set()
+                    if role == "source" and name not in uses:
+                        idle.add(name)
                     uses.setdefault(name, []).append(number)
-    if isinstance(schedule, str) and len(uses) <= NAMES:
+    if isinstance(schedule, (str, Parsed)) and len(uses) <= NAMES:
         check_names([event if isinstance(event, (list, tuple)) else () for event in events or ()], uses, idle, lines)
     return list(uses)
 
@@ -69,11 +79,12 @@ def check_event(event: Any, number: int, replicas: frozenset[str], grammar: Gram
     if roles is None:
         raise ScheduleError(f"{where}: unknown event {short(kind)}; use one of {listed(known)}")
     if len(arguments) != len(roles):
-        form = f"argument{'s' * (len(roles) > 1)} ({' '.join((kind, *roles))})"
-        quotes = '; put "…" around a name with a space' if len(arguments) > len(roles) else ""
-        late = len(arguments) == len(roles) - 1 and roles[-1] == "timestamp" and type(arguments[-1]) is str
-        time = "; the time is missing: write it at the end, or in front of the line as a date or as 9:05" * late
-        raise ScheduleError(f"{where}: {kind} takes {len(roles)} {form}, not {len(arguments)}{quotes}{time}")
+        what = f"{kind} takes {amount(len(roles), 'argument')} ({' '.join((kind, *roles))}), not {len(arguments)}"
+        if len(arguments) > len(roles):
+            what += '; put "…" around a name with a space'
+        elif len(arguments) == len(roles) - 1 and roles[-1] == "timestamp" and type(arguments[-1]) is str:
+            what += "; the time is missing: write it at the end, or in front of the line as a date or as 9:05"
+        raise ScheduleError(f"{where}: {what}")
     for role, value in zip(roles, arguments):
         if role in COUNT_ROLES:
             check_integer(value, role, where, COUNT_ROLES[role])

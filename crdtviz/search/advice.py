@@ -1,4 +1,7 @@
-"""Suggest why a user's class fails, if the cause may be something other than its merge rule."""
+"""Suggest why a user's class fails, if the cause may be something other than its merge rule.
+
+Some advice has a kind, by which the Workshop and homework feedback leave out what does not apply to them.
+"""
 
 from __future__ import annotations
 
@@ -13,6 +16,7 @@ from traceback import StackSummary
 from typing import Any
 
 from ..base.copies import Freezer
+from ..base.messages import Message, combined
 from ..base.tracebacks import place
 from ..base.words import series
 from ..runs.clocks import wrong_clock
@@ -23,14 +27,16 @@ from ..schedules.events import Event
 from ..schedules.writing import sentence
 from ..types import KNOWN, Family
 
-MEANT = (
+MEANT = Message(
     "Is this a bug, or what your class should do? If it should, check only that replicas converge: "
-    'with --law agrees on the command line, or hunt(…, law="agrees") in Python.'
+    'with --law agrees on the command line, or hunt(…, law="agrees") in Python.',
+    "intended",
 )
-
 IGNORED = "A method must change self: if the package returns a new object, store it, as in self.set = self.set.add(…)"
-SHARED = "Store all data in self, not in the class or a default argument"
-RANDOM = "Does it use random numbers, or a client id that is not made from `me`, or store data outside self?"
+SHARED = Message("Store all data in self, not in the class or a default argument", "shared-data")
+RANDOM = Message(
+    "Does it use random numbers, or a client id that is not made from `me`, or store data outside self?", "random"
+)
 CLOCKS: set[Any] = {time.time, time.time_ns, time.monotonic, time.monotonic_ns, time.perf_counter, time.perf_counter_ns}
 CLOCKS |= {datetime.now, datetime.utcnow, datetime.today, date.today}
 
@@ -67,15 +73,15 @@ def other_reason(trace: Trace, note: str) -> str:
         clocks = series([wrong_clock(name, *wrong) for name, wrong in family.clocks.items()])
         return f"Without the wrong clock, this would be right ({clocks})."
     if names := other_semantics(trace):
-        return (
-            f"In {names[0]}, this would be right: test {version.__name__} as that data type to see whether all else is."
-        )
+        remedy = f"test {version.__name__} as that data type to see whether all else is"
+        return Message(f"In {names[0]}, this would be right: {remedy}.", "other-type")
     if has_no_effect(trace):
-        return f"When {sentence(schedule[-1])}, nothing changes in {schedule[-1][1]}. {IGNORED}."
+        what = f"When {sentence(schedule[-1])}, nothing changes in {schedule[-1][1]}. "
+        return combined(what, Message(f"{IGNORED}.", "package"))
     makers = {event[1] for event in schedule if family.events[event[0]][0] == "replica"}
     if len(makers) > 1 and same_identity(family, version, replicas):
         alike = f"{version.__name__} takes changes by {series(replicas[:2])} for the same change"
-        return f"{alike}: if it needs a client id, make one from `me`. {note}".strip()
+        return combined(f"{alike}: if it needs a client id, make one from `me`.", note, separator=" ")
     return note
 
 
@@ -143,8 +149,10 @@ def clock_use(family: Family, version: type, schedule: Sequence[Event], replicas
             gc.enable()
     if not any(lines):
         return ""
-    remedy = "count in self instead, or choose a data type whose methods get a `timestamp`"
     if any("timestamp" in roles for roles in family.events.values()):
         remedy = "use `timestamp` instead; in a package, replace the clock with unittest.mock.patch"
+    else:
+        other = Message(", or choose a data type whose methods get a `timestamp`", "other-type")
+        remedy = combined("count in self instead", other)
     where = next(filter(None, lines))
-    return f"{version.__name__} reads the clock ({where}). If that decides what it shows, {remedy}."
+    return combined(f"{version.__name__} reads the clock ({where}). If that decides what it shows, ", remedy, ".")

@@ -16,7 +16,7 @@ from ..runs.trace import blame
 from ..runs.world import views
 from ..schedules.events import Event
 from ..types import Family
-from .stopping import TooLarge
+from .stopping import Tally, TooLarge
 from .twins import Twins, astray, key_of
 
 MEMORY = 10**9  # a search stops when it stores more than about so many bytes
@@ -25,28 +25,31 @@ Progress = Callable[..., object]
 
 
 def deepest(
-    family: Family, version: type, law: str, replicas: Sequence[str], elements: Sequence[str], progress: Progress
+    family: Family,
+    version: type,
+    law: str,
+    replicas: Sequence[str],
+    elements: Sequence[str],
+    progress: Progress,
+    *,
+    tally: Tally | None = None,
 ) -> tuple[tuple[Event, ...] | None, int, int]:
     """Call `shortest` with a growing limit. Return its result and this limit, once nothing new can happen.
 
     Starting again costs little, because there are many more schedules of the greatest length, and `shortest` only looks
     at the screens after those.
     """
-    before = done = 0
+    known = tally or Tally()
 
     def tell(length: int, at: int, total: int, tried: int) -> None:
-        progress(done + 1, at if length > done else 0, total, max(tried, before))
+        progress(known.done + 1, at if length > known.done else 0, total, max(tried, known.tried))
 
     while True:
-        try:
-            path, tried = shortest(family, version, law, replicas, elements, done + 1, tell)
-        except BaseException as error:
-            known = vars(error)
-            known.update(done=max(done, known.get("done", 0)), tried=max(before, known.get("tried", 0)))
-            raise
-        if path is not None or tried == before:
-            return path, tried, done + 1
-        before, done = tried, done + 1
+        limit = known.done + 1
+        path, tried = shortest(family, version, law, replicas, elements, limit, tell, tally=known)
+        if path is not None or tried == known.tried:
+            return path, tried, limit
+        known.reach(limit, tried)
 
 
 def shortest(
@@ -57,10 +60,12 @@ def shortest(
     elements: Sequence[str],
     max_events: int,
     progress: Progress,
+    *,
+    tally: Tally | None = None,
 ) -> tuple[tuple[Event, ...] | None, int]:
     """Return the first schedule, shortest first, that violates a law, or None; and how many were tried.
 
-    An exception carries the schedule that led to it as `schedule`, and as `done`, up to which length all were tried.
+    If an exception ends the search, it has the schedule that led to it, and `tally` says how far the search came.
     """
     roles = {role for arguments in family.events.values() for role in arguments}
     # by its own rules, a class may show what the fixed version does not, and the other way round
@@ -75,12 +80,13 @@ def shortest(
         if wrong:
             return (), 0
         # replicas that start with the same bytes and are never told a name cannot know which one they are
-        alike = (law, len({*here.values()}), roles & {"leaver", "number"}) == ("shows", 1, set()) and not family.clocks
+        nameless = len({*here.values()}) == 1 and roles.isdisjoint({"leaver", "number"})
+        alike = nameless and law == "shows" and not family.clocks
         # where there are many other arguments to combine, times can be equal, but do not go back
         steady = {"element", "value", "timestamp"} <= roles and not family.clocks
 
         def key_of_all(here: dict, path: tuple[Event, ...], known: dict) -> tuple:
-            return key_of(here, alike), *known.values(), *[latest(path, family)] * steady
+            return key_of(here, alike), *known.values(), latest(path, family) if steady else 0
 
         seen, layer = {key_of_all(here, path, {})}, [(path, here)]
         for length in range(1, max_events + 1):
@@ -99,11 +105,8 @@ def shortest(
                     then, wrong = twins.after(here, calls, last=length == max_events and law == "shows")
                     known = knowledge(path, replicas, family.events)[-1] if law == "agrees" else {}
                     if law == "own":
-                        wrong = bool(
-                            family.violations(
-                                version, stamped(event, family), twins.world(here, 0), twins.world(then, 0)
-                            )
-                        )
+                        before, after = twins.world(here, 0), twins.world(then, 0)
+                        wrong = bool(family.violations(version, stamped(event, family), before, after))
                     if law == "agrees":
                         wrong = disagree(twins.world(then, 0), known)
                     if wrong:
@@ -115,6 +118,7 @@ def shortest(
                     raise TooLarge("The search stopped there because it would need too much memory.")
     except BaseException as error:  # also an interrupt: an endless loop shows where it began
         blame(error, path)
-        vars(error).update(done=len(path[1:]), tried=tried)  # one less than the path, but not below 0
+        if tally:
+            tally.reach(len(path) - 1, tried)
         raise
     return None, tried

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
-from ..base.words import series, steps
+from ..base.words import amount, series, steps
 from ..runs.clocks import wrong_clock
 from ..runs.trace import Trace
 from ..runs.verdicts import items, shown_steps, wrong_screens
@@ -47,11 +47,14 @@ class Found(NamedTuple):
     clocks: dict[str, tuple[int, int]] | None = None
 
     def __str__(self) -> str:
-        nothing = f"No schedule of up to {steps(range(self.most))} breaks it." if self.most else ""
-        more = self.result, self.error, self.note
-        wrong = "" if self.error else "It is wrong before the first event."
-        happened = plot(self.schedule) + "." * any(more) if self.schedule else wrong
-        return " ".join(filter(None, (nothing if self.schedule is None else happened, *more)))
+        more = [text for text in (self.result, self.error, self.note) if text]
+        if self.schedule:
+            first = f"{plot(self.schedule)}." if more else plot(self.schedule)
+        elif self.schedule is None:
+            first = f"No schedule of up to {amount(self.most, 'step')} breaks it." if self.most else ""
+        else:
+            first = "" if self.error else "It is wrong before the first event."
+        return " ".join(filter(None, [first, *more]))
 
     def summary(self) -> list[str]:
         """Return lines to print above a Player, which shows the steps themselves."""

@@ -11,10 +11,10 @@ from typing import Any
 from ..base.aliases import formerly
 from ..base.errors import ScheduleError, check_integer, pick
 from ..base.limits import TooLong
-from ..base.words import amount, series, short, steps
+from ..base.words import amount, short, steps
 from ..runs.clocks import with_clocks
 from ..runs.laws import LAWS
-from ..runs.trace import Trace
+from ..runs.trace import Trace, blamed
 from ..schedules.reading import check_replicas
 from ..types import Family, find
 from .advice import MEANT, other_reason, shared_state
@@ -23,7 +23,7 @@ from .found import Found, explained
 from .random_runs import STORIES, roam
 from .regression import name_of_type, name_of_version
 from .shrink import retold
-from .stopping import watched
+from .stopping import Interrupted, Tally, watched
 from .user_classes import check_class, check_repeatable
 
 DEEP = 7  # up to so many steps, every schedule of two replicas and one element is tried
@@ -75,7 +75,8 @@ def hunt(
     if pick(law, LAWS, "law") == "own" and own:
         raise ScheduleError(f'{version.__name__} has no known invariant; use the law "shows" or "agrees"')
 
-    arguments, end = 4 if takes_four(progress) else 3, monotonic() + seconds
+    arguments = 4 if takes_four(progress) else 3
+    end, tally = monotonic() + seconds, Tally()
 
     def tell(*now: int) -> None:
         progress(*now[:arguments])
@@ -86,10 +87,10 @@ def hunt(
         if own:
             check_class(family, version, replicas, elements, law)
         if max_events is None:
-            path, tried, most = deepest(family, version, law, replicas, elements, tell)
+            path, tried, most = deepest(family, version, law, replicas, elements, tell, tally=tally)
         else:
             most = max_events
-            path, tried = shortest(family, version, law, replicas, elements, most, tell)
+            path, tried = shortest(family, version, law, replicas, elements, most, tell, tally=tally)
         found = nothing._replace(most=most, tried=tried)
         if path is None:
             note = shared_state(family, version, replicas, elements) if own else ""
@@ -102,14 +103,16 @@ def hunt(
         note = other_reason(trace, note) if own else note
         return explained(found._replace(schedule=schedule, how=SHORTEST, note=note), trace)
 
-    # `tell` ends a search without a greatest length; only a call that does not return is interrupted, a second later
-    found = watched(family, version, search, nothing, seconds + (max_events is None), unbounded=max_events is None)
-    if max_events is None and found.schedule is None and not found.error:
-        named = any(role.endswith(("element", "value")) for roles in family.events.values() for role in roles)
-        limits = [amount(len(replicas), "replica"), *[amount(len(elements), "element")] * named]
-        note = f"{amount(found.tried, 'schedule')} with {series(limits)} were tried. {found.note}".strip()
-        return found._replace(note=note)
-    return found
+    if max_events is not None:
+        return watched(family, version, search, nothing, seconds, tally=tally)
+    # `tell` ends this search; only a call that does not return is interrupted, a second later
+    found = watched(family, version, search, nothing, seconds + 1, unbounded=True, tally=tally)
+    if found.schedule is not None or found.error:
+        return found
+    limits = amount(len(replicas), "replica")
+    if any(role.endswith(("element", "value")) for roles in family.events.values() for role in roles):
+        limits += f" and {amount(len(elements), 'element')}"
+    return found._replace(note=f"{amount(found.tried, 'schedule')} with {limits} were tried. {found.note}".strip())
 
 
 def takes_four(progress: Progress) -> bool:
@@ -142,8 +145,7 @@ def seek(
     try:
         return seek_longer(family, version, found, replicas, elements, seconds, progress)
     except KeyboardInterrupt as error:  # it says what is known of all schedules, not of those with one element
-        vars(error).update(done=found.most, tried=found.tried)
-        raise
+        raise Interrupted(found.most, found.tried, blamed(error)) from error
 
 
 def seek_longer(
@@ -200,10 +202,8 @@ def go_on(found: Found, family: str, version: str | type, seconds: float, progre
     """Try longer and longer schedules after a search that `found` nothing. Return what is known from both."""
     try:
         longer = hunt(family, version, max_events=None, seconds=seconds, progress=progress)
-    except KeyboardInterrupt as error:
-        known = vars(error)
-        known.update(done=max(found.most, known.get("done", 0)), tried=max(found.tried, known.get("tried", 0)))
-        raise
+    except Interrupted as error:
+        raise Interrupted(max(found.most, error.done), max(found.tried, error.tried), error.schedule) from error
     if longer.schedule is not None:
         return longer
     note = "" if longer.error else f"{longer.note} {found.note}"

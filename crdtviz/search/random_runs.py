@@ -9,7 +9,7 @@ from random import Random
 from ..base.aliases import formerly
 from ..base.errors import ScheduleError
 from ..runs.possible import clock, following
-from ..runs.trace import Trace
+from ..runs.trace import Trace, blamed
 from ..runs.world import play
 from ..schedules.events import Event
 from ..types import Family, find
@@ -66,7 +66,7 @@ def until_wrong(
     except ScheduleError:
         raise
     except (Exception, SystemExit) as error:
-        return getattr(error, "schedule", ())
+        return blamed(error)
     return next((schedule[:k] for k in range(len(trace) + 1) if trace.wrong(k)), None)
 
 

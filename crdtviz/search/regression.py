@@ -37,7 +37,9 @@ def import_line(place: str, name: str) -> str:
     module = place.removesuffix(".py")
     if place == "__main__" or not all(map(str.isidentifier, module.split("."))):
         return f"from my_module import {name}  # replace my_module by the module that defines {name}"
-    return f"from {module} import {name}" + f"  # {place} must be in a folder on Python's path" * (module != place)
+    if module != place:
+        return f"from {module} import {name}  # {place} must be in a folder on Python's path"
+    return f"from {module} import {name}"
 
 
 def written(names: str | Sequence[str]) -> str:
@@ -72,7 +74,7 @@ def regression_test(
         *map(printable, text.split("\n")),
         '"""',
         f"trace = Trace({written(family) if family else 'FAMILY'}, {called}, schedule, {written(replicas)}{wrong})",
-        f"assert not trace.fails({written(law) * (law != 'shows')})",
+        f"assert not trace.fails({'' if law == 'shows' else written(law)})",
     ]
     return "\n".join(
         [

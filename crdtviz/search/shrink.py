@@ -14,6 +14,7 @@ from ..schedules.reading import read_schedule
 from ..types import Family, find
 
 
+@formerly(names="replicas")
 def retold(
     family: str | Family,
     version: str | type,
@@ -28,6 +29,7 @@ def retold(
     return told if told != schedule and Trace(family, version, told, replicas).fails(law) else schedule
 
 
+@formerly(things="names")
 def endless(names: Sequence[str]) -> Iterator[str]:
     """Yield the names, then more like them without end: a, b, a2, b2, a3, …"""
     yield from names

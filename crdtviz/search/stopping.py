@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
+from dataclasses import dataclass
 
 from ..base.errors import ScheduleError
 from ..base.limits import TooLong, at_most
 from ..base.tracebacks import describe, users_line
-from ..runs.trace import Trace
+from ..base.words import amount
+from ..runs.trace import Trace, blamed
 from ..schedules.events import Event
 from ..schedules.writing import plot
 from ..types import Family
@@ -23,6 +25,34 @@ class TooLarge(Exception):
     """Raised when a search would need too much memory."""
 
 
+@dataclass
+class Tally:
+    """How far a search has come: every schedule of up to `done` events has passed, and `tried` schedules were run."""
+
+    done: int = 0
+    tried: int = 0
+
+    def reach(self, done: int, tried: int) -> None:
+        """Record progress. A search that starts again does not lower what is known."""
+        self.done, self.tried = max(self.done, done), max(self.tried, tried)
+
+
+class Interrupted(KeyboardInterrupt):
+    """The user stopped a search. `done` and `tried` are as in Tally, and `schedule` was being tried."""
+
+    def __init__(self, done: int, tried: int, schedule: tuple[Event, ...]):
+        super().__init__(done, tried, schedule)
+        self.done, self.tried, self.schedule = done, tried, schedule
+
+    def __str__(self) -> str:
+        known = []
+        if self.done:
+            known.append(f"no schedule of up to {amount(self.done, 'step')} breaks it")
+        if self.tried:
+            known.append(f"{amount(self.tried, 'schedule')} tried")
+        return "; ".join(known)
+
+
 def watched(
     family: Family,
     version: type,
@@ -30,29 +60,34 @@ def watched(
     nothing: Found,
     seconds: float,
     unbounded: bool = False,
+    *,
+    tally: Tally | None = None,
 ) -> Found:
-    """Return the result of a search, or what ended it: a limit, or an error in the class.
+    """Return the result of a search, or what ended it: a limit, or an error in the class. Raises Interrupted.
 
-    An `unbounded` search is meant to reach its time limit, so only an infinite loop is an error then.
+    nothing: the result if nothing is found.
+    unbounded: whether the search is meant to reach a limit. Only an infinite loop is an error then.
+    tally: where the search records how far it has come.
     """
+    tally = tally or Tally(nothing.most, nothing.tried)
     try:
         with at_most(seconds):
             return search()
-    except (TooLong, TooLarge) as error:
-        schedule: tuple[Event, ...] = getattr(error, "schedule", ())
-        most, tried = getattr(error, "done", nothing.most), getattr(error, "tried", nothing.tried)
-        known = nothing._replace(most=most, tried=tried)
-        if isinstance(error, TooLarge):
-            return known._replace(note=str(error)) if unbounded else known._replace(error=str(error))
-        why = f"The search reached its time limit while trying: {plot(schedule)}."
-        if not ends(family, version, schedule, nothing.replicas):
+    except TooLarge as error:
+        known = nothing._replace(most=tally.done, tried=tally.tried)
+        return known._replace(note=str(error)) if unbounded else known._replace(error=str(error))
+    except TooLong as error:
+        known = nothing._replace(most=tally.done, tried=tally.tried)
+        why = f"The search reached its time limit while trying: {plot(blamed(error))}."
+        if not ends(family, version, blamed(error), nothing.replicas):
             return known._replace(error=f"{why} {STUCK}")
         return known if unbounded else known._replace(error=f"{why} {SLOW}")
+    except KeyboardInterrupt as error:
+        raise Interrupted(tally.done, tally.tried, blamed(error)) from error
     except ScheduleError:
         raise
     except (Exception, SystemExit) as error:  # users' code can raise anything
-        schedule, line = getattr(error, "schedule", ()), users_line(error)
-        return nothing._replace(schedule=schedule, error=f"It stopped: {describe(error)}", line=line)
+        return nothing._replace(schedule=blamed(error), error=f"It stopped: {describe(error)}", line=users_line(error))
 
 
 def ends(family: Family, version: type, schedule: Sequence[Event], replicas: Sequence[str]) -> bool:

@@ -80,7 +80,9 @@ class Twins:
         """
         then, wrong = here, False
         for call, parts in calls:
-            seen = call, *map(here.get, parts), *parts[: len(self.family.clocks)]
+            seen = call, *map(here.get, parts)
+            if self.family.clocks:  # the time in a call then depends on who makes it
+                seen += (parts[0],)
             step = self.steps.get(seen)
             if step is None:
                 step = self.steps[seen] = self.step(call, parts, here, last)

@@ -6,6 +6,7 @@ import inspect
 from collections.abc import Sequence
 
 from ..base.errors import ScheduleError
+from ..base.messages import Message, combined
 from ..base.tracebacks import describe
 from ..base.words import short
 from ..runs.possible import first_schedule
@@ -61,41 +62,57 @@ def check_class(
     """
     if missing := [call for name, call in calls(family).items() if not callable(getattr(version, name, None))]:
         raise ScheduleError(f"{version.__name__} lacks methods of this data type: add {', '.join(missing)}")
-    untested = f"{version.__name__} was not tested"
     for _ in range(2):
-        try:
-            trace = Trace(family, version, first_schedule(family, replicas, elements), replicas)
-            together = {name: version(name, replicas) for name in replicas}  # in one memory, as in their own tests
-            before = {name: views(one, one)[0] for name, one in together.items()}
-            play(together, trace.schedule[0], family)
-            also = [name for name in replicas[1:] if views(together[name], together[name])[0] != before[name]]
-        except Exception as error:
-            odd = f" (this data type calls {', '.join(lacking(version, family))})" if lacking(version, family) else ""
-            if "__init__()" in str(error):
-                odd = " (its arguments are the name of the replica, and a list of all names)"
-            restores = getattr(version, "__getstate__", None) is object.__getstate__ or hasattr(version, "__setstate__")
-            if isinstance(error, AttributeError) and not restores:
-                odd = " (if __getstate__ leaves it out, define __setstate__ to restore it)"
-            raise ScheduleError(f"{untested}: {describe(error)}{odd}") from None
-        if also:
-            when = f"when {sentence(trace.schedule[0])}, {also[0]} changes as well"
-            raise ScheduleError(f"{untested}: {when}. {SHARED}")
-        if law == "agrees":
-            if not any(any(trace.views(k)) for k in range(len(trace) + 1)):
-                raise ScheduleError(f"{untested}: after {plot(trace.schedule)}, no replica shows anything. {IGNORED}")
-            continue
-        for k in range(len(trace) + 1):
-            for name in trace.wrong(k):
-                seen, right = map(short, trace.screens[k][name])
-                when = f"after {plot(trace.schedule[:k])}" if k else "before the first event"
-                why = ""
-                if k and name != family.parties(trace.schedule[k - 1])[1]:
-                    why = f". {SHARED}"
-                elif k and trace.view(k, name) == trace.view(k - 1, name):
-                    why = f". {IGNORED}"
-                elif len({type(item) for screen in trace.screens[k][name] for item in screen}) > 1:
-                    why = ". Let view return the items as the methods got them"
-                raise ScheduleError(f"{untested}: {when}, {name} shows {seen} instead of {right}{why}")
+        if problem := first_problem(family, version, replicas, elements, law):
+            raise ScheduleError(combined(Message(f"{version.__name__} was not tested: ", "untested"), problem))
+
+
+def first_problem(family: Family, version: type, replicas: Sequence[str], elements: Sequence[str], law: str) -> str:
+    """Return what goes wrong on the simplest schedule, or ""."""
+    try:
+        trace = Trace(family, version, first_schedule(family, replicas, elements), replicas)
+        together = {name: version(name, replicas) for name in replicas}  # in one memory, as in their own tests
+        before = {name: views(one, one)[0] for name, one in together.items()}
+        play(together, trace.schedule[0], family)
+        also = [name for name in replicas[1:] if views(together[name], together[name])[0] != before[name]]
+    except Exception as error:
+        return describe(error) + remark_on(error, family, version)
+    if also:
+        return combined(f"when {sentence(trace.schedule[0])}, {also[0]} changes as well. ", SHARED)
+    if law != "agrees":
+        return first_wrong_view(trace)
+    if not any(any(trace.views(k)) for k in range(len(trace) + 1)):
+        return f"after {plot(trace.schedule)}, no replica shows anything. {IGNORED}"
+    return ""
+
+
+def remark_on(error: Exception, family: Family, version: type) -> str:
+    """Return the likely cause of an error on the simplest schedule, in brackets, or ""."""
+    restores = getattr(version, "__getstate__", None) is object.__getstate__ or hasattr(version, "__setstate__")
+    if isinstance(error, AttributeError) and not restores:
+        return " (if __getstate__ leaves it out, define __setstate__ to restore it)"
+    if "__init__()" in str(error):
+        return " (its arguments are the name of the replica, and a list of all names)"
+    if methods := lacking(version, family):
+        return f" (this data type calls {', '.join(methods)})"
+    return ""
+
+
+def first_wrong_view(trace: Trace) -> str:
+    """Describe the first wrong view in a run of the simplest schedule, with its likely cause; or return ""."""
+    for k in range(len(trace) + 1):
+        for name in trace.wrong(k):
+            seen, right = map(short, trace.screens[k][name])
+            when = f"after {plot(trace.schedule[:k])}" if k else "before the first event"
+            why = ""
+            if k and name != trace.family.parties(trace.schedule[k - 1])[1]:
+                why = SHARED
+            elif k and trace.view(k, name) == trace.view(k - 1, name):
+                why = IGNORED
+            elif len({type(item) for screen in trace.screens[k][name] for item in screen}) > 1:
+                why = "Let view return the items as the methods got them"
+            return combined(f"{when}, {name} shows {seen} instead of {right}", why, separator=". ")
+    return ""
 
 
 def check_repeatable(
@@ -114,5 +131,5 @@ def check_repeatable(
         [Trace(family, version, one, replicas).fails(law) for one in (first, path)] == expected for _ in range(5)
     ):
         why = clock_use(family, version, path, replicas) or RANDOM
-        why += f" This failed once: {plot(path)}"
-        raise ScheduleError(f"{version.__name__} does not give the same result every time. {why}")
+        what = f"{version.__name__} does not give the same result every time."
+        raise ScheduleError(combined(what, why, f"This failed once: {plot(path)}", separator=" "))

@@ -11,8 +11,9 @@ from importlib import import_module
 from ..base.errors import pick
 from . import playlist
 from .family import Family
+from .replica import Replica
 
-__all__ = ["FAMILIES", "Family", "find"]
+__all__ = ["FAMILIES", "Family", "Replica", "find"]
 
 FILES = [  # in the order of the lessons
     "lww_element_set",

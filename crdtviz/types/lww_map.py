@@ -1,5 +1,6 @@
 """Last-writer-wins map: a last-writer-wins register for each key (after Shapiro et al. 2011, INRIA RR-7506)."""
 
+from ..base.messages import Message
 from ..schedules.events import grammar
 from .family import Family, previous
 
@@ -71,12 +72,14 @@ def one_is_later(event, before, after):
         old, kept = before[me].entries.get(element, NOTHING), after[me].entries.get(element, NOTHING)
         both = f"{called(element, old)} and {called(element, new)}"
         if kept[0] < max(old[0], new[0]):
-            yield element, f"{me} keeps {called(element, kept)}, although there is a later write of {element}"
+            text = f"{me} keeps {called(element, kept)}, although there is a later write of {element}"
+            yield element, Message(text, "keeps-older")
         elif local and kept != new and new[0] == old[0] and not isinstance(after[me], MapLargerValue):
-            yield element, f"{me} ignores its own change: {called(element, old)} has the same time"
+            text = f"{me} ignores its own change: {called(element, old)} has the same time"
+            yield element, Message(text, "ignores-own")
         elif old[3] != new[3] and before[me].order(*old) == before[me].order(*new):
             so = "others may keep the old one" if local else f"{me} keeps what it has"
-            yield element, f"{both} count as equally late, so {so}"
+            yield element, Message(f"{both} count as equally late, so {so}", "tie-undecided")
 
 
 def called(element, entry):
@@ -129,9 +132,13 @@ def latest(worlds, me):
     before, now, boxes = previous(worlds)[me].entries, worlds[-1][me].entries, []
     for element, entry in now.items():
         time, writer, number, value = entry
-        made = f"time {time}, {writer}" + f", write {number}" * (number > 1)
-        state = "yes" * (before.get(element) != entry) if value else "off"
-        boxes.append((f"{element}: {value}", state, f"({made})") if value else (element, state, f"(removed: {made})"))
+        made = f"time {time}, {writer}"
+        if number > 1:
+            made += f", write {number}"
+        if value:
+            boxes.append((f"{element}: {value}", "yes" if before.get(element) != entry else "", f"({made})"))
+        else:
+            boxes.append((element, "off", f"(removed: {made})"))
     yield "", boxes
 
 

@@ -1,5 +1,45 @@
-"""The contract of a replica."""
+"""The contract of a replica: what our models, and a class of your own, have to offer."""
 
 from __future__ import annotations
 
-World = dict  # name of a replica, or (name, number) of a delta -> the object
+from collections.abc import Collection, Iterable, Sequence
+from typing import Any, Protocol, Self
+
+
+class Replica(Protocol):
+    """One copy of the data. A class follows this protocol by having its methods; it need not inherit from it.
+
+    Besides these, it has a method for each other event of its data type, such as `add(element)`. Each changes `self`
+    and nothing else. In a data type with deltas, an update also returns its change, which `delta` of other replicas
+    receives. A replica is copied with pickle, and what it shows must depend only on the events.
+    """
+
+    def __init__(self, me: str, members: Sequence[str], /) -> None:
+        """Start empty. `me` is the name of this replica; `members` lists all names, in the same order everywhere."""
+
+    def merge(self, source: Self, /) -> object:
+        """Receive all that `source` has stored, and leave `source` unchanged. The return value is ignored.
+
+        Replicas converge if merging is commutative, associative and idempotent, and if the state after an update
+        includes the state before it. A hunt tests the effect of these laws: what the replicas show.
+        """
+
+    def view(self) -> Iterable[Any]:
+        """Return the visible items, in any order, without changing anything. They must be sortable and hashable."""
+
+
+class Member(Replica, Protocol):
+    """What the fixed version also stores if an event of its data type has the role `leaver`."""
+
+    me: str
+    departed: Collection[str]  # the replicas that have left the group
+
+
+class AddsOnce(Replica, Protocol):
+    """What the fixed version also stores if an event of its data type has the role `new element`."""
+
+    added: Collection[str]  # all elements that were ever added at this replica
+
+
+# Everything that exists at one moment: each Replica by its name, and each delta by (name of its origin, number).
+World = dict[Any, Any]

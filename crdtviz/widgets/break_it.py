@@ -16,7 +16,7 @@ from ..pictures.player import Player
 from ..pictures.player.pages import SCOPE
 from ..pictures.timeline import check_picture
 from ..runs.possible import following
-from ..runs.trace import Trace
+from ..runs.trace import Trace, blamed
 from ..schedules.events import Event
 from ..schedules.reading import check_replicas
 from ..search.hunt import hunt
@@ -41,7 +41,7 @@ def play(
         raise
     except (Exception, SystemExit, TooLong) as error:  # users' classes can raise anything
         how = "did not finish" if isinstance(error, TooLong) else f"stopped with {describe(error)}"
-        where = f"In step {len(getattr(error, 'schedule', ()))}"
+        where = f"In step {len(blamed(error))}"
         names = [version.__name__ for version in versions if isinstance(version, type)]
         return Player(family, schedule, replicas, ["fixed"], end=True, **more), f"{where}, {series(names)} {how}"
 
@@ -111,8 +111,9 @@ class BreakIt(Panel):
         self.page.value = player.html() if past else ""
         said = [self.guide(trace)] if self.converge else self.verdict(player, over, problem)
         self.says.value = paragraphs(said)
-        self.says._dom_classes = ("verdict", *["won"] * (over or self.converge and self.converged(trace)))
-        if self.below and "won" in self.says._dom_classes:
+        won = over or (self.converge and self.converged(trace))
+        self.says._dom_classes = ("verdict", "won") if won else ("verdict",)
+        if self.below and won:
             self.below.publish(AGAIN + solved(self.exercise))
         if over:
             self.again.focus()  # all buttons on the phones are disabled now
@@ -144,13 +145,15 @@ class BreakIt(Panel):
     def verdict(self, player: Player, over: bool, problem: str) -> list[str]:
         """Return how the game is going or, at its end, what went wrong and why."""
         if not self.past:
-            removes = ["To remove an item, tap it."] * ("rem" in player.family.events)
+            removes = ["To remove an item, tap it."] if "rem" in player.family.events else []
             return ["Tap what happens next, until a screen is wrong.", *removes]
         if not over:
             return [f"{steps(self.past)}, and {'every screen is right' if self.law == 'shows' else 'no fault'} so far."]
         _, what, cause = ("", f"{problem}.", "") if problem else player.verdict(player.traces[0], len(self.past))
-        why = Markup("<b>Why?</b> {}.").format(capitalized(cause))
-        return [f"✓ You broke it in {steps(self.past)}.", what, *[why] * bool(cause)]
+        said = [f"✓ You broke it in {steps(self.past)}.", what]
+        if cause:
+            said.append(Markup("<b>Why?</b> {}.").format(capitalized(cause)))
+        return said
 
     def fewest(self) -> str:
         """Return whether fewer steps would do, as far as a short search can tell."""
@@ -162,6 +165,3 @@ class BreakIt(Panel):
         if found.schedule:
             return f"It can be done in {len(found.schedule)}."
         return "It cannot be done in fewer." if found.most == len(self.past) - 1 and not found.error else ""
-
-
-Stage = BreakIt

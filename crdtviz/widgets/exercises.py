@@ -59,8 +59,9 @@ class Exercise:
         checks = EXERCISES[pick(name, EXERCISES, "exercise")]
         mistakes = (self.mistake(name, answer, check, seconds) for check in checks)
         untouched = isinstance(answer, dict) and not any(answer.values())  # as after "Run All Cells"
-        self.said = [START] if untouched else next(filter(None, mistakes), ["✓ Correct."])
-        self.mark = solved(name, now=self.said == ["✓ Correct."])
+        problem = [START] if untouched else next(filter(None, mistakes), [])
+        self.said = problem or ["✓ Correct."]
+        self.mark = solved(name, now=not problem)
 
     def mistake(self, name: str, answer: Any, check: Check, seconds: float) -> list[str]:
         """Return what is wrong with an answer in one check, and a hint; or an empty list if it is right."""
@@ -79,8 +80,10 @@ class Exercise:
             return [f"{call} did not end. Is there a loop that runs forever?"]
         except KeyError as error:
             return [f"{call} stopped: {describe(error)}", ABSENT]
+        except TypeError as error:
+            return [f"{call} stopped: {describe(error)}", ONE_BY_ONE]
         except Exception as error:
-            return [f"{call} stopped: {describe(error)}", *[ONE_BY_ONE] * isinstance(error, TypeError)]
+            return [f"{call} stopped: {describe(error)}"]
         if got is None:
             also = f" (It printed {short(printed.getvalue().strip())}.)" if printed.getvalue() else ""
             return [f"{call} returned nothing.{also}", "Is there a return for this case?"]

@@ -11,6 +11,7 @@ from typing import Any
 
 from markupsafe import Markup
 
+from ..base.messages import kinds
 from ..pictures.player.pages import marked_up
 
 
@@ -20,15 +21,26 @@ def all_hints() -> dict[str, list[dict[str, Any]]]:
     return tomllib.loads(files(__package__).joinpath("hints.toml").read_text(encoding="utf-8"))
 
 
-def hints(family: str, wrong: str, also: Callable[[], str]) -> list[str]:
+def hints(family: str, wrong: str, also: Callable[[], str], *, returned: str = "") -> list[str]:
     """Return the steps of the first hint for a data type that fits.
 
-    wrong: what went wrong in a counterexample, or the error that stopped the rule.
-    also: returns what goes wrong in a longer schedule. It is called only if a hint needs to know.
+    wrong: the violations in a counterexample, as a Message with their kinds; or the error that stopped the rule.
+    also: returns the violations in a longer schedule. It is called only if a hint needs to know.
+    returned: values that the rule returned, as text.
     """
-    for one in all_hints().get(family, []):
-        if re.search(one["when"], wrong) and ("also" not in one or re.search(one["also"], also())):
-            return list(one["steps"])
+
+    def fits(hint: dict[str, Any]) -> bool:
+        if "error" in hint:
+            return not kinds(wrong) and bool(re.search(hint["error"], wrong))
+        if kinds(wrong).isdisjoint(hint["violation"]):
+            return False
+        if "returned" in hint and not re.search(hint["returned"], returned):
+            return False
+        return all(kinds(also()) & set(choices) for choices in hint.get("also", []))
+
+    for hint in all_hints().get(family, []):
+        if fits(hint):
+            return list(hint["steps"])
     return []
 
 

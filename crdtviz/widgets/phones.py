@@ -115,7 +115,7 @@ class Phones(w.Box):
             yield event, which
         come = {-1: ["from-left"], 0: [], 1: ["from-right"]}[screen["come"]]
         phone = self.phones[name].children[0]
-        phone._dom_classes = ("phone", *["here"] * screen["here"], *["left"] * screen["left"], *come)
+        phone._dom_classes = ("phone", *(state for state in ("here", "left") if screen[state]), *come)
 
     def label(self, player: Player, key: tuple[Event, int], text: str, tooltip: str) -> w.Button:
         """Return the button with a key of `taps`, after giving it its text. It is created if there is none."""

@@ -14,20 +14,20 @@ from markupsafe import Markup
 
 from ..base.errors import ScheduleError
 from ..base.limits import TooLong, at_most, captured
+from ..base.messages import combined, without_kinds
 from ..base.tracebacks import YOURS
 from ..base.words import printed, short
 from ..pictures.player import Player
 from ..records.cases import LATE, answers
-from ..runs.trace import Trace
+from ..runs.trace import Trace, blamed
 from ..runs.world import NO_RETURN
 from ..schedules.events import Event
 from ..schedules.writing import plot
-from ..search.advice import MEANT
 from ..search.exhaustive import Progress
 from ..search.found import Found
 from ..search.hunt import seek
 from ..search.random_runs import stories
-from ..search.stopping import LOOP
+from ..search.stopping import LOOP, Interrupted
 from ..types import Family, find
 from .hints import folded, hints
 from .panel import Result, paragraphs
@@ -94,7 +94,7 @@ def faults(family: Family, version: type, schedule: Sequence[Event], replicas: S
     """Return a sentence for each event with a mistake, or "" if the version cannot run the schedule."""
     with suppress(Exception, SystemExit, TooLong), captured(), at_most(1):
         trace = Trace(family, version, schedule, replicas)
-        return "; ".join(text for found in trace.violations for _, text in found)
+        return combined(*(text for found in trace.violations for _, text in found), separator="; ")
     return ""
 
 
@@ -149,9 +149,10 @@ class Workshop:
                 else:
                     self.judge(self.version(rule), replicas, elements, seconds)
         except KeyboardInterrupt as error:
-            busy = plot(getattr(error, "schedule", ()))
+            done = error.done if isinstance(error, Interrupted) else 0
+            busy = plot(blamed(error))
             why = f"The search was interrupted, so nothing else is known. It was trying: {busy}."
-            self.said.append(str(Found(None, getattr(error, "done", 0), (), f"{why} {LOOP}")))
+            self.said.append(str(Found(None, done, (), f"{why} {LOOP}")))
         except ScheduleError as error:
             self.said.append(str(error))
         if output.getvalue().strip():
@@ -180,7 +181,7 @@ class Workshop:
             seconds = min(seconds, 3)  # it does not end there either
         with meanwhile(self.said, "Now searching for a counterexample …") as progress:
             found = seek(self.family, version, replicas, elements, seconds, progress)
-        found = found._replace(note=found.note.replace(MEANT, ""))  # here it is no question what a class should do
+        found = found._replace(note=without_kinds(found.note, "intended"))  # here it is clear what a class should do
         stopped = found.error and found.schedule is not None  # at a time limit there is no schedule
         if stopped and not found.line:  # our code failed, because of what the rule returned
             because = [f", after your function returned {short(one)}" for one in self.answered if one is not None]
@@ -192,9 +193,7 @@ class Workshop:
         right = found.schedule is None and not found.error and not failing
         self.mark = solved("rule" if family.knows(version) else self.family, now=right)
         if found.schedule is not None and family.knows(version):
-            long = next(stories(family, found.replicas, elements))
-            wrong = found.error or faults(family, version, found.schedule, found.replicas)
-            self.hints = hints(self.family, wrong, lambda: faults(family, version, long, found.replicas))
+            self.hints = self.hints_for(version, found, elements)
         if found.error:
             return
         if found.schedule is None:
@@ -207,6 +206,16 @@ class Workshop:
         self.page, self.words = player.html(), player.words()
         if any(family.roles(event).get("timestamp") == 0 for event in found.schedule):
             self.said.append("(A phone whose clock was never set says time 0.)")
+
+    def hints_for(self, version: type, found: Found, elements: Sequence[str]) -> list[str]:
+        """Return the hints that fit the counterexample for a rule."""
+        family = find(self.family)
+        long = next(stories(family, found.replicas, elements))
+        wrong = found.error or faults(family, version, found.schedule or (), found.replicas)
+        values = ""
+        with suppress(Exception):  # a class may lack the rule, or return what cannot be printed
+            values = repr(returned(family, getattr(version, family.rule)))
+        return hints(self.family, wrong, lambda: faults(family, version, long, found.replicas), returned=values)
 
     def _repr_mimebundle_(self, **_: Any) -> dict[str, str]:
         page = paragraphs(self.said) + folded(self.hints) + Markup(self.page) + self.mark

@@ -8,6 +8,7 @@ import sys
 import time
 from io import StringIO
 from pathlib import Path
+from unittest.mock import patch
 
 import pytest
 
@@ -15,6 +16,7 @@ from crdtviz import FAMILIES
 from crdtviz.base.words import printable
 from crdtviz.cli.entry import main
 from crdtviz.records.cases import RECORDS, fixtures
+from crdtviz.schedules import formats
 from tests import says
 
 LIST = "# a list\nadd a milk 1\nmerge a b\nrem b milk 2\nmerge b a\n"
@@ -119,6 +121,12 @@ def test_run_tells_a_schedule_in_words(cli):
     told = json.loads(cli("run", "lww_element_set", "broken", "list.txt", "--replicas", "b, a", "--json")[1])
     assert told["replicas"] == ["b", "a"] and told["schedule"][1] == ["merge", "a", "b"]
     assert told["shows"][4] == [[], ["milk"]] and told["right"][4] == [[], []] and len(told["shows"]) == 5
+
+
+def test_a_schedule_is_parsed_once(cli):
+    with patch.object(formats, "own_lines", wraps=formats.own_lines) as parser:
+        assert cli("draw", "lww_element_set", "--schedule", "list.txt", "--out", "list.html")[0] == 0
+    assert parser.call_count == 1
 
 
 def test_run_reads_standard_input_and_a_byte_order_mark():

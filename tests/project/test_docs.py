@@ -5,6 +5,7 @@ import re
 import shlex
 import site
 import sys
+import tomllib
 from importlib import import_module
 from pathlib import Path
 
@@ -67,9 +68,9 @@ def test_examples_do_what_the_page_says(page, reader, capsys):
 def test_every_public_name_has_an_example():
     text = (REPOSITORY / "crdtviz/README.md").read_text(encoding="utf-8")
     code = "\n".join(code for _, code in BLOCK.findall(text))
-    old = {"run"}  # has a better name
-    missing = [name for name in {*crdtviz.__all__} - old if not re.search(rf"\b{name}\b", code)]
-    assert missing in ([], ["Found"], ["Family"], ["Family", "Found"], ["Found", "Family"]), "these are only returned"
+    exempt = {"run", "Found", "Family", "Replica"}  # a former name, and types that users do not call
+    missing = [name for name in {*crdtviz.__all__} - exempt if not re.search(rf"\b{name}\b", code)]
+    assert missing == []
 
 
 def anchor(heading: str) -> str:
@@ -88,10 +89,12 @@ def test_links_between_the_pages_lead_somewhere(page):
             assert place in map(anchor, headings), f"{file}#{place}"
 
 
-def test_the_modules_that_the_code_layout_names_are_all_there():
-    text = (REPOSITORY / "crdtviz/README.md").read_text(encoding="utf-8")
-    layout = text.split("## Code layout")[1].split("\n## ")[0]
-    named = {name.rstrip("/").removesuffix(".py") for name in re.findall(r"`(\w+(?:/|\.py))`", layout)}
-    there = {path.stem for path in (REPOSITORY / "crdtviz").iterdir() if path.suffix == ".py" or path.is_dir()}
-    assert named == there - {"__init__", "__main__", "__pycache__"}
-    assert all(import_module(f"crdtviz.{name}").__doc__ for name in named)
+def test_the_code_layout_has_every_folder_in_the_order_of_the_contract():
+    package = REPOSITORY / "crdtviz"
+    layout = (package / "README.md").read_text(encoding="utf-8").split("## Code layout")[1].split("\n## ")[0]
+    (contract,) = tomllib.loads((REPOSITORY / "pyproject.toml").read_text())["tool"]["importlinter"]["contracts"]
+    folders = [name for layer in reversed(contract["layers"][1:]) for name in layer.split(" | ")]
+    assert re.findall(r"^\| `(\w+)/`", layout, re.MULTILINE) == folders
+    assert all(import_module(f"crdtviz.{name}").__doc__ and (REPOSITORY / "tests" / name).is_dir() for name in folders)
+    assert all((package / file).exists() for file in re.findall(r"`([\w/]+\.py)`", layout))
+    assert len([*package.glob("*.py")]) <= 5

@@ -1,6 +1,5 @@
 """The hunt: its answers are the shortest there are, also for classes that mind what a search may forget."""
 
-import sys
 import time
 from concurrent.futures import ThreadPoolExecutor
 from copy import deepcopy
@@ -471,7 +470,7 @@ def test_a_longer_schedule_writes_other_values_too(few, monkeypatch):
             if self.siblings[0][1][self.me] > 5:
                 self.siblings = []
 
-    monkeypatch.setattr(sys.modules[hunt.__module__], "DEEP", 6)
+    monkeypatch.setattr("crdtviz.search.hunt.DEEP", 6)
     found = seek("mv_register", LosesTheSixthWrite, elements=["x", "y"])
     assert [event[2] for event in found.schedule] == ["x", "y", "x2", "y2", "x3", "y3"]
 
@@ -504,8 +503,9 @@ def test_long_stories_can_happen_differ_and_are_the_same_in_every_run(family):
 
 @pytest.fixture
 def few(monkeypatch):
-    monkeypatch.setattr(sys.modules[hunt.__module__], "STORIES", 8)
-    monkeypatch.setattr(sys.modules[hunt.__module__], "DEEP", 5)
+    monkeypatch.setattr("crdtviz.search.hunt.STORIES", 8)
+    monkeypatch.setattr("crdtviz.search.random_runs.STORIES", 8)
+    monkeypatch.setattr("crdtviz.search.hunt.DEEP", 5)
 
 
 def test_of_what_long_stories_find_the_shortest_is_told(few):
@@ -550,7 +550,7 @@ def test_every_part_of_a_search_is_counted(few):
 
 
 def test_a_longer_schedule_of_two_is_sought_before_random_ones(few, monkeypatch):
-    monkeypatch.setattr(sys.modules[hunt.__module__], "DEEP", 6)
+    monkeypatch.setattr("crdtviz.search.hunt.DEEP", 6)
     found = seek("or_set", LosesTheSixth, PEOPLE, ["x"])
     assert [event[:2] for event in found.schedule] == [("add", "ana")] * 6
     assert (found.replicas, found.how == SHORTEST) == (tuple(PEOPLE), False)
@@ -619,7 +619,7 @@ def test_a_hunt_ends_where_nothing_new_can_happen():
 
 
 def test_a_hunt_stops_before_the_memory_is_full(monkeypatch):
-    monkeypatch.setattr(sys.modules[hunt.__module__], "MEMORY", 10**5)
+    monkeypatch.setattr("crdtviz.search.exhaustive.MEMORY", 10**5)
     found = hunt("or_set", "fixed", max_events=None)
     assert 0 < found.most < 5 and says(found.note, "memory") and found.error == ""
     assert says(hunt("or_set", "fixed").error, "memory")
@@ -629,7 +629,7 @@ def test_an_interrupt_after_the_first_hunt_says_what_holds_for_all_elements(monk
     def interrupted(*_):
         raise KeyboardInterrupt
 
-    monkeypatch.setattr(sys.modules[hunt.__module__], "roam", interrupted)
+    monkeypatch.setattr("crdtviz.search.hunt.roam", interrupted)
     with pytest.raises(KeyboardInterrupt) as caught:
         seek("mv_register", "fixed")
     assert (caught.value.done, caught.value.tried) == (5, hunt("mv_register", "fixed").tried)

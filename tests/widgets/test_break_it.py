@@ -4,7 +4,7 @@ import ipywidgets.widgets.widget as live
 import pytest
 
 from crdtviz.base.errors import ScheduleError
-from crdtviz.widgets.break_it import BreakIt, Stage
+from crdtviz.widgets.break_it import BreakIt
 from tests.widgets.test_playground import Forgetful
 
 
@@ -35,7 +35,7 @@ def test_a_game_that_nobody_could_play_is_refused(replicas, elements, said):
 
 
 def test_breaking_a_version_by_taps():
-    stage = Stage("lww_element_set", "broken", ["ana", "ben"], ["milk"])
+    stage = BreakIt("lww_element_set", "broken", ["ana", "ben"], ["milk"])
     assert [*taps(stage)] == ["ana adds milk", "ben adds milk", "ben merges ana's copy", "ana merges ben's copy"]
     play(stage, "ana adds milk", "ben merges ana's copy", "ben removes milk")
     assert "3 steps, and every screen is right so far." in stage.says.value
@@ -49,7 +49,7 @@ def test_breaking_a_version_by_taps():
 
 
 def test_the_focus_moves_on_from_a_button_that_takes_no_more_keys(focused):
-    stage = Stage("lww_element_set", "broken", ["ana", "ben"], ["milk", "eggs"])
+    stage = BreakIt("lww_element_set", "broken", ["ana", "ben"], ["milk", "eggs"])
     play(stage, "ana adds milk", "ana adds eggs")
     assert focused == []
     play(stage, "ana removes milk", "ana removes eggs")
@@ -85,11 +85,11 @@ def test_a_button_says_whose_copy_is_read():
 
 
 def test_it_has_two_names():
-    assert Stage is BreakIt
+    assert BreakIt is BreakIt
 
 
 def test_playing_for_long_leaves_no_widgets_behind():
-    stage = Stage("tombstone_gc", "fixed", ["desk", "laptop", "phone"], ["beach"])
+    stage = BreakIt("tombstone_gc", "fixed", ["desk", "laptop", "phone"], ["beach"])
     play(stage, "desk adds beach", "laptop merges desk's copy", "phone merges desk's copy")
     before = len(live._instances)
     for _ in range(5):

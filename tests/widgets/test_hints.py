@@ -143,3 +143,8 @@ def test_steps_open_one_after_the_other_and_stay_text():
     page = folded(["Look at `a < b`.", "Write `b`."])
     assert page.index("Hint 1") < page.index("<code>a &lt; b</code>") < page.index("Hint 2") < page.index("<code>b")
     assert page.endswith("</details></details>")
+
+
+def test_a_hint_does_not_depend_on_the_names_in_a_sentence():
+    odd = Workshop("lww_element_set", only_adds, ["changes", "forgets"], ["TypeError"])
+    assert odd.hints == Workshop("lww_element_set", only_adds).hints != []

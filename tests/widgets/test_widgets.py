@@ -9,7 +9,7 @@ import pytest
 from crdtviz.search.hunt import hunt
 from crdtviz.types import FAMILIES
 from crdtviz.types.family import joined
-from crdtviz.widgets.break_it import BreakIt, Stage
+from crdtviz.widgets.break_it import BreakIt
 from crdtviz.widgets.solved import solved
 from crdtviz.widgets.source import program
 from crdtviz.widgets.workshop import Workshop, misfit
@@ -275,7 +275,7 @@ def test_a_method_is_shown_with_its_class_to_unfold():
 
 
 def test_the_game_with_the_fixed_version_says_what_to_tap_until_the_phones_converge():
-    stage = Stage("or_set", "fixed", *PEOPLE)
+    stage = BreakIt("or_set", "fixed", *PEOPLE)
     said = [stage.says.value]
     for tap in ("add", "ana", "milk"), ("add", "ben", "eggs"), ("merge", "ana", "ben"), ("merge", "ben", "ana"):
         stage.phones.taps[tap, 0].click()

@@ -172,7 +172,10 @@ class Player:
         ]
         for place, look, span in neighbours(looks):
             stores = [  # below each phone: what it stores, with the names of the versions if they differ
-                [(self.called(place + first, same) * (same < span), rows) for first, rows, same in neighbours(versions)]
+                [
+                    (self.called(place + first, same) if same < span else "", rows)
+                    for first, rows, same in neighbours(versions)
+                ]
                 for versions in zip(*stored[place : place + span])
             ]
             yield look | {"place": place, "span": span, "who": self.called(place, span), "stores": stores}

@@ -67,9 +67,13 @@ def transfer(trace: Trace, k: int, source: str, at: str) -> dict[str, list[str]]
     lost = [change for change in due if change not in came and sendable(change)]
     back = changes(trace.view(k - 1, source), trace.view(k, source))
     odd, came = [change for change in came if change in wrong], [change for change in came if change not in wrong]
-    came = came or changes(trace.drawn(k - 1, at), trace.drawn(k, at)) * (not odd)  # for example, a tombstone
-    came = came or ["no visible change"] * (not lost and not odd and not back)
-    return {"came": came, "odd": odd * any(element(change[2:]) in known for change in odd), "lost": lost, "back": back}
+    if not came and not odd:
+        came = changes(trace.drawn(k - 1, at), trace.drawn(k, at))  # for example, a tombstone
+    if not (came or lost or odd or back):
+        came = ["no visible change"]
+    if not any(element(change[2:]) in known for change in odd):
+        odd = []
+    return {"came": came, "odd": odd, "lost": lost, "back": back}
 
 
 def received(trace: Trace, k: int, name: str) -> list[Event]:

@@ -47,6 +47,7 @@ def things(family: Family) -> Sequence[str]:
     return THINGS if any(keyed(roles) for roles in family.events.values()) else ITEMS
 
 
+@formerly(names="replicas")
 def in_line(replicas: Sequence[str]) -> str:
     """Write the names of replicas as in the field "Who takes part"."""
     return ", ".join(map(quoted, replicas))

@@ -1,0 +1,41 @@
+"""Text that has a kind, so that code can choose or drop a message without depending on its wording."""
+
+from __future__ import annotations
+
+
+class Message(str):
+    """An ordinary string that also remembers its parts, each as (text, kind)."""
+
+    parts: list[tuple[str, str]]
+
+    def __new__(cls, text: str, kind: str = "") -> Message:
+        message = super().__new__(cls, text)
+        message.parts = [(text, kind)]
+        return message
+
+
+def parts(text: str) -> list[tuple[str, str]]:
+    """Return the parts of a text. A plain string is one part without a kind."""
+    return text.parts if isinstance(text, Message) else [(text, "")]
+
+
+def combined(*texts: str, separator: str = "") -> Message:
+    """Join the texts that are not empty. Unlike `+` and f-strings, this keeps their kinds."""
+    filled = [text for text in texts if text]
+    message = Message(separator.join(filled))
+    message.parts = []
+    for text in filled:
+        if message.parts:
+            message.parts.append((separator, ""))
+        message.parts += parts(text)
+    return message
+
+
+def kinds(text: str) -> set[str]:
+    """Return the kinds of all parts of a text."""
+    return {kind for _, kind in parts(text) if kind}
+
+
+def without_kinds(text: str, *unwanted: str) -> str:
+    """Return a text without its parts of some kinds."""
+    return "".join(part for part, kind in parts(text) if kind not in unwanted).strip()

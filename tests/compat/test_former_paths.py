@@ -1,0 +1,43 @@
+"""Former paths work in every way of importing. tests/earlier checks that none is missing."""
+
+import pickle
+import subprocess
+import sys
+from importlib import import_module
+from shutil import copytree
+
+import pytest
+
+import crdtviz
+from crdtviz.compat.table import FORMER
+from tests import REPOSITORY
+
+
+def test_every_row_of_the_table_can_be_imported():
+    for former, entries in FORMER.items():
+        module = import_module(f"crdtviz.{former}")
+        assert all(hasattr(module, entry.split("=")[0]) for entry in entries.split() if "=" in entry)
+
+
+@pytest.mark.parametrize(
+    "code",
+    [
+        "import crdtviz; crdtviz.words.plot, crdtviz.runs.play, crdtviz.player.quiz.questions",
+        "from crdtviz import freezer, stage; freezer.Freezer, stage.Stage",
+        "import crdtviz.player.timeline; crdtviz.player.timeline.Timeline, crdtviz.player.Player",
+        "from crdtviz.runs import *; from crdtviz.words import *; Trace, following, sentence",
+        "import crdtviz, importlib; importlib.reload(crdtviz); import crdtviz.hunt; assert callable(crdtviz.hunt)",
+    ],
+)
+def test_a_former_path_works_as_the_first_import(code):
+    subprocess.run([sys.executable, "-c", code], check=True, timeout=60)
+
+
+def test_a_stored_pickle_finds_its_class():
+    assert pickle.loads(b"ccrdtviz.found\nFound\n.") is pickle.loads(b"ccrdtviz.hunt\nFound\n.") is crdtviz.Found
+
+
+def test_a_folder_that_git_left_behind_does_not_hide_a_former_path(tmp_path):
+    copytree(REPOSITORY / "crdtviz", tmp_path / "crdtviz")
+    (tmp_path / "crdtviz/player/__pycache__").mkdir(parents=True, exist_ok=True)
+    subprocess.run([sys.executable, "-c", "from crdtviz.player import Player"], cwd=tmp_path, check=True, timeout=60)
