@@ -14,11 +14,11 @@ from pathlib import Path
 from typing import Any
 
 import nbformat
-from jinja2 import Environment, FileSystemLoader
 from markupsafe import Markup
 
 from crdtviz import Player
 from crdtviz.pictures.colours import REPLICAS
+from crdtviz.pictures.player.pages import environment, shrink
 from crdtviz.pictures.player.quiz import questions
 
 from ..shared import PAGE_STYLE
@@ -29,7 +29,7 @@ from .browser_python import TOOLS
 from .jupyterlite import add_notebooks
 
 HERE = Path(__file__).parent
-PAGES = Environment(loader=FileSystemLoader(HERE), autoescape=True, trim_blocks=True)
+PAGES = environment(HERE)
 
 
 class Usual:
@@ -87,7 +87,7 @@ def write_start_page(folder: Path) -> None:
         {"a usual program": Usual, "a correct one": "fixed"},
         explain="faults",
     )
-    css = Markup(PAGE_STYLE.read_text(encoding="utf-8"))
+    css = Markup(shrink(PAGE_STYLE.read_text(encoding="utf-8")))
     page = PAGES.get_template("start.html.j2").render(
         css=css, lessons=lessons, player=Markup(alone(player.html())), link=link, colours=REPLICAS
     )

@@ -13,6 +13,8 @@ import nbformat
 from nbconvert import HTMLExporter
 from nbformat.v4 import new_markdown_cell, new_notebook
 
+from crdtviz.pictures.player.pages import Unindent, shrink
+
 from ..shared import PAGE_STYLE
 from ..shared.lessons import alone, spoilers
 from ..shared.links import LESSONS, ROOT, on_binder, remote
@@ -59,10 +61,11 @@ def main(folder: Path, live: bool = False) -> None:
     """
     folder.mkdir(parents=True, exist_ok=True)
     exporter = HTMLExporter(template_file=str(Path(__file__).with_name("handout.html.j2")), filters=FILTERS)
+    exporter.environment.add_extension(Unindent)
     pages = {name: nbformat.read(ROOT / "notebooks" / f"{name}.ipynb", as_version=4) for name in LESSONS}
     _, lessons = pages["00_start_here"].cells[-1].source.split("## The lessons\n")
     pages["index"] = new_notebook(cells=[new_markdown_cell(INDEX + lessons)])
-    address, css = remote(), PAGE_STYLE.read_text(encoding="utf-8")
+    address, css = remote(), shrink(PAGE_STYLE.read_text(encoding="utf-8"))
     for name, notebook in pages.items():
         about = {"name": name, "title": title_of(notebook), "css": css, "binder": address and on_binder(address, name)}
         about["live"] = f"live/notebooks/index.html?path={name}.ipynb" if live else ""

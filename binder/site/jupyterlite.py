@@ -13,6 +13,8 @@ from pathlib import Path
 
 import nbformat
 
+from crdtviz.pictures.player.pages import shrink
+
 from ..shared.links import LESSONS, ROOT
 from .browser_python import START, TOOLS, add_python, run
 from .handouts import for_touch
@@ -94,7 +96,9 @@ def add_notebooks(folder: Path, work: Path) -> None:
 def add_our_part(folder: Path) -> None:
     """Add the scripts in live/, and load them in JupyterLite's page."""
     for path in OURS.iterdir():
-        if path.name != "unpack.js":
+        if path.suffix == ".css":
+            (folder / path.name).write_text(shrink(path.read_text(encoding="utf-8")), encoding="utf-8")
+        elif path.name != "unpack.js":
             shutil.copy(path, folder)
     worker = folder / "service-worker.js"
     worker.write_text((OURS / "unpack.js").read_text() + worker.read_text())

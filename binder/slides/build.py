@@ -12,7 +12,6 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
-from jinja2 import Environment, FileSystemLoader
 from markupsafe import Markup
 from nbconvert.filters import markdown2html
 
@@ -27,7 +26,7 @@ from ..shared.links import on_pages, remote
 from .parts import CODE, asked_in, in_section, is_text, named
 
 HERE = Path(__file__).parent
-PAGES = Environment(loader=FileSystemLoader([HERE, pages.HERE]), autoescape=True, trim_blocks=True, lstrip_blocks=True)
+PAGES = pages.environment(HERE, pages.HERE)
 KINDS = ("vote", "after", "scene", "test", "turn", "fix", "remember", "title")
 
 
@@ -43,7 +42,7 @@ def bare(player: Player) -> Markup:
 
 
 def as_on_screen(style: str) -> Markup:
-    """Return a style that makes paper look like the screen: a sheet shows one step of a player, and not all."""
+    """Change a shrunk style so that paper looks like the screen: a sheet shows one step of a player, and not all."""
     return Markup(style.replace("@media print{", "@media not all{").replace("@media screen{", "@media all{"))
 
 
@@ -141,7 +140,8 @@ def main(folder: Path, address: str = "") -> None:
     """
     address = address or (on_pages(remote()) if remote() else "")
     folder.mkdir(parents=True, exist_ok=True)
-    css = {file.stem: Markup(file.read_text(encoding="utf-8")) for file in (PAGE_STYLE, HERE / "slides.css")}
+    sheets = PAGE_STYLE, HERE / "slides.css"
+    css = {file.stem: Markup(pages.shrink(file.read_text(encoding="utf-8"))) for file in sheets}
     css["player"] = pages.css("page", "steps")
     classes = plan()
     for name, about in classes.items():

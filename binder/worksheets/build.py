@@ -12,12 +12,12 @@ import sys
 from pathlib import Path
 from typing import Any
 
-from jinja2 import Environment, FileSystemLoader
 from markupsafe import Markup
 from nbconvert.filters import markdown2html
 
 from crdtviz import Player
 from crdtviz.base.words import short, shown
+from crdtviz.pictures.player.pages import environment, shrink
 from crdtviz.pictures.player.quiz import questions
 from crdtviz.runs.trace import Trace
 from crdtviz.widgets.exercises import EXERCISES
@@ -28,7 +28,7 @@ from ..shared.links import LESSONS
 from .pdfs import write_pdfs
 
 HERE = Path(__file__).parent
-PAGES = Environment(loader=FileSystemLoader(HERE), autoescape=True, trim_blocks=True, lstrip_blocks=True)
+PAGES = environment(HERE)
 PAGES.filters["markdown"] = lambda text: Markup(markdown2html(text))
 TAUGHT = [name for name in LESSONS if "01" <= name[:2] <= "05"]  # 00 and 06 need a screen
 PAPERS = {"a4": "A4", "letter": "Letter"}
@@ -176,7 +176,7 @@ def main(folder: Path, paper: str = "a4") -> None:
     if paper.lower() not in PAPERS:
         sys.exit(f"worksheets: {short(paper)} is no paper size here; write ARGS=letter, or nothing for A4")
     folder.mkdir(parents=True, exist_ok=True)
-    css = Markup("\n".join(file.read_text(encoding="utf-8") for file in (PAGE_STYLE, HERE / "worksheet.css")))
+    css = Markup("".join(shrink(file.read_text(encoding="utf-8")) for file in (PAGE_STYLE, HERE / "worksheet.css")))
     lessons = [{"name": name, "lesson": lesson(name), "parts": worksheet(lesson(name))} for name in TAUGHT]
     pages = {one["name"]: PAGES.get_template("worksheet.html.j2").render(one, css=css) for one in lessons}
     pages["answers"] = PAGES.get_template("answers.html.j2").render(lessons=lessons, css=css)

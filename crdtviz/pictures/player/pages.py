@@ -1,4 +1,7 @@
-"""Load the templates and style sheets in templates/. Templates escape any text that users typed."""
+"""Load the templates and style sheets in templates/. Templates escape any text that users typed.
+
+Both are written to be read. `shrink` and `Unindent` keep their layout out of the pages.
+"""
 
 from __future__ import annotations
 
@@ -8,12 +11,56 @@ from hashlib import sha256
 from pathlib import Path
 
 from jinja2 import Environment, FileSystemLoader
+from jinja2.ext import Extension
 from markupsafe import Markup, escape
 
 from ...base.words import isolate
 
 HERE = Path(__file__).with_name("templates")
-SHEETS = {file.stem: file.read_text(encoding="utf-8") for file in sorted(HERE.glob("*.css"))}
+# What stays as it is in a style sheet: a string, an address without quotes, an escaped character.
+LITERAL = r"""'(?:\\.|[^'\\])*'|"(?:\\.|[^"\\])*"|url\([^"')]*\)|\\[0-9a-fA-F]{1,6}\s?|\\."""
+
+
+def shrink(sheet: str) -> str:
+    """Return a style sheet without comments and needless white space, one rule per line. A comment counts as a space.
+
+    This is not left to a library because the player depends only on Jinja2.
+    """
+    literals = []
+
+    def set_aside(found: re.Match[str]) -> str:
+        if found[0].startswith("/*"):
+            return " "
+        literals.append(found[0])
+        return "\0"
+
+    sheet = re.sub(rf"/\*.*?\*/|{LITERAL}", set_aside, sheet, flags=re.DOTALL)
+    parts = []
+    for text, end in re.findall(r"([^{};]*)([{};]|$)", " ".join(sheet.split())):
+        # A space has a meaning before ":" and around "*" in a selector, and around "+" in a value.
+        is_selector = end == "{" and not text.lstrip().startswith("@")
+        signs = ",>+~" if is_selector else ",<>=" if end == "{" else ",*/!"
+        parts += [re.sub(rf"(?<=[{signs}(:]) | (?=[{signs})])", "", text.strip()), end]
+    sheet = re.sub(r"([ :,(*/]-?)0(?=\.\d)", r"\1", "".join(parts))  # 0.5 becomes .5
+    sheet = re.sub(r";?(}+)", r"\1\n", sheet)
+    return re.sub("\0", lambda _: literals.pop(0), sheet)
+
+
+class Unindent(Extension):
+    """Removes the indentation of a template when it is loaded, and joins a line that ends in a backslash to the next.
+
+    The backslash is for places where Jinja's `{%-` and `-}}` cannot help: between two HTML tags, and after a space that
+    has to stay. Lines in a <pre> lose their indentation too. Inserted values and included scripts stay as they are.
+    """
+
+    def preprocess(self, source: str, name: str | None, filename: str | None = None) -> str:
+        if name and name.endswith(".js"):
+            return source
+        # with the line break inside a comment, errors still name the right line
+        return re.sub(r"^ +", "", source, flags=re.MULTILINE).replace("\\\n", "{#\n#}")
+
+
+SHEETS = {file.stem: shrink(file.read_text(encoding="utf-8")) for file in sorted(HERE.glob("*.css"))}
 # The class `cz` of the style sheets gets a name that changes with them: a notebook can contain players that were saved
 # by different versions of the package.
 SCOPE = f"cz{sha256(''.join(SHEETS.values()).encode()).hexdigest()[:6]}"
@@ -24,9 +71,15 @@ def marked_up(text: str) -> Markup:
     return text if isinstance(text, Markup) else Markup(re.sub("`([^`]+)`", r"<code>\1</code>", str(escape(text))))
 
 
-PAGES = Environment(
-    loader=FileSystemLoader(HERE), autoescape=True, trim_blocks=True, lstrip_blocks=True, finalize=isolate
-)
+def environment(*folders: Path) -> Environment:
+    """Return an environment for the templates in some folders. They put their own CSS into `{% filter shrink %}`."""
+    made = Environment(loader=FileSystemLoader(folders), autoescape=True, trim_blocks=True, extensions=[Unindent])
+    made.filters["shrink"] = lambda sheet: Markup(shrink(sheet))
+    return made
+
+
+PAGES = environment(HERE)
+PAGES.finalize = isolate
 PAGES.globals["scope"] = SCOPE
 PAGES.filters["marked_up"] = marked_up
 

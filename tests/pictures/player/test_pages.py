@@ -1,0 +1,82 @@
+"""Style sheets and templates are written to be read, and their layout stays out of the pages."""
+
+import pytest
+from jinja2 import TemplateSyntaxError
+
+from crdtviz.pictures.player.pages import HERE, PAGES, SHEETS, environment, shrink
+from tests import REPOSITORY
+
+SOURCES = [
+    *HERE.iterdir(),
+    REPOSITORY / "crdtviz" / "homework" / "feedback.html",
+    *(REPOSITORY / "binder").rglob("*.css"),
+    *(REPOSITORY / "binder").rglob("*.j2"),
+]
+
+
+@pytest.mark.parametrize("path", sorted(SOURCES), ids=lambda path: f"{path.parent.name}/{path.name}")
+def test_lines_have_at_most_120_characters(path):
+    assert [line for line in path.read_text(encoding="utf-8").splitlines() if len(line) > 120] == []
+
+
+@pytest.mark.parametrize(
+    ("sheet", "shrunk"),
+    [
+        ("", ""),
+        ("/* only\n a comment */\n", ""),
+        ("a,\nb {\n  top: 0;\n  left: 0 !important;\n}\n\ni { top: 0 }", "a,b{top:0;left:0!important}\ni{top:0}\n"),
+        ("/* Ana's { */ a { margin: 0/* Ben's ; */1px; }", "a{margin:0 1px}\n"),
+        ("a > b + i:has( ~ p ) { top: 0; }", "a>b+i:has(~p){top:0}\n"),
+        ("a\n  b { top: calc((1em + 2px) * -1 / 2 - 3px); }", "a b{top:calc((1em + 2px)*-1/2 - 3px)}\n"),
+        ("a { margin: -0.5em 0.5em 10.5em 1.05em; }", "a{margin:-.5em .5em 10.5em 1.05em}\n"),
+        ("@media print {\n  a { top: 0; }\n  b { top: 0; }\n}", "@media print{a{top:0}\nb{top:0}}\n"),
+        ("@container phone (width >= 5em) { a { top: 0; } }", "@container phone (width>=5em){a{top:0}}\n"),
+    ],
+)
+def test_comments_and_needless_space_are_dropped(sheet, shrunk):
+    assert shrink(sheet) == shrunk
+
+
+@pytest.mark.parametrize(
+    "rule",
+    [
+        "a :is(b,i) [hidden] * .c ::after{top:0}",
+        r'a{content:"\2717  "}',
+        'a{content:"/* a , 0.5 ;} */"}',
+        r"""a{content:"\" , " ' " , '}""",
+        'a[title="b > c"]{top:0}',
+        "a{background:url(data:image/*;a,0.5/*/)}",
+        r".a\: b,.\31  b{top:0}",
+        "@media screen and (width<calc(1em + 2px)){a{top:0}}",
+        "@supports not selector(a * :has(b)){a{top:0}}",
+    ],
+)
+def test_what_has_a_meaning_stays(rule):
+    assert shrink(rule) == f"{rule}\n"
+
+
+def test_the_sheets_of_the_player_are_shrunk():
+    assert {name: shrink(sheet) for name, sheet in SHEETS.items()} == SHEETS
+
+
+def test_css_in_a_template_is_shrunk_and_not_escaped():
+    template = PAGES.from_string('{% filter shrink %}a > b { content: "&"; }{% endfilter %}')
+    assert template.render() == 'a>b{content:"&"}\n'
+
+
+def test_indentation_is_dropped_and_a_backslash_joins_lines():
+    template = PAGES.from_string("<p>\\\n  <b>a</b> \\\n  {% if true %}\n    b\n\n  {% endif %}\n</p>")
+    assert template.render() == "<p><b>a</b> b\n\n</p>"
+
+
+def test_values_and_scripts_keep_their_layout(tmp_path):
+    code = "a \\\n  b"
+    (tmp_path / "code.js").write_text(code, encoding="utf-8")
+    template = environment(tmp_path).from_string('  <pre>{{ code }}</pre>{% include "code.js" %}')
+    assert template.render(code=code) == f"<pre>{code}</pre>{code}"
+
+
+def test_an_error_after_joined_lines_names_its_own_line():
+    with pytest.raises(TemplateSyntaxError) as raised:
+        PAGES.from_string("a\\\n  b\\\n  {% unknown %}")
+    assert raised.value.lineno == 3
