@@ -27,7 +27,8 @@ These pages work on a phone, without a network, and on paper. [Start here](00_st
 
 def title_of(notebook: nbformat.NotebookNode) -> str:
     """Return the title of a lesson: its first line."""
-    return notebook.cells[0].source.partition("\n")[0].removeprefix("# ")
+    text: str = notebook.cells[0].source
+    return text.partition("\n")[0].removeprefix("# ")
 
 
 def mark_questions(notebook: nbformat.NotebookNode) -> None:

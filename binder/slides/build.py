@@ -60,8 +60,8 @@ def answers(name: str, ask: dict[str, str]) -> Iterator[dict[str, Any]]:
     Boxes are numbers already, and need no letter.
     """
     asked = questions()[name]
-    for option in ask:
-        pick(option, [text for text, _ in asked["options"]], f"answer to {name}")
+    for answer in ask:
+        pick(answer, [text for text, _ in asked["options"]], f"answer to {name}")
     for option in options(asked):
         if asked.get("boxes"):
             option |= {"letter": option["text"], "text": "", "box": option["box"] or "none"}
@@ -101,8 +101,8 @@ def content(entry: dict[str, Any]) -> dict[str, Any]:
         if player := part.player():
             return shows | {"text": html(text), "player": bare(player)}
     following = [piece.kind for piece in part.pieces[part.place + 1 :] if not is_text(piece)]
-    if following[:1] == ["result"] and (code := [*CODE.finditer(text)]):
-        text = text[: code[-1].end()]  # what follows belongs to the test
+    if following[:1] == ["result"] and (programs := [*CODE.finditer(text)]):
+        text = text[: programs[-1].end()]  # what follows belongs to the test
     folded = [asked for asked, _ in FOLDED.findall(text)]
     return shows | {"text": html(text), "folded": folded, "limit": entry["minutes"] if kind == "turn" else 0}
 

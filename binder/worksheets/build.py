@@ -130,9 +130,11 @@ def text_parts(text: str, before: str) -> list[Part]:
     shut = FOLDED.findall(text)
     told = spoilers(text)
     text = on_paper(SPOILER.sub("", FOLDED.sub("", text)))
-    parts: list[Part] = [{"kind": "text", "text": text, "told": told}]
+    parts: list[Part] = []
+    if text or told:
+        parts.append({"kind": "text", "text": text, "told": told})
     kind = "solution" if before in ("rule", "scene") else "why"
-    return parts * bool(text or told) + [{"kind": kind, "question": asked, "answer": said} for asked, said in shut]
+    return parts + [{"kind": kind, "question": asked, "answer": said} for asked, said in shut]
 
 
 def worksheet(lesson: Lesson) -> list[Part]:
@@ -144,7 +146,8 @@ def worksheet(lesson: Lesson) -> list[Part]:
             continue
         if any("draw_merge_graph(" in piece.code for piece in section.pieces):  # it answers the question before it
             continue
-        parts += [{"kind": "heading", "text": section.heading}] * bool(section.heading)
+        if section.heading:
+            parts.append({"kind": "heading", "text": section.heading})
         for piece in section.pieces:
             if piece.kind == "text":
                 parts += text_parts(piece.text, parts[-1]["kind"] if parts else "")
@@ -162,8 +165,8 @@ def worksheet(lesson: Lesson) -> list[Part]:
             *rule["tried"].splitlines()
         }:
             rule["tried"] = ""  # it contains the whole fix
-    asked = [part for part in parts if part["kind"] in ("vote", "quiz", "why", "table", "rule", "scene")]
-    for number, part in enumerate(asked, 1):
+    numbered = [part for part in parts if part["kind"] in ("vote", "quiz", "why", "table", "rule", "scene")]
+    for number, part in enumerate(numbered, 1):
         part["number"] = number
     return parts
 
