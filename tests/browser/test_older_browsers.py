@@ -7,18 +7,17 @@ from pathlib import Path
 import pytest
 from axe_playwright_python.sync_playwright import Axe
 
+from binder.shared import PAGE_STYLE
 from crdtviz.pictures.player import Player, Quiz
-from tests import REPOSITORY
 from tests.browser.test_player import ASK, STORY, story
 
 THEMES = Path(sys.prefix, "share", "jupyter", "lab", "themes", "@jupyterlab")
-HANDOUT = (REPOSITORY / "binder" / "site" / "handout.html.j2").read_text(encoding="utf-8")
 BODY = "<style>body{color:var(--jp-ui-font-color1);background:var(--jp-layout-color0)}</style>"
 PLACES = {  # where a player stands: the style of the page around it
     theme: f"<style>{(THEMES / f'theme-{theme}-extension' / 'index.css').read_text(encoding='utf-8')}</style>{BODY}"
     for theme in ("light", "dark")
 }
-PLACES |= {"handout": re.findall("<style>.*?</style>", HANDOUT, re.DOTALL)[0], "alone": ""}
+PLACES |= {"handout": f"<style>{PAGE_STYLE.read_text(encoding='utf-8')}</style>", "alone": ""}
 QUESTION = {"question": "1 + 1?", "options": [("2", "Correct."), ("3", "No.")]}
 
 
