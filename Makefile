@@ -4,6 +4,8 @@
 PYTHON ?= python3
 # A package index that does not answer is asked again, for about two minutes; pip says so each time.
 export PIP_RETRIES ?= 10
+# Tests start Python hundreds of times: let it keep compiled modules, even where a container image turns that off.
+unexport PYTHONDONTWRITEBYTECODE
 # Arguments for JupyterLab, pytest or the check: make lab ARGS=--no-browser
 ARGS ?=
 
@@ -12,6 +14,8 @@ BIN := $(VENV)/bin/python
 STAMP := $(VENV)/.installed
 # what only the web site needs, and all tests
 SITE := $(VENV)/site/.installed
+# The tests of a file stay in one process, so that they share its set-up.
+PYTEST := $(BIN) -m pytest -n 2 --dist loadfile --no-loadscope-reorder
 
 # One line for each requirement that may be missing, with its remedy.
 define CHECK_PYTHON
@@ -49,10 +53,10 @@ lab: $(STAMP) ## Open the notebooks in JupyterLab
 	@$(BIN) -m crdtviz lab notebooks $(ARGS_ALL)
 
 test: $(STAMP) ## Run the tests: unit, records, notebooks, browser
-	@$(BIN) -m pytest -n 2 -m "not slow" $(ARGS_ALL)
+	@$(PYTEST) -m "not slow" $(ARGS_ALL)
 
 test-all: $(SITE) ## Run the slow tests too, as CI does: Binder, clients, a wheel
-	@$(BIN) -m pytest -n 2 $(ARGS_ALL)
+	@$(PYTEST) $(ARGS_ALL)
 
 fuzz: $(STAMP) ## Test with random input and classes for some minutes
 	@$(BIN) -m pytest -n 2 tests/test_fuzz.py --hypothesis-profile=fuzz $(ARGS_ALL)

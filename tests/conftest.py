@@ -1,7 +1,11 @@
-"""One Hypothesis profile for every test: the same examples on every run, no deadline, nothing written to disk."""
+"""Settings for all tests."""
 
+import gc
+
+import pytest
 from hypothesis import HealthCheck, settings
 
+# the same examples on every run, no deadline, and nothing written to disk
 settings.register_profile(
     "steady",
     derandomize=True,
@@ -13,3 +17,16 @@ settings.register_profile(
     "fuzz", database=None, deadline=None, max_examples=1000, suppress_health_check=list(HealthCheck)
 )
 settings.load_profile("steady")
+
+
+def pytest_collection_finish():
+    """Searches create millions of small objects. Do not let the collector go through all loaded modules each time."""
+    gc.freeze()
+    gc.set_threshold(50_000)
+
+
+@pytest.fixture
+def short_limits(monkeypatch):
+    """For code that never ends: give up on it after a moment, not after several seconds."""
+    monkeypatch.setattr("crdtviz.search.stopping.ALONE", 0.2)
+    monkeypatch.setattr("crdtviz.records.cases.SECONDS", 0.2)

@@ -4,6 +4,7 @@ Every local event gets a number, and a replica knows those that reached it. What
 (Burckhardt, Gotsman, Yang, Zawirski, POPL 2014, specify replicated data types in this way.)
 """
 
+import pickle
 from itertools import product
 
 EVENTS = {  # what each part of an event is: replica, element, time, outsider, number of a delta
@@ -29,6 +30,9 @@ class History:
         self.own = {name: [] for name in names}
         self.left, self.added = set(), set()
 
+    def copy(self):
+        return pickle.loads(pickle.dumps(self))
+
     def alive(self, name, element):
         """The known adds of an element that no known remove has killed."""
         known = self.known[name]
@@ -40,7 +44,8 @@ class History:
 
     def new_colour(self, element):
         """The first colour that nobody sees as the value of an element."""
-        return next(colour for colour in COLOURS if not any(f"{element}: {colour}" in self.view(n) for n in self.names))
+        seen = {item for name in self.names for item in self.view(name)}
+        return next(colour for colour in COLOURS if f"{element}: {colour}" not in seen)
 
     def can(self, event):
         kind, *parts = event
@@ -116,9 +121,10 @@ def possible(history, elements, times=(0, 1), people=False, values=()):
     """
     pools = {"r": history.names, "e": elements, "v": values or COLOURS, "t": times, "o": ["printer"]}
     pools["k"] = range(1, 1 + max(map(len, history.own.values())))
+    new = {element: history.new_colour(element) for element in elements} if "set" in EVENTS[history.family] else {}
     for kind, parts in EVENTS[history.family].items():
         for named in product(*(pools[part] for part in parts)):
             unseen = people and kind == "rem" and not history.sees(named[0], named[1])
-            stale = kind == "set" and not values and named[2] != history.new_colour(named[1])
+            stale = kind == "set" and not values and named[2] != new[named[1]]
             if not unseen and not stale and history.can((kind, *named)):
                 yield kind, *named

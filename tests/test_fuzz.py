@@ -11,7 +11,7 @@ import time
 from contextlib import suppress
 
 import pytest
-from hypothesis import given, settings
+from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
 from crdtviz import FAMILIES, ScheduleError, run, solve
@@ -28,7 +28,8 @@ RIGHT = "add a x 1,add a x,add b y,rem a x 2,rem a x,merge a b,merge b a,write a
 MARKS = [*"#\"'\\[],{\0\x85\u2028\u202e\ud800é١²", "שלום", "-1", "1.0", "", " "]
 WORDS = st.sampled_from(sorted({*re.split("[ ,]", RIGHT), *MARKS})) | st.text(max_size=3)
 LINES = st.sampled_from(RIGHT.split(",")) | st.lists(WORDS, max_size=6).map(" ".join)
-FEW = settings(max_examples=settings().max_examples // 4)  # for what takes long
+# for what takes long; all examples can share the fixture `short_limits`
+FEW = settings(max_examples=settings().max_examples // 4, suppress_health_check=list(HealthCheck))
 ODD = st.recursive(
     st.none() | st.sampled_from([0, 1, True, 10**99]) | st.floats() | st.binary(max_size=2) | WORDS,
     lambda inner: st.lists(inner, max_size=5) | st.dictionaries(st.sampled_from(["dots", "vv", "cloud", "a"]), inner),
@@ -144,7 +145,7 @@ def judged(family, theirs):
 
 @FEW
 @given(st.sampled_from([*FAMILIES]), st.data())
-def test_classes_that_lie(family, data):
+def test_classes_that_lie(short_limits, family, data):
     fixed = FAMILIES[family].fixed
     names = data.draw(st.lists(st.sampled_from(["__init__", "view", *FAMILIES[family].events]), min_size=1, max_size=2))
     judged(family, type("Lies", (fixed,), {name: data.draw(st.sampled_from(DOES)) for name in names}))
@@ -152,5 +153,5 @@ def test_classes_that_lie(family, data):
 
 @FEW
 @given(st.sampled_from([*FAMILIES]), st.sampled_from(DOES))
-def test_rules_that_do_anything_but_their_work(family, does):
+def test_rules_that_do_anything_but_their_work(short_limits, family, does):
     judged(family, does)

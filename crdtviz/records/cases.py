@@ -21,6 +21,7 @@ RECORDS = {  # family -> name of its record, in the order of the lessons
     "causal_context": "FA-75001",
     "tombstone_gc": "FA-75126",
 }
+SECONDS = 3  # for one case; it usually takes far less, but the machine may be busy
 LATE = "no answer in three seconds"
 
 
@@ -94,7 +95,7 @@ def solve(family: str, version: str | type, *arguments: Any) -> Any:
 def answer(family: str, version: str | type, case: Fixture) -> Any:
     """Return the answer of a version to a case, or a text that says why there is none."""
     try:
-        with at_most(3):  # usually far less than a second, but the machine may be busy
+        with at_most(SECONDS):
             return solve(family, version, *case.args)
     except TooLong:
         return LATE

@@ -25,9 +25,14 @@ def run(folder, *arguments):
 
 
 @pytest.fixture(scope="module")
-def pages(tmp_path_factory):
+def built(tmp_path_factory):
     folder = tmp_path_factory.mktemp("worksheets")
-    done = run(folder)
+    return folder, run(folder)
+
+
+@pytest.fixture(scope="module")
+def pages(built):
+    folder, done = built
     assert done.returncode == 0, done.stderr
     return {path.stem: path.read_text(encoding="utf-8").partition("</head>")[2] for path in folder.glob("*.html")}
 
@@ -109,9 +114,9 @@ def test_nothing_on_a_sheet_needs_a_screen(pages):
     assert not re.search(r"▶|Ctrl|\bclick\b|<a ", pages["answers"], re.IGNORECASE)
 
 
-def test_without_a_browser_it_says_how_to_get_pdfs(tmp_path):
-    done = run(tmp_path)
-    assert done.returncode == 0 and "CHROMIUM" in done.stdout and not [*tmp_path.glob("*.pdf")]
+def test_without_a_browser_it_says_how_to_get_pdfs(built):
+    folder, done = built
+    assert done.returncode == 0 and "CHROMIUM" in done.stdout and not [*folder.glob("*.pdf")]
 
 
 def test_an_unknown_paper_size_gets_a_sentence(tmp_path):

@@ -4,13 +4,15 @@ from __future__ import annotations
 
 import os
 from pathlib import Path
+from shutil import which
 
 import pytest
 from playwright.sync_api import expect, sync_playwright
 
 from tests.browser.lab import Lab, LabPage
 
-CHROMIUM = Path(os.environ.get("CHROMIUM", "/usr/bin/chromium"))
+# The headless shell has the same engine as the full browser, and opens pages faster.
+CHROMIUM = Path(os.environ.get("CHROMIUM") or which("chromium-headless-shell") or "/usr/bin/chromium")
 # A busy machine is slow, not wrong: five seconds, the default, would fail there.
 expect.set_options(timeout=30_000)
 # The browser speaks to nothing but the test's own server: no sandbox in a container, no calls home.
@@ -49,18 +51,24 @@ def lab(tmp_path_factory):
 @pytest.fixture(scope="session")
 def context(chromium):
     """One browser profile for all tests: JupyterLab loads faster from a warm cache."""
-    with chromium.new_context() as profile:
+    with chromium.new_context(reduced_motion="reduce") as profile:
         yield profile
 
 
 @pytest.fixture
-def page(context, lab, request):
+def page(context, lab):
     """A fresh tab. Its kernels end with it."""
     lab_page = LabPage(context, lab)
     yield lab_page
-    report = getattr(request.node, "report", None)
-    if report is not None and report.failed:
-        lab_page.keep(request.node.name)
+    lab_page.close()
+    lab.shutdown_kernels(lab_page.opened)
+
+
+@pytest.fixture(scope="module")
+def tab(context, lab):
+    """One tab for all tests of a file, which change its notebook with `switch`."""
+    lab_page = LabPage(context, lab)
+    yield lab_page
     lab_page.close()
     lab.shutdown_kernels(lab_page.opened)
 
@@ -70,4 +78,7 @@ def pytest_runtest_makereport(item, call):
     report = yield
     if call.when == "call":
         item.report = report
+        for fixture in item.funcargs.values():
+            if report.failed and isinstance(fixture, LabPage):
+                fixture.keep(item.name)
     return report

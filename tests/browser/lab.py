@@ -12,7 +12,7 @@ import sys
 import time
 import urllib.error
 import urllib.request
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from pathlib import Path
 
 import nbformat
@@ -28,16 +28,25 @@ THEMES = {"light": "JupyterLab Light", "dark": "JupyterLab Dark"}
 
 def play(player: Locator) -> None:
     """Answers a player's question, if it asks one, and steps it to its end by keys."""
+    expect(player).to_be_visible()
     if (guess := player.locator("[name=guess]")).count():
         guess.last.check(force=True)
         player.get_by_text("Show answer").click()
         expect(player.locator(".reply").last).to_be_visible()
-    steps = player.locator("[name=step]")
-    steps.first.focus()
-    for k in range(1, steps.count()):
-        player.page.keyboard.press("ArrowRight")
-        expect(steps.nth(k)).to_be_checked()
+    list(step_through(player))
     expect(player.locator(".say").last).to_be_visible()
+
+
+def step_through(player: Locator) -> Iterator[tuple[int, float]]:
+    """Press the right arrow from the first step to the last. Yields each new step, and the player's height there."""
+    element = player.element_handle()  # to find it again for each step would take longer than the step
+    first, *rest = element.query_selector_all("[name=step]")
+    first.focus()
+    for k, step in enumerate(rest, 1):
+        player.page.keyboard.press("ArrowRight")
+        chosen, height = element.evaluate("(one, step) => [step.checked, one.getBoundingClientRect().height]", step)
+        assert chosen, k
+        yield k, height
 
 
 class Lab:
@@ -150,8 +159,23 @@ class LabPage:
         workspace = secrets.token_hex(4)
         self.raw.goto(f"{self.lab.url}/lab/workspaces/{workspace}/tree/{name}?reset&token={self.lab.token}")
         self.notebook = self.raw.locator(".jp-NotebookPanel:not(.lm-mod-hidden) .jp-Notebook")
-        if not wait:
-            return
+        if wait:
+            self.wait_open(name, theme)
+
+    def switch(self, name: str, width: int = 1300, height: int = 900, kernel: bool = True) -> None:
+        """Close the notebook without saving, and open another one. JupyterLab is loaded only for the first."""
+        if not self.opened:
+            return self.open(name, width=width, height=height)
+        name = name if name.endswith(".ipynb") else f"{name}.ipynb"
+        self.opened.add(name)
+        self.raw.evaluate("[...jupyterapp.shell.widgets('main')].forEach(tab => tab.context && tab.dispose())")
+        self.raw.set_viewport_size({"width": width, "height": height})
+        self.errors.clear()
+        options = {"path": name, "kernelPreference": {"shouldStart": kernel}}
+        self.raw.evaluate("async options => { await jupyterapp.commands.execute('docmanager:open', options) }", options)
+        self.wait_open(name, "light")
+
+    def wait_open(self, name: str, theme: str) -> None:
         cells = len(nbformat.read(self.lab.root / name, as_version=nbformat.NO_CONVERT).cells)
         expect(self.notebook.locator(".jp-Cell")).to_have_count(cells, timeout=PATIENCE)
         expect(self.raw.locator(f"body[data-jp-theme-name='{THEMES[theme]}']")).to_be_attached(timeout=PATIENCE)

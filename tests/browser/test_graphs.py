@@ -7,6 +7,7 @@ from playwright.sync_api import expect
 from crdtviz import Player
 from crdtviz.pictures.graphs.model import StateGraph
 from tests import says
+from tests.browser.lab import step_through
 from tests.browser.test_player import MOST, THEMES, document, shown
 from tests.notebooks.test_graphs import player_of
 from tests.notebooks.test_lessons import LESSONS
@@ -30,22 +31,19 @@ def plain(chromium):
 
 
 @each_lesson
-def test_a_lesson_steps_through_three_versions_as_timeline_and_graph_without_unfolding(page, path):
-    page.raw.emulate_media(reduced_motion="reduce")
-    page.open(path.stem, width=1366, height=768)
-    player = page.notebook.locator(".crdtviz:has([role=switch])")
+def test_a_lesson_steps_through_three_versions_as_timeline_and_graph_without_unfolding(tab, path):
+    tab.switch(path.stem, width=1366, height=768, kernel=False)
+    player = tab.notebook.locator(".crdtviz:has([role=switch])")
     graphs, steps = [StateGraph(trace) for trace in player_of(path).traces], player.locator("[name=step]")
     player.scroll_into_view_if_needed()
-    steps.first.focus()
-    for k in range(1, len(graphs[0].places)):
-        page.raw.keyboard.press("ArrowRight")
-        expect(steps.nth(k)).to_be_checked()
+    assert steps.count() == len(graphs[0].places)
+    for k, height in step_through(player):
         assert player.locator("svg:visible").evaluate_all(PLACES) == [graph.places[k] for graph in graphs]
-        assert player.bounding_box()["height"] <= MOST
+        assert height <= MOST
     assert player.locator(".version:visible").all_inner_texts() == ["broken", "attempt", "fixed"]
     assert player.locator(".lane:visible").count() == len(graphs[0].trace.replicas)
-    page.raw.keyboard.press("Shift+Tab")
-    page.raw.keyboard.press("Space")
+    tab.raw.keyboard.press("Shift+Tab")
+    tab.raw.keyboard.press("Space")
     expect(player.locator(".which:visible")).to_have_text(["broken", "attempt", "fixed"])
     assert steps.last.is_checked() and not player.locator("svg:visible").count()
     assert player.bounding_box()["height"] <= MOST

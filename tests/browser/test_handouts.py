@@ -27,7 +27,8 @@ def site(tmp_path_factory):
 def test_a_page_needs_nothing_but_itself(chromium, site, name, width):
     path = site / f"{name}.html"
     assert path.stat().st_size < 500_000
-    with chromium.new_context(java_script_enabled=False, viewport={"width": width, "height": 768}) as profile:
+    screen = {"width": width, "height": 768}
+    with chromium.new_context(java_script_enabled=False, viewport=screen, reduced_motion="reduce") as profile:
         page, asked = profile.new_page(), []
         page.on("request", lambda request: asked.append(request.url))
         page.goto(path.as_uri())
@@ -39,14 +40,15 @@ def test_a_page_needs_nothing_but_itself(chromium, site, name, width):
 
 @pytest.mark.parametrize("name", LESSONS)
 def test_on_paper_only_the_last_page_answers_a_question(chromium, site, name):
-    with chromium.new_context() as profile:
+    with chromium.new_context(reduced_motion="reduce") as profile:
         page = profile.new_page()
         page.goto((site / f"{name}.html").as_uri())
         page.locator("details").evaluate_all("all => all.forEach(one => one.open = true)")  # as a reader left them
         page.emulate_media(media="print")
         answers = " ".join(page.locator("main > .answers").text_content().split())
-        for told in page.locator("main > details:not(.code) > :not(summary), main > :not(.answers) .spoiler").all():
-            assert not told.is_visible() and " ".join(told.text_content().split()) in answers
+        told = page.locator("main > details:not(.code) > :not(summary), main > :not(.answers) .spoiler")
+        assert told.filter(visible=True).count() == 0
+        assert [text for text in told.all_text_contents() if " ".join(text.split()) not in answers] == []
         for picture in page.locator("main > :has(.crdtviz):has(+ details)").all():  # its answer is folded below it
             assert picture.locator(".phone .is:visible, .told:visible, .flag:visible").count() == 0
 
@@ -61,7 +63,7 @@ def test_the_index_leads_to_every_lesson_and_no_link_is_dead(site):
 def test_plain_nbconvert_steps_too(chromium, tmp_path):
     command = [sys.executable, "-m", "jupyter", "nbconvert", "--to", "html", "--output-dir", str(tmp_path)]
     subprocess.run([*command, str(NOTEBOOKS / f"{LESSONS[1]}.ipynb")], check=True, capture_output=True)
-    with chromium.new_context(java_script_enabled=False, offline=True) as profile:
+    with chromium.new_context(java_script_enabled=False, offline=True, reduced_motion="reduce") as profile:
         page = profile.new_page()
         page.goto((tmp_path / f"{LESSONS[1]}.html").as_uri(), wait_until="domcontentloaded")
         players = page.locator(".crdtviz:has([name=step])").all()

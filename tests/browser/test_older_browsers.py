@@ -31,7 +31,8 @@ def without(page, *parts):
 
 def unreadable(page):
     """Words that stand out too little. Those in exactly the colour behind them, axe-core only calls incomplete."""
-    found = Axe().run(page, ".crdtviz", {"runOnly": ["color-contrast"]}).response
+    options = {"runOnly": ["color-contrast"], "resultTypes": ["violations", "incomplete"]}
+    found = Axe().run(page, ".crdtviz", options).response
     assert found["passes"]
     nodes = [node for one in found["violations"] + found["incomplete"] for node in one["nodes"]]
     return [node["html"] for node in nodes if node["any"][0]["data"]["messageKey"] in (None, "equalRatio")]

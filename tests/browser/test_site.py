@@ -83,7 +83,10 @@ PUT = """(() => {
   return true;
 })()"""
 RULE = """from crdtviz import Workshop
+from crdtviz.search import stopping
 from crdtviz.types.family import joined
+
+stopping.ALONE = 0.2  # do not wait long for an endless loop
 
 def merge(self, source):
     %s

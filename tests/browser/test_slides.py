@@ -20,6 +20,21 @@ SMALLEST = """() => Math.min(...[...document.querySelectorAll(
     ".now :is(.text :is(p, li, td, pre), .question, .answers span, .why, .what, .told, .is)")]
   .filter(part => part.checkVisibility({visibilityProperty: true}) && part.innerText.trim())
   .map(part => parseFloat(getComputedStyle(part).fontSize) * part.currentCSSZoom)) * innerHeight / 720"""
+# All that is checked after each press
+STATE = f"""() => {{
+  const all = selector => [...document.querySelectorAll(selector)];
+  const seen = part => part.checkVisibility({{visibilityProperty: true}}) && part.getBoundingClientRect().height > 0;
+  return {{
+    visible: all("main > section").flatMap((slide, number) => seen(slide) ? [number] : []),
+    current: all(".now").length,
+    cut: ({CUT})(),
+    smallest: ({SMALLEST})(),
+    height: document.documentElement.scrollHeight,
+    vote: all(".now .vote").length > 0,
+    answer: all(".now .why").some(seen),
+    spoiler: all(".now :is(.told, .step:last-child .is)").some(seen),
+  }};
+}}"""
 
 
 @pytest.fixture(scope="module")
@@ -47,24 +62,22 @@ def test_a_clicker_leads_through_a_class(projector, folder, name, width, height)
     asked = []
     projector.on("request", lambda request: asked.append(request.url))
     projector.goto((folder / f"{name}.html").as_uri())
-    slides, now = projector.locator("main > section"), projector.locator(".now")
+    count, now = projector.locator("main > section").count(), projector.evaluate(STATE)
     votes = answers = 0
-    for number in range(slides.count()):
-        expect(slides.nth(number)).to_be_visible()
-        covered = bool(now.locator(".vote").count())
+    for number in range(count):
+        assert now["visible"] == [number]
+        covered = now["vote"]
         votes += covered
-        while slides.nth(number).is_visible():
-            assert now.count() == 1
-            assert projector.evaluate(CUT) == [], number + 1
-            assert projector.evaluate(SMALLEST) >= LEGIBLE * height, number + 1
-            assert projector.evaluate("document.documentElement.scrollHeight") <= height
-            if covered and now.locator(".why").is_visible():
+        while now["visible"] == [number]:
+            assert now["current"] == 1 and now["cut"] == [], number + 1
+            assert now["smallest"] >= LEGIBLE * height and now["height"] <= height, number + 1
+            if covered and now["answer"]:
                 answers, covered = answers + 1, False
-            if covered:  # what gives the answer away
-                assert not any(part.is_visible() for part in now.locator(".told, .step:last-child .is").all())
-            if number == slides.count() - 1:
+            assert not (covered and now["spoiler"]), number + 1
+            if number == count - 1:
                 break
             projector.keyboard.press("PageDown")
+            now = projector.evaluate(STATE)
         assert not covered, f"slide {number + 1} never shows its answer"
     assert votes == answers > 5
     assert {url.partition("#")[0] for url in asked} == {(folder / f"{name}.html").as_uri()}

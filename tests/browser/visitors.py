@@ -71,7 +71,8 @@ class Chromium:
 
     def __init__(self, browser: Browser):
         proxy = {"server": NOWHERE, "bypass": "127.0.0.1"}
-        self.context = browser.new_context(has_touch=True, proxy=proxy, viewport={"width": 390, "height": 800})
+        screen = {"width": 390, "height": 800}
+        self.context = browser.new_context(has_touch=True, proxy=proxy, viewport=screen, reduced_motion="reduce")
         self.page = self.context.new_page()
         self.page.on("dialog", lambda dialog: dialog.accept())
 

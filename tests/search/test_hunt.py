@@ -2,7 +2,6 @@
 
 import time
 from concurrent.futures import ThreadPoolExecutor
-from copy import deepcopy
 from itertools import count, islice
 from random import Random
 
@@ -87,7 +86,7 @@ def enumerated(family, version, elements, depth, replicas=("a", "b")):
                 if event[0] == "rem":
                     able -= {"shows", "own"} if not history.sees(*event[1:3]) else set()
                     able -= {"agrees"} if not kind.shows(world[event[1]].view(), event[2]) else set()
-                after, then, path = copied(world), deepcopy(history), (*past, event)
+                after, then, path = copied(world), history.copy(), (*past, event)
                 play(after, event, kind)
                 then.do(event)
                 shown = {name: sorted(after[name].view()) for name in replicas}
@@ -558,7 +557,7 @@ def test_a_longer_schedule_of_two_is_sought_before_random_ones(few, monkeypatch)
     assert found.tried == sum(hunt("or_set", LosesTheSixth, elements=["x"], **part).tried for part in parts)
 
 
-def test_what_lies_too_deep_for_a_hunt_ends_in_a_sentence_too(few):
+def test_what_lies_too_deep_for_a_hunt_ends_in_a_sentence_too(few, short_limits):
     found = seek("or_set", type("Raises", (Deep,), {"sixth": lambda self: 1 / 0}), elements=["x"])
     assert len(found.schedule) == 6 and "ZeroDivisionError: division by zero, in line" in found.error
     tags = {"tag": lambda self, replica, element, counter: (replica, counter, 1 / (6 - counter))}
@@ -571,7 +570,7 @@ def test_what_lies_too_deep_for_a_hunt_ends_in_a_sentence_too(few):
         seek("or_set", at_first, elements=["x"])
 
 
-def test_a_loop_ends_and_says_only_what_was_tried():
+def test_a_loop_ends_and_says_only_what_was_tried(short_limits):
     class Loops(OR):
         def rem(self, element):
             while True:

@@ -131,7 +131,7 @@ def test_a_merge_that_shares_is_named_though_machines_share_nothing():
 
 
 @pytest.mark.filterwarnings("ignore:Exception ignored")
-def test_an_interrupt_that_gets_lost_comes_again():
+def test_an_interrupt_that_gets_lost_comes_again(short_limits):
     class Slow:
         def __del__(self):  # Python goes on after whatever is raised here
             end = time.monotonic() + 0.4

@@ -4,7 +4,7 @@ Solutions are not kept here, because students can read this repository.
 """
 
 import re
-from itertools import permutations
+from itertools import islice, permutations
 
 import pytest
 
@@ -12,7 +12,7 @@ from crdtviz import ScheduleError, Trace, hunt
 from crdtviz.homework.exam import PARTS, exam, shares
 from crdtviz.homework.score import marks
 from crdtviz.search.adapters import adapter
-from crdtviz.search.random_runs import roam
+from crdtviz.search.random_runs import fails, stories
 from crdtviz.types import KNOWN, find
 from crdtviz.types.or_set import OrFixed
 from crdtviz.types.playlist import RULES
@@ -46,7 +46,9 @@ def test_each_rule_shows_what_its_text_says(schedule, shows):
 
 @pytest.mark.parametrize(("one", "other"), [*permutations(NUMBERS, 2)])
 def test_a_solution_of_another_year_goes_wrong(one, other):
-    assert roam(f"playlist:{one}", RULES[other - 1])
+    family = find(f"playlist:{one}")
+    schedules = islice(stories(family, NAMES, ["x", "y"]), 100)
+    assert any(fails(family, RULES[other - 1], schedule, NAMES) for schedule in schedules)
 
 
 def test_a_hunt_names_the_year_in_which_a_program_would_be_right():

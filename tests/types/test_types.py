@@ -1,7 +1,7 @@
 """The data types: the published answers, and the fixed versions against what the answers mean."""
 
+import pickle
 import random
-from copy import deepcopy
 from dataclasses import replace
 
 import pytest
@@ -12,7 +12,7 @@ from crdtviz.pictures.player.screens import storage
 from crdtviz.records.cases import RECORDS, fixtures, solve
 from crdtviz.runs.possible import following
 from crdtviz.runs.trace import Trace
-from crdtviz.runs.world import copied, play
+from crdtviz.runs.world import play
 from crdtviz.types import FAMILIES, find
 from crdtviz.types.family import joined
 from tests.meaning import EVENTS, History, possible
@@ -64,7 +64,7 @@ def test_fixed_shows_what_the_history_means_on_every_short_schedule(family):
         offered = list(possible(history, elements, people=True))
         assert offered == list(following(world, FAMILIES[family], elements, times=(0, 1))), schedule
         for event in events:
-            then, after = deepcopy(history), copied(world)
+            then, after = history.copy(), pickle.loads(pickle.dumps(world))
             judged(then, after, event, family, schedule)
             tried += 1
             if len(schedule) + 1 < depth:

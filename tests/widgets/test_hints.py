@@ -1,5 +1,7 @@
 """A learner's mistake gets the hint for that mistake."""
 
+from functools import cache
+
 import pytest
 
 from crdtviz.types.family import joined
@@ -126,16 +128,21 @@ MISTAKES = {
 }
 
 
+@cache
+def judged(family, rule):
+    return Workshop(family, rule, ["ana", "ben"], ["milk", "eggs", "tea"])
+
+
 @pytest.mark.parametrize(
     ("family", "rule", "hint"), [(family, *mistake) for family, mistakes in MISTAKES.items() for mistake in mistakes]
 )
 def test_a_mistake_gets_its_hint(family, rule, hint):
-    workshop = Workshop(family, rule, ["ana", "ben"], ["milk", "eggs", "tea"])
+    workshop = judged(family, rule)
     assert hint in workshop.hints[0].lower() and "<details>" in workshop._repr_mimebundle_()["text/html"]
 
 
 def test_there_is_no_hint_that_none_of_these_mistakes_gets():
-    got = {tuple(Workshop(family, rule).hints) for family, rules in MISTAKES.items() for rule, _ in rules}
+    got = {tuple(judged(family, rule).hints) for family, rules in MISTAKES.items() for rule, _ in rules}
     assert {tuple(one["steps"]) for hints in all_hints().values() for one in hints} - got == set()
 
 

@@ -80,7 +80,7 @@ def test_any_error_in_a_rule_is_reported(rule, expected):
     assert says(said(rule), expected)
 
 
-def test_an_endless_loop_is_stopped_and_does_not_pass():
+def test_an_endless_loop_is_stopped_and_does_not_pass(short_limits):
     answer = said(loops, seconds=1)
     assert says(answer, "time limit … loop") and "✓" not in answer
 
@@ -287,13 +287,13 @@ def test_the_game_with_the_fixed_version_says_what_to_tap_until_the_phones_conve
 
 
 def test_a_rule_from_another_cell_is_called_so(monkeypatch):
-    right.__module__ = "__main__"
-    for cell, told in ("def right(self, source): ...", False), ("def Right(self, source): ...", True):
+    monkeypatch.setattr(raises, "__module__", "__main__")
+    for cell, told in ("def raises(self, source): ...", False), ("def Raises(self, source): ...", True):
         monkeypatch.setattr(
             "crdtviz.widgets.workshop.w.get_ipython", lambda cell=cell: SimpleNamespace(user_ns={"In": [cell]})
         )
-        assert ("another cell" in said(right)) == told
-        assert "another cell" not in said(lambda self, source: right(self, source))
+        assert ("another cell" in said(raises)) == told
+        assert "another cell" not in said(lambda self, source: raises(self, source))
 
 
 @pytest.fixture

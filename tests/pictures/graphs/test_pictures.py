@@ -7,6 +7,7 @@ from html import unescape
 from itertools import combinations
 
 import pytest
+from matplotlib.backends.backend_agg import FigureCanvasAgg
 from matplotlib.patches import FancyBboxPatch
 from matplotlib.path import Path
 from matplotlib.transforms import Bbox
@@ -39,7 +40,9 @@ def area(shape):
 
 
 def apart(areas):
-    return all(one.count_overlaps(areas) == 1 for one in areas)
+    """Whether no two areas overlap. Their extents are (left, bottom, right, top)."""
+    pairs = combinations([one.extents.tolist() for one in areas], 2)
+    return not any(a[0] <= b[2] and b[0] <= a[2] and a[1] <= b[3] and b[1] <= a[3] for a, b in pairs)
 
 
 @pytest.mark.parametrize("family", FAMILIES)
@@ -72,12 +75,14 @@ def test_no_text_overlaps_and_no_arrow_crosses_a_box_or_another_label(family):
 def test_the_same_holds_for_what_matplotlib_draws(family, seed):
     ax = draw_merge_graph(random_traces(family, seed))
     ax.figure.set_dpi(200)
-    texts = [text.get_window_extent() for text in ax.texts]
+    renderer = FigureCanvasAgg(ax.figure).get_renderer()  # one for all texts
+    texts = [text.get_window_extent(renderer) for text in ax.texts]
     assert all(ax.figure.bbox.count_contains(text.corners()) == 4 for text in texts)
-    assert not any(one.overlaps(other) for one, other in combinations(texts, 2))
+    assert apart(texts)
     boxes = [box.get_bbox() for box in ax.patches if isinstance(box, FancyBboxPatch) and box.get_linewidth()]
     assert boxes and ax.lines
-    assert not any(line.get_path().intersects_bbox(box.padded(-0.1), False) for line in ax.lines for box in boxes)
+    insides = [box.padded(-0.1) for box in boxes]
+    assert not any(line.get_path().intersects_bbox(inside, False) for line in ax.lines for inside in insides)
 
 
 def written(page):
