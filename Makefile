@@ -9,6 +9,8 @@ unexport PYTHONDONTWRITEBYTECODE
 # Arguments for JupyterLab, pytest or the check: make lab ARGS=--no-browser
 ARGS ?=
 
+# The pip that comes with Python 3.11 takes much longer to choose versions.
+PIP := pip==26.3.1
 VENV := .venv
 BIN := $(VENV)/bin/python
 STAMP := $(VENV)/.installed
@@ -104,6 +106,7 @@ $(STAMP): pyproject.toml
 	@$(CHECK_PYTHON)
 	@echo "Setting up $(VENV) with the pinned packages (once; about a minute) ..."
 	@[ -e $(BIN) ] || $(PYTHON) -m venv $(VENV)
+	@$(BIN) -m pip install --quiet --disable-pip-version-check $(PIP)
 	@$(BIN) -m pip install --quiet --disable-pip-version-check -e '.[pinned,test]'
 	@$(BIN) -m pip install --quiet --disable-pip-version-check --no-deps --upgrade --target $(VENV)/published \
 		$$(sed -n '/^published/,/^]/s/ *"\(.*\)",/\1/p' pyproject.toml)

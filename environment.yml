@@ -32,4 +32,5 @@ dependencies:
       - pytest-xdist==3.8.0
       - PyYAML==6.0.4
       - ruff==0.17.6
+      - uv==0.13.15
       - websocket-client==1.9.2

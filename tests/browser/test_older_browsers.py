@@ -38,6 +38,7 @@ def unreadable(page):
     return [node["html"] for node in nodes if node["any"][0]["data"]["messageKey"] in (None, "equalRatio")]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("place", "scheme"), [*((place, "light") for place in PLACES), ("handout", "dark")])
 def test_without_mixed_colours_everything_can_be_read(chromium, place, scheme):
     players = [Player("lww_element_set", STORY, ["ana", "ben"], ask=ASK), story("or_set", 1), story("tombstone_gc", 3)]

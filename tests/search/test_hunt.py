@@ -178,6 +178,7 @@ THEIRS = [
 OURS = [(family, version) for family in EVENTS for version in ("broken", "attempt")]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("family", "version"), THEIRS + OURS, ids=str)
 def test_it_finds_what_plain_enumeration_finds(family, version):
     for elements, depth in ((("x", "y"), 3), (("x",), 4)):

@@ -58,6 +58,7 @@ def test_a_hunt_names_the_year_in_which_a_program_would_be_right():
     assert says(str(hunt("playlist:4", Mine)), "playlist:2")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("number", NUMBERS)
 def test_the_definition_is_no_solution_because_it_keeps_every_step(number):
     *right, size = marks(f"playlist:{number}", RULES[number - 1])
