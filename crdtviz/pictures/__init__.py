@@ -1,5 +1,5 @@
 """Timelines and merge graphs. Nothing here needs a kernel.
 
 `timeline` and `graphs/` decide what a picture shows. `player/` draws both as a page that steps through a schedule.
-`figures` draws both with matplotlib, using `timeline_figure` and `canvas`.
+`figures` draws both with matplotlib, using `timeline_figure` and `canvas`. All use the same `colours`.
 """

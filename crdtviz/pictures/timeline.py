@@ -1,4 +1,4 @@
-"""The timeline of a schedule: a lane for each replica, a column for each event. The player and figures.py draw it."""
+"""The timeline of a schedule: a lane for each replica, a column for each event. Pages and figures both draw it."""
 
 from __future__ import annotations
 

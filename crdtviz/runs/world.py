@@ -22,7 +22,9 @@ def call_parts(event: Event, world: World, family: Family) -> tuple[list, list, 
     roles = family.roles(event)
     called = [roles.pop(role) for role in ("replica", "destination") if role in roles] or list(world)
     given = [roles.pop(role) for role in ("source", "number") if role in roles]
-    return called, [tuple(given)] if len(given) == 2 else given, list(roles.values())
+    if len(given) == 2:  # together, they are the key of a delta
+        given = [tuple(given)]
+    return called, given, list(roles.values())
 
 
 def play(world: World, event: Event, family: Family, identities: Sequence[str] = ()) -> None:
@@ -31,7 +33,7 @@ def play(world: World, event: Event, family: Family, identities: Sequence[str] =
     identities: what replicas call themselves after a reset, up to this event. Each is new, because others know what the
         old one did.
     """
-    if event[0] not in family.events:
+    if event[0] not in family.events:  # a reset, which every data type has
         before, names = world[event[1]], [part for part in world if isinstance(part, str)]
         world[event[1]] = type(before)(identities[-1], [*names, *identities])
         if family.rejoin and not isinstance(before, family.base):

@@ -1,8 +1,8 @@
 """What an event is, and how schedules are read and written.
 
-`events` defines events and the roles of their arguments. `reading` checks a schedule, and `writing` turns it into text
-or sentences. The rest parses what people and programs write: `formats` a whole text, `phrases` a line, `dates` a time;
-`spelling` notices misspelled names.
+`events` has the form of an event; each data type lists its own in types/. `reading` checks a schedule, and `writing`
+turns it into text or sentences. The rest parses what people and programs write: `formats` a whole text, `phrases` a
+line, `dates` a time; `spelling` notices misspelled names.
 """
 
 from ..base.errors import ScheduleError

@@ -29,14 +29,14 @@ class Replica(Protocol):
 
 
 class Member(Replica, Protocol):
-    """What the fixed version also stores if an event of its data type has the role `leaver`."""
+    """What the fixed version also stores if replicas can leave the group (the role `leaver` in a grammar)."""
 
     me: str
     departed: Collection[str]  # the replicas that have left the group
 
 
 class AddsOnce(Replica, Protocol):
-    """What the fixed version also stores if an event of its data type has the role `new element`."""
+    """What the fixed version also stores if an element can be added only once (the role `new element` in a grammar)."""
 
     added: Collection[str]  # all elements that were ever added at this replica
 

@@ -1,7 +1,8 @@
 """The parts of a lesson that need a kernel.
 
-`workshop` tests a learner's rule and gives the hints in `hints.toml`; `exercises` checks smaller answers; `break_it` is
-the game; `playground/` builds and edits schedules; `source` shows code. They share `panel`, `phones` and `solved`.
+`workshop` tests a learner's rule, and `hints` chooses a hint from `hints.toml`. `exercises` checks smaller answers,
+`break_it` is the game, `playground/` builds and edits schedules, and `source` shows code. They share `panel`, `phones`
+and `solved`.
 """
 
 import sys

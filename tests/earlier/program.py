@@ -3,12 +3,11 @@
 from dataclasses import replace
 from pathlib import Path
 
+import crdtviz
 from crdtviz.figures import draw_merge_graph, merge_graph, timeline
 from crdtviz.hunt import hunt, seek
 from crdtviz.player import Player
 from crdtviz.playground import Playground
-
-import crdtviz
 from crdtviz.types import FAMILIES
 from crdtviz.types.lww_element_set import LwwSet
 from crdtviz.widgets import BreakIt, Panel, Workshop, close, paragraphs, program

@@ -5,8 +5,8 @@ import runpy
 from pathlib import Path
 
 import pytest
-from crdtviz.check import marks
 
+from crdtviz.check import marks
 from crdtviz.cli import main
 
 HERE = Path(__file__).parent

@@ -60,4 +60,4 @@ def test_another_type_is_one_file_and_one_line(tmp_path):
 
     assert run("-m", "crdtviz", "hunt", "g_counter", "broken") == hunted
     run("-c", USED)
-    run("-m", "pytest", "-k", "g_counter", "-p", "no:cacheprovider", "--ignore=tests/browser")
+    run("-m", "pytest", "-k", "g_counter", "-p", "no:cacheprovider", "--assert=plain", "--ignore=tests/browser")

@@ -96,5 +96,5 @@ def test_the_code_layout_has_every_folder_in_the_order_of_the_contract():
     folders = [name for layer in reversed(contract["layers"][1:]) for name in layer.split(" | ")]
     assert re.findall(r"^\| `(\w+)/`", layout, re.MULTILINE) == folders
     assert all(import_module(f"crdtviz.{name}").__doc__ and (REPOSITORY / "tests" / name).is_dir() for name in folders)
-    assert all((package / file).exists() for file in re.findall(r"`([\w/]+\.py)`", layout))
+    assert all((package / file).exists() for file in re.findall(r"`([\w/]+\.(?:py|html))`", layout))
     assert len([*package.glob("*.py")]) <= 5

@@ -215,6 +215,7 @@ class Judge:
 
     def pytest_runtestloop(self, session: pytest.Session) -> bool:
         modules = {getattr(module, "__file__", None): vars(module) for module in [*sys.modules.values()]}
+        gc.unfreeze()  # conftest.py has hidden the loaded functions from `made_in`
         self.right = {file: made_in(modules[file]) for file in self.trees}
         gc.freeze()  # what was made so far is not looked at again
         self.tests = []
