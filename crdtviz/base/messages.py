@@ -31,6 +31,11 @@ def combined(*texts: str, separator: str = "") -> Message:
     return message
 
 
+def message_of(error: Exception) -> str:
+    """Return the text of an error. Unlike `str`, this keeps its kinds."""
+    return error.args[0] if error.args and isinstance(error.args[0], Message) else str(error)
+
+
 def kinds(text: str) -> set[str]:
     """Return the kinds of all parts of a text."""
     return {kind for _, kind in parts(text) if kind}

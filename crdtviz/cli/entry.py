@@ -12,6 +12,7 @@ from ..base.limits import captured
 from ..base.tracebacks import describe
 from ..base.words import printable
 from ..schedules.writing import plot
+from ..search.stopping import Tally
 from .lab import open_lab
 from .options import parser
 from .terminal import complain, drop_output
@@ -50,4 +51,4 @@ def main(arguments: list[str] | None = None) -> int:
         when = f"after {plot(error.schedule)}" if error.schedule else "before the first event"
         return complain(f"{describe(error)}, {when}")  # the user's class raised it
     except KeyboardInterrupt as error:
-        return complain(f"stopped; {error}" if str(error) else "stopped", 130)
+        return complain("; ".join(filter(None, ["stopped", str(Tally.of(error)), str(error)])), 130)

@@ -24,8 +24,8 @@ def restore_names(module: ModuleType) -> None:
             names = public_names(import_module(f"crdtviz.{entry}"))
         for name, value in names.items():
             vars(module).setdefault(name, value)
-        if hasattr(module, "__all__"):  # for `import *`
-            vars(module)["__all__"] = sorted({*module.__all__, *names})
+    # `import *` must not replace a user's variables with submodules, such as `trace` or `player`
+    vars(module)["__all__"] = [name for name, value in public_names(module).items() if type(value) is not ModuleType]
 
 
 def public_names(module: ModuleType) -> dict[str, Any]:

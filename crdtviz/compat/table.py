@@ -40,6 +40,7 @@ FORMER = {
     """,
     "hints": "widgets.hints",
     "history": "widgets.playground.history",
+    "homework.feedback": "for_homework=compat.wrappers.for_homework",
     "hunt": "search.hunt search.found search.twins search.exhaustive search.random_runs search.stopping",
     "incidents": "widgets.playground.incidents",
     "lab": "cli.lab",
@@ -49,7 +50,7 @@ FORMER = {
     "panel": "widgets.panel",
     "phones": "widgets.phones",
     "phrases": "schedules.phrases schedules.events",
-    "player": "pictures.player",
+    "player": "timeline=pictures.timeline pictures.player",
     "player.graph": "pictures.player.graph",
     "player.pages": "pictures.player.pages",
     "player.player": """
@@ -80,7 +81,7 @@ FORMER = {
     "types.family": "shown=base.words.shown inside=base.words.inside",
     "user_classes": "search.user_classes search.advice",
     "verdicts": "runs.verdicts",
-    "widgets": "widgets.source",
+    "widgets": "folded=widgets.source.folded",
     "words": "base.words schedules.writing",
     "workshop": "widgets.workshop",
 }

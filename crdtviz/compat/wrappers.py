@@ -10,7 +10,7 @@ from ..base.words import isolate, short
 from ..records.arguments import PARTS
 from ..runs import laws
 from ..runs.possible import first_schedule
-from ..search.advice import shared_state
+from ..search.advice import IGNORED, MEANT, shared_state
 from ..search.user_classes import check_class, check_repeatable
 
 with_names = formerly(names="replicas")
@@ -41,3 +41,10 @@ def check_member(name: str, members: tuple[str, ...], where: str) -> None:
     if name not in members:
         right = "list every replica there, including those that have departed"
         raise ScheduleError(f"{where}: {short(name)} is not in members; {right}")
+
+
+def for_homework(note: str) -> str:
+    """Return the note of a hunt without what helps only people who test a package or choose a data type."""
+    note = note.replace(MEANT, "").replace(f" {IGNORED}.", "")
+    note = note.replace(", or choose a data type whose methods get a `timestamp`", "")
+    return "" if "as that data type" in note else note.strip()

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import sys
 from collections.abc import Callable, Sequence
 from pathlib import Path
 from shlex import quote
@@ -12,9 +13,10 @@ from markupsafe import Markup
 
 from ..base.errors import ScheduleError
 from ..base.limits import captured
-from ..base.messages import kinds, without_kinds
+from ..base.messages import kinds, message_of, without_kinds
 from ..base.tracebacks import describe
 from ..base.words import printed
+from ..compat.importer import restore_names
 from ..pictures.player import Player
 from ..pictures.player.pages import PAGES
 from ..runs.verdicts import wrong_screens
@@ -26,6 +28,7 @@ from ..types.playlist import task
 from .exam import ELEMENTS, NAMES, PARTS, Test
 
 TEMPLATES = PAGES.overlay(loader=FileSystemLoader(Path(__file__).parent))
+FOR_ENGINEERS = "intended", "package", "other-type"  # advice for those who test a package or choose a data type
 MADE = '<meta name="generator" content="crdtviz marks">'  # in pages that the next run may delete
 
 
@@ -45,11 +48,11 @@ def explain(
     right = told = False
     renew()
     try:
-        found = hunt(family, version, replicas=replicas, elements=ELEMENTS, seconds=10)
-        schedule, hint, right = found.schedule or (), for_homework(found.note), found.schedule is None
+        found = hunt(family, version, replicas=replicas, elements=ELEMENTS, seconds=10, omit_advice=FOR_ENGINEERS)
+        schedule, hint, right = found.schedule or (), found.note, found.schedule is None
     except ScheduleError as error:  # the class fails at once, or not every time
-        hint = without_kinds(error.args[0], "untested")
-        told = kinds(error.args[0]).isdisjoint({"shared-data", "random"})  # then the example says the same
+        hint = without_kinds(message_of(error), "untested")
+        told = kinds(message_of(error)).isdisjoint({"shared-data", "random"})  # then the example says the same
     if failed and not schedule:
         replicas = failed[0][1].replicas
         renew()
@@ -63,11 +66,6 @@ def explain(
         renew()
         examples.append(example(family, version, steps, names, title))
     return examples, "" if told and examples else hint, right and not failed
-
-
-def for_homework(note: str) -> str:
-    """Return the note of a hunt without what helps only people who test a package or choose a data type."""
-    return without_kinds(note, "intended", "package", "other-type")
 
 
 def example(family: Family, version: type, schedule: Sequence[Any], replicas: Sequence[str], title: str) -> dict:
@@ -103,3 +101,6 @@ def write_page(to: Path, most: dict[str, int], result: dict[str, Any], **shown: 
     shown["place"] = quote(f"{file}:{result.get('class')}") if file.endswith(".py") else ""
     page = TEMPLATES.get_template("feedback.html").render(shown)
     to.write_text(page, encoding="utf-8", errors="backslashreplace")
+
+
+restore_names(sys.modules[__name__])

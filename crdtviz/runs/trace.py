@@ -86,7 +86,8 @@ class Trace:
                 made = stamped(event, self.family)
                 play(world, made, self.family, self.identities(k))
                 self.record(world, model)
-                self.violations.append(self.family.violations(self.version, made, before, world))
+                found = self.family.violations(self.version, made, before, world)
+                self.violations.append([(element, str(text)) for element, text in found])  # plain data, for users
             except BaseException as error:  # also an interrupt: it shows where an endless loop began
                 blame(error, self.schedule[:k])
                 raise

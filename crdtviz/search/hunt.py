@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from contextlib import suppress
 from inspect import signature
 from time import monotonic
@@ -11,10 +11,11 @@ from typing import Any
 from ..base.aliases import formerly
 from ..base.errors import ScheduleError, check_integer, pick
 from ..base.limits import TooLong
+from ..base.messages import without_kinds
 from ..base.words import amount, short, steps
 from ..runs.clocks import with_clocks
 from ..runs.laws import LAWS
-from ..runs.trace import Trace, blamed
+from ..runs.trace import Trace
 from ..schedules.reading import check_replicas
 from ..types import Family, find
 from .advice import MEANT, other_reason, shared_state
@@ -23,7 +24,7 @@ from .found import Found, explained
 from .random_runs import STORIES, roam
 from .regression import name_of_type, name_of_version
 from .shrink import retold
-from .stopping import Interrupted, Tally, watched
+from .stopping import Tally, watched
 from .user_classes import check_class, check_repeatable
 
 DEEP = 7  # up to so many steps, every schedule of two replicas and one element is tried
@@ -41,6 +42,8 @@ def hunt(
     seconds: float = 60,
     progress: Progress = lambda *_: None,
     clocks: Mapping[str, Any] | None = None,
+    *,
+    omit_advice: Collection[str] = (),
 ) -> Found:
     """Find the shortest schedule on which a version violates a property; by default, shows a wrong state.
 
@@ -58,6 +61,8 @@ def hunt(
         function of four arguments also gets the number of schedules tried.
     clocks: which replicas have a wrong clock, as for `Trace`. A timestamp is then the number of its event, and what a
         replica shows is right if it would also be so with right clocks.
+    omit_advice: kinds of advice to leave out of `note`: "intended" (the class may have other semantics), "other-type"
+        (it may fit another data type) and "package" (on adapters).
 
     An exception in your class counts as a counterexample. Raises ScheduleError for a class that cannot be tested: it
     lacks a method, fails on the simplest schedule, or is nondeterministic.
@@ -100,7 +105,7 @@ def hunt(
         schedule = retold(family, version, path, replicas, elements, law)
         trace = Trace(family, version, schedule, replicas)
         note = MEANT if own and not family.bounded and not trace.fails("agrees") else ""  # right by other semantics?
-        note = other_reason(trace, note) if own else note
+        note = without_kinds(other_reason(trace, note), *omit_advice) if own else note
         return explained(found._replace(schedule=schedule, how=SHORTEST, note=note), trace)
 
     if max_events is not None:
@@ -130,22 +135,34 @@ def seek(
     elements: Sequence[str] = ("x", "y"),
     seconds: float = 60,
     progress: Progress = lambda *_: None,
+    *,
+    omit_advice: Collection[str] = (),
 ) -> Found:
     """Hunt for a short counterexample, then for a longer one, then for a violation that no replica shows.
 
     The longer ones are all schedules of two replicas and one element up to 7 events, and then random ones. By default,
-    two replicas take part, and a third in half of the random ones. Each search may take `seconds`, and calls `progress`
-    as `hunt` does.
+    two replicas take part, and a third in half of the random ones. Each search may take `seconds`. `progress` and
+    `omit_advice` are as in `hunt`.
     """
     family = find(family)
     version = family.version(version)
-    found = hunt(family, version, "shows", replicas or ("a", "b"), elements, seconds=seconds, progress=progress)
+    found = hunt(
+        family,
+        version,
+        "shows",
+        replicas or ("a", "b"),
+        elements,
+        seconds=seconds,
+        progress=progress,
+        omit_advice=omit_advice,
+    )
     if found.schedule is not None or found.error:
         return found
     try:
-        return seek_longer(family, version, found, replicas, elements, seconds, progress)
+        return seek_longer(family, version, found, replicas, elements, seconds, progress, omit_advice=omit_advice)
     except KeyboardInterrupt as error:  # it says what is known of all schedules, not of those with one element
-        raise Interrupted(found.most, found.tried, blamed(error)) from error
+        Tally(found.most, found.tried).attach(error)
+        raise
 
 
 def seek_longer(
@@ -156,9 +173,13 @@ def seek_longer(
     elements: Sequence[str],
     seconds: float,
     progress: Progress,
+    *,
+    omit_advice: Collection[str] = (),
 ) -> Found:
     """Do what `seek` does after its first hunt, which `found` nothing."""
-    deeper = hunt(family, version, "shows", found.replicas[:2], elements[:1], DEEP, seconds, progress)
+    deeper = hunt(
+        family, version, "shows", found.replicas[:2], elements[:1], DEEP, seconds, progress, omit_advice=omit_advice
+    )
     tried = found.tried + deeper.tried
     if deeper.schedule:
         deeper = varied(family, version, deeper, elements)
@@ -202,8 +223,11 @@ def go_on(found: Found, family: str, version: str | type, seconds: float, progre
     """Try longer and longer schedules after a search that `found` nothing. Return what is known from both."""
     try:
         longer = hunt(family, version, max_events=None, seconds=seconds, progress=progress)
-    except Interrupted as error:
-        raise Interrupted(max(found.most, error.done), max(found.tried, error.tried), error.schedule) from error
+    except KeyboardInterrupt as error:
+        tally = Tally.of(error)
+        tally.reach(found.most, found.tried)
+        tally.attach(error)
+        raise
     if longer.schedule is not None:
         return longer
     note = "" if longer.error else f"{longer.note} {found.note}"

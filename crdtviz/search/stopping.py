@@ -36,13 +36,14 @@ class Tally:
         """Record progress. A search that starts again does not lower what is known."""
         self.done, self.tried = max(self.done, done), max(self.tried, tried)
 
+    def attach(self, interrupt: KeyboardInterrupt) -> None:
+        """Tell whoever catches a Ctrl+C. A subclass with these fields would change the exit status of scripts."""
+        vars(interrupt).update(done=self.done, tried=self.tried)
 
-class Interrupted(KeyboardInterrupt):
-    """The user stopped a search. `done` and `tried` are as in Tally, and `schedule` was being tried."""
-
-    def __init__(self, done: int, tried: int, schedule: tuple[Event, ...]):
-        super().__init__(done, tried, schedule)
-        self.done, self.tried, self.schedule = done, tried, schedule
+    @classmethod
+    def of(cls, interrupt: KeyboardInterrupt) -> Tally:
+        """Return how far a search had come at a Ctrl+C."""
+        return cls(getattr(interrupt, "done", 0), getattr(interrupt, "tried", 0))
 
     def __str__(self) -> str:
         known = []
@@ -63,7 +64,7 @@ def watched(
     *,
     tally: Tally | None = None,
 ) -> Found:
-    """Return the result of a search, or what ended it: a limit, or an error in the class. Raises Interrupted.
+    """Return the result of a search, or what ended it: a limit, or an error in the class.
 
     nothing: the result if nothing is found.
     unbounded: whether the search is meant to reach a limit. Only an infinite loop is an error then.
@@ -83,7 +84,8 @@ def watched(
             return known._replace(error=f"{why} {STUCK}")
         return known if unbounded else known._replace(error=f"{why} {SLOW}")
     except KeyboardInterrupt as error:
-        raise Interrupted(tally.done, tally.tried, blamed(error)) from error
+        tally.attach(error)
+        raise
     except ScheduleError:
         raise
     except (Exception, SystemExit) as error:  # users' code can raise anything

@@ -14,7 +14,7 @@ from markupsafe import Markup
 
 from ..base.errors import ScheduleError
 from ..base.limits import TooLong, at_most, captured
-from ..base.messages import combined, without_kinds
+from ..base.messages import combined
 from ..base.tracebacks import YOURS
 from ..base.words import printed, short
 from ..pictures.player import Player
@@ -27,7 +27,7 @@ from ..search.exhaustive import Progress
 from ..search.found import Found
 from ..search.hunt import seek
 from ..search.random_runs import stories
-from ..search.stopping import LOOP, Interrupted
+from ..search.stopping import LOOP, Tally
 from ..types import Family, find
 from .hints import folded, hints
 from .panel import Result, paragraphs
@@ -55,15 +55,18 @@ def meanwhile(said: Sequence[str], now: str) -> Iterator[Progress]:
         shown.clear()
 
 
-def returned(family: Family, rule: Callable) -> list:
-    """Return all that a rule returns during a random schedule, until it fails or a second has passed."""
+def returned(family: Family, rule: Callable, *, base: type | None = None) -> list:
+    """Return all that a rule returns during a random schedule, until it fails or a second has passed.
+
+    base: the class that the rule belongs to, if that is not the one of the data type.
+    """
     answers: list = []
 
     def kept(*arguments: Any) -> Any:
         answers.append(rule(*arguments))
         return answers[-1]
 
-    version, replicas = type("yours", (family.base,), {family.rule: kept}), ("a", "b")
+    version, replicas = type("yours", (base or family.base,), {family.rule: kept}), ("a", "b")
     with suppress(Exception, SystemExit, TooLong), captured(), at_most(1):
         Trace(family, version, next(stories(family, replicas, ("x", "y"))), replicas)
     return answers
@@ -91,10 +94,11 @@ def misfit(family: Family, rule: Callable) -> str:
 
 
 def faults(family: Family, version: type, schedule: Sequence[Event], replicas: Sequence[str]) -> str:
-    """Return a sentence for each event with a mistake, or "" if the version cannot run the schedule."""
+    """Return the violations in a run, as one Message with their kinds, or "" if the version cannot run the schedule."""
     with suppress(Exception, SystemExit, TooLong), captured(), at_most(1):
         trace = Trace(family, version, schedule, replicas)
-        return combined(*(text for found in trace.violations for _, text in found), separator="; ")
+        steps = zip(trace.schedule, trace.worlds, trace.worlds[1:])
+        return combined(*(text for step in steps for _, text in family.violations(version, *step)), separator="; ")
     return ""
 
 
@@ -149,10 +153,9 @@ class Workshop:
                 else:
                     self.judge(self.version(rule), replicas, elements, seconds)
         except KeyboardInterrupt as error:
-            done = error.done if isinstance(error, Interrupted) else 0
             busy = plot(blamed(error))
             why = f"The search was interrupted, so nothing else is known. It was trying: {busy}."
-            self.said.append(str(Found(None, done, (), f"{why} {LOOP}")))
+            self.said.append(str(Found(None, Tally.of(error).done, (), f"{why} {LOOP}")))
         except ScheduleError as error:
             self.said.append(str(error))
         if output.getvalue().strip():
@@ -180,8 +183,7 @@ class Workshop:
         if any(case["actual"] == LATE for case in cases):
             seconds = min(seconds, 3)  # it does not end there either
         with meanwhile(self.said, "Now searching for a counterexample …") as progress:
-            found = seek(self.family, version, replicas, elements, seconds, progress)
-        found = found._replace(note=without_kinds(found.note, "intended"))  # here it is clear what a class should do
+            found = seek(self.family, version, replicas, elements, seconds, progress, omit_advice=["intended"])
         stopped = found.error and found.schedule is not None  # at a time limit there is no schedule
         if stopped and not found.line:  # our code failed, because of what the rule returned
             because = [f", after your function returned {short(one)}" for one in self.answered if one is not None]
@@ -214,7 +216,7 @@ class Workshop:
         wrong = found.error or faults(family, version, found.schedule or (), found.replicas)
         values = ""
         with suppress(Exception):  # a class may lack the rule, or return what cannot be printed
-            values = repr(returned(family, getattr(version, family.rule)))
+            values = repr(returned(family, getattr(version, family.rule), base=version))
         return hints(self.family, wrong, lambda: faults(family, version, long, found.replicas), returned=values)
 
     def _repr_mimebundle_(self, **_: Any) -> dict[str, str]:

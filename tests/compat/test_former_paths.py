@@ -26,6 +26,7 @@ def test_every_row_of_the_table_can_be_imported():
         "from crdtviz import freezer, stage; freezer.Freezer, stage.Stage",
         "import crdtviz.player.timeline; crdtviz.player.timeline.Timeline, crdtviz.player.Player",
         "from crdtviz.runs import *; from crdtviz.words import *; Trace, following, sentence",
+        "player = trace = 1; from crdtviz.player import *; from crdtviz.runs import *; assert player == trace == 1",
         "import crdtviz, importlib; importlib.reload(crdtviz); import crdtviz.hunt; assert callable(crdtviz.hunt)",
     ],
 )

@@ -6,6 +6,7 @@ from itertools import count, islice
 from random import Random
 
 import pytest
+import yaml
 
 from crdtviz.base.errors import ScheduleError
 from crdtviz.runs.laws import LAWS
@@ -359,6 +360,15 @@ def test_a_class_that_means_something_else_is_told_so_and_one_that_disagrees_is_
         hunt("or_set", RemovesWin, "own")
 
 
+def test_results_contain_only_plain_strings_which_any_library_can_store():
+    assert "agrees" in yaml.safe_dump(hunt("or_set", RemovesWin)._asdict())
+    assert "tag 1" in yaml.safe_dump(Trace("or_set", "broken", "add a x\nadd b x", ["a", "b"]).violations)
+
+
+def test_advice_can_be_left_out_by_its_kind():
+    assert seek("or_set", RemovesWin).note and not seek("or_set", RemovesWin, omit_advice=["intended"]).note
+
+
 def test_what_is_wrong_from_the_start_needs_no_event():
     invents = type("Invents", (OR.__base__,), {"tag": OR.tag, "view": lambda self: ["x"]})
     assert hunt("or_set", invents).schedule == ()
@@ -385,6 +395,7 @@ def test_what_a_class_raises_is_a_find_and_an_interrupt_says_where_it_came():
     with pytest.raises(KeyboardInterrupt) as caught:
         hunt("or_set", Stops, replicas=("ana", "ben"), elements=("milk",))
     assert caught.value.schedule == way
+    assert caught.type is KeyboardInterrupt, "with a subclass, a script would exit with status 1"
 
 
 @pytest.mark.parametrize("law", ["shows", "own"])

@@ -144,8 +144,9 @@ def mutants(file: str, tree: ast.AST) -> Iterator[Mutant]:
             setattr(node, field, held)
             lines = zip(right, ast.unparse(function).splitlines())
             setattr(node, field, before)
-            text = next(compared(was, now) for was, now in lines if was != now)
-            yield Mutant(file, line, f"{name}: {text}", range(first, function.end_lineno + 1), fault)
+            text = next((compared(was, now) for was, now in lines if was != now), "")
+            if text:  # otherwise the code is the same as before
+                yield Mutant(file, line, f"{name}: {text}", range(first, function.end_lineno + 1), fault)
 
 
 def compared(was: str, now: str) -> str:
