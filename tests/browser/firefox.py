@@ -23,6 +23,9 @@ PREFERENCES = {
     "network.proxy.ssl_port": 1,
     "network.proxy.no_proxies_on": "127.0.0.1",
     "datareporting.policy.dataSubmissionEnabled": False,
+    # less work for a machine without a GPU
+    "layout.frame_rate": 15,
+    "dom.ipc.processPrelaunch.enabled": False,
 }
 KEYS = {"Control": "\ue009"}
 

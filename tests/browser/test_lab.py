@@ -4,6 +4,7 @@ import json
 from pathlib import Path
 
 import nbformat
+import pytest
 from jupyterlab.commands import get_app_dir
 from playwright.sync_api import TimeoutError, expect
 
@@ -27,6 +28,7 @@ def test_a_notebook_opens_and_runs_with_no_question(page, lab):
     assert page.errors == []
 
 
+@pytest.mark.slow
 def test_a_solved_exercise_is_marked_at_the_top_also_after_the_notebook_was_saved(page, lab):
     exercise = "from crdtviz.exercises import Exercise\n\nExercise('numbers', {'mia': 1, 'noah': 2})"
     game = "from crdtviz import BreakIt\n\nBreakIt('or_set', 'fixed', ['ana', 'ben'], ['milk'])"
@@ -74,6 +76,7 @@ def test_a_run_before_the_kernel_is_there_asks_for_no_kernel(page, lab):
     assert page.dialogs().count() == 0
 
 
+@pytest.mark.slow
 def test_settings_of_the_site_and_the_user_stay_in_force(tmp_path):
     notification, tracker = "@jupyterlab/apputils-extension:notification", "@jupyterlab/notebook-extension:tracker"
     site, user = tmp_path / "site", tmp_path / "user"
