@@ -18,7 +18,7 @@ from markupsafe import Markup
 
 from crdtviz import Player
 from crdtviz.pictures.colours import REPLICAS
-from crdtviz.pictures.player.pages import environment, shrink
+from crdtviz.pictures.player.pages import environment, read_sheet
 from crdtviz.pictures.player.quiz import questions
 
 from ..shared import PAGE_STYLE
@@ -87,7 +87,7 @@ def write_start_page(folder: Path) -> None:
         {"a usual program": Usual, "a correct one": "fixed"},
         explain="faults",
     )
-    css = Markup(shrink(PAGE_STYLE.read_text(encoding="utf-8")))
+    css = Markup(read_sheet(PAGE_STYLE))
     page = PAGES.get_template("start.html.j2").render(
         css=css, lessons=lessons, player=Markup(alone(player.html())), link=link, colours=REPLICAS
     )

@@ -13,7 +13,7 @@ import nbformat
 from nbconvert import HTMLExporter
 from nbformat.v4 import new_markdown_cell, new_notebook
 
-from crdtviz.pictures.player.pages import Unindent, shrink
+from crdtviz.pictures.player.pages import Unindent, read_sheet
 
 from ..shared import PAGE_STYLE
 from ..shared.lessons import alone, spoilers
@@ -66,7 +66,7 @@ def main(folder: Path, live: bool = False) -> None:
     pages = {name: nbformat.read(ROOT / "notebooks" / f"{name}.ipynb", as_version=4) for name in LESSONS}
     _, lessons = pages["00_start_here"].cells[-1].source.split("## The lessons\n")
     pages["index"] = new_notebook(cells=[new_markdown_cell(INDEX + lessons)])
-    address, css = remote(), shrink(PAGE_STYLE.read_text(encoding="utf-8"))
+    address, css = remote(), read_sheet(PAGE_STYLE)
     for name, notebook in pages.items():
         about = {"name": name, "title": title_of(notebook), "css": css, "binder": address and on_binder(address, name)}
         about["live"] = f"live/notebooks/index.html?path={name}.ipynb" if live else ""

@@ -13,7 +13,7 @@ from pathlib import Path
 
 import nbformat
 
-from crdtviz.pictures.player.pages import shrink
+from crdtviz.pictures.player.pages import read_sheet
 
 from ..shared.links import LESSONS, ROOT
 from .browser_python import START, TOOLS, add_python, run
@@ -97,7 +97,7 @@ def add_our_part(folder: Path) -> None:
     """Add the scripts in live/, and load them in JupyterLite's page."""
     for path in OURS.iterdir():
         if path.suffix == ".css":
-            (folder / path.name).write_text(shrink(path.read_text(encoding="utf-8")), encoding="utf-8")
+            (folder / path.name).write_text(read_sheet(path), encoding="utf-8")
         elif path.name != "unpack.js":
             shutil.copy(path, folder)
     worker = folder / "service-worker.js"

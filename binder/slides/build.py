@@ -141,7 +141,7 @@ def main(folder: Path, address: str = "") -> None:
     address = address or (on_pages(remote()) if remote() else "")
     folder.mkdir(parents=True, exist_ok=True)
     sheets = PAGE_STYLE, HERE / "slides.css"
-    css = {file.stem: Markup(pages.shrink(file.read_text(encoding="utf-8"))) for file in sheets}
+    css = {file.stem: Markup(pages.read_sheet(file)) for file in sheets}
     css["player"] = pages.css("page", "steps")
     classes = plan()
     for name, about in classes.items():

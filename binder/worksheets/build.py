@@ -17,7 +17,7 @@ from nbconvert.filters import markdown2html
 
 from crdtviz import Player
 from crdtviz.base.words import short, shown
-from crdtviz.pictures.player.pages import environment, shrink
+from crdtviz.pictures.player.pages import environment, read_sheet
 from crdtviz.pictures.player.quiz import questions
 from crdtviz.runs.trace import Trace
 from crdtviz.widgets.exercises import EXERCISES
@@ -179,7 +179,7 @@ def main(folder: Path, paper: str = "a4") -> None:
     if paper.lower() not in PAPERS:
         sys.exit(f"worksheets: {short(paper)} is no paper size here; write ARGS=letter, or nothing for A4")
     folder.mkdir(parents=True, exist_ok=True)
-    css = Markup("".join(shrink(file.read_text(encoding="utf-8")) for file in (PAGE_STYLE, HERE / "worksheet.css")))
+    css = Markup("".join(read_sheet(file) for file in (PAGE_STYLE, HERE / "worksheet.css")))
     lessons = [{"name": name, "lesson": lesson(name), "parts": worksheet(lesson(name))} for name in TAUGHT]
     pages = {one["name"]: PAGES.get_template("worksheet.html.j2").render(one, css=css) for one in lessons}
     pages["answers"] = PAGES.get_template("answers.html.j2").render(lessons=lessons, css=css)

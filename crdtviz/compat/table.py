@@ -1,6 +1,6 @@
 """Every former module of the package, and where its names are now. Paths begin below `crdtviz`.
 
-An entry is a module, of which all public names count, or `old_name=module.new_name`. The first one with a name wins.
+An entry is a module, which supplies all its public names, or `old_name=module.new_name`. Earlier entries win.
 If a module in the left column still exists, and `import crdtviz` does not load it, it calls `restore_names` itself.
 """
 

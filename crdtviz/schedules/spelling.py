@@ -1,4 +1,4 @@
-"""Notice when two names in a schedule are probably one replica that is spelled in two ways."""
+"""Notice likely mistakes in names: one replica spelled in two ways, or a replica swapped with an item."""
 
 from __future__ import annotations
 

@@ -1,6 +1,6 @@
 """Suggest why a user's class fails, if the cause may be something other than its merge rule.
 
-Some advice has a kind, by which the Workshop and homework feedback leave out what does not apply to them.
+Some advice has a kind, so that the Workshop and homework feedback can leave it out.
 """
 
 from __future__ import annotations

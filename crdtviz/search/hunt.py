@@ -62,7 +62,7 @@ def hunt(
     clocks: which replicas have a wrong clock, as for `Trace`. A timestamp is then the number of its event, and what a
         replica shows is right if it would also be so with right clocks.
     omit_advice: kinds of advice to leave out of `note`: "intended" (the class may have other semantics), "other-type"
-        (it may fit another data type) and "package" (on adapters).
+        (it may fit another data type) and "package" (an adapter may ignore what a package returns).
 
     An exception in your class counts as a counterexample. Raises ScheduleError for a class that cannot be tested: it
     lacks a method, fails on the simplest schedule, or is nondeterministic.

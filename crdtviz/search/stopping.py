@@ -37,7 +37,7 @@ class Tally:
         self.done, self.tried = max(self.done, done), max(self.tried, tried)
 
     def attach(self, interrupt: KeyboardInterrupt) -> None:
-        """Tell whoever catches a Ctrl+C. A subclass with these fields would change the exit status of scripts."""
+        """Store this tally on a Ctrl+C. Raising a subclass instead would change the exit status of scripts."""
         vars(interrupt).update(done=self.done, tried=self.tried)
 
     @classmethod

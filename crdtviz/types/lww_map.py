@@ -1,6 +1,5 @@
 """Last-writer-wins map: a last-writer-wins register for each key (after Shapiro et al. 2011, INRIA RR-7506)."""
 
-from ..base.messages import Message
 from ..schedules.events import grammar
 from .family import Family, previous
 
@@ -72,14 +71,12 @@ def one_is_later(event, before, after):
         old, kept = before[me].entries.get(element, NOTHING), after[me].entries.get(element, NOTHING)
         both = f"{called(element, old)} and {called(element, new)}"
         if kept[0] < max(old[0], new[0]):
-            text = f"{me} keeps {called(element, kept)}, although there is a later write of {element}"
-            yield element, Message(text, "keeps-older")
+            yield element, f"{me} keeps {called(element, kept)}, although there is a later write of {element}"
         elif local and kept != new and new[0] == old[0] and not isinstance(after[me], MapLargerValue):
-            text = f"{me} ignores its own change: {called(element, old)} has the same time"
-            yield element, Message(text, "ignores-own")
+            yield element, f"{me} ignores its own change: {called(element, old)} has the same time"
         elif old[3] != new[3] and before[me].order(*old) == before[me].order(*new):
             so = "others may keep the old one" if local else f"{me} keeps what it has"
-            yield element, Message(f"{both} count as equally late, so {so}", "tie-undecided")
+            yield element, f"{both} count as equally late, so {so}"
 
 
 def called(element, entry):

@@ -58,7 +58,7 @@ def meanwhile(said: Sequence[str], now: str) -> Iterator[Progress]:
 def returned(family: Family, rule: Callable, *, base: type | None = None) -> list:
     """Return all that a rule returns during a random schedule, until it fails or a second has passed.
 
-    base: the class that the rule belongs to, if that is not the one of the data type.
+    base: the class that the rule belongs to, by default the data type's base class.
     """
     answers: list = []
 

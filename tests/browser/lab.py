@@ -39,7 +39,7 @@ def play(player: Locator) -> None:
 
 def step_through(player: Locator) -> Iterator[tuple[int, float]]:
     """Press the right arrow from the first step to the last. Yields each new step, and the player's height there."""
-    element = player.element_handle()  # to find it again for each step would take longer than the step
+    element = player.element_handle()  # looked up once, because each lookup is slow
     first, *rest = element.query_selector_all("[name=step]")
     first.focus()
     for k, step in enumerate(rest, 1):

@@ -1,6 +1,6 @@
 """Load the templates and style sheets in templates/. Templates escape any text that users typed.
 
-Both are written to be read. `shrink` and `Unindent` keep their layout out of the pages.
+The files are indented for readability. `shrink` and `Unindent` remove that white space from the pages.
 """
 
 from __future__ import annotations
@@ -46,6 +46,11 @@ def shrink(sheet: str) -> str:
     return re.sub("\0", lambda _: literals.pop(0), sheet)
 
 
+def read_sheet(file: Path) -> str:
+    """Return the style sheet in a file, shrunk for use in a page."""
+    return shrink(file.read_text(encoding="utf-8"))
+
+
 class Unindent(Extension):
     """Removes the indentation of a template when it is loaded, and joins a line that ends in a backslash to the next.
 
@@ -60,7 +65,7 @@ class Unindent(Extension):
         return re.sub(r"^ +", "", source, flags=re.MULTILINE).replace("\\\n", "{#\n#}")
 
 
-SHEETS = {file.stem: shrink(file.read_text(encoding="utf-8")) for file in sorted(HERE.glob("*.css"))}
+SHEETS = {file.stem: read_sheet(file) for file in sorted(HERE.glob("*.css"))}
 # The class `cz` of the style sheets gets a name that changes with them: a notebook can contain players that were saved
 # by different versions of the package.
 SCOPE = f"cz{sha256(''.join(SHEETS.values()).encode()).hexdigest()[:6]}"
