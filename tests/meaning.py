@@ -29,6 +29,7 @@ class History:
         self.known = {name: frozenset() for name in names}
         self.own = {name: [] for name in names}
         self.left, self.added = set(), set()
+        self.past = []  # what the replicas knew before each event
 
     def copy(self):
         return pickle.loads(pickle.dumps(self))
@@ -49,10 +50,12 @@ class History:
 
     def can(self, event):
         kind, *parts = event
-        if kind in ("merge", "ack", "delta") and parts[0] == parts[1]:
+        if kind in ("merge", "ack", "delta", "deliver") and parts[0] == parts[1]:
             return False
         if kind == "delta":
             return 1 <= parts[2] <= len(self.own[parts[0]])
+        if kind == "deliver":
+            return parts[2] <= len(self.past) and not self.left & {*parts[:2]}
         if self.family != "tombstone_gc":
             return True
         people = {"observe": parts[1:], "merge": parts, "ack": parts}.get(kind, parts[:1])
@@ -66,7 +69,10 @@ class History:
 
     def do(self, event):
         kind, *parts = event
-        if kind == "merge":
+        self.past.append(dict(self.known))
+        if kind == "deliver":  # a message contains what its sender knew when it left
+            self.known[parts[1]] |= self.past[parts[2]][parts[0]]
+        elif kind == "merge":
             self.known[parts[1]] |= self.known[parts[0]]
         elif kind == "delta":
             self.known[parts[1]] |= {self.own[parts[0]][parts[2] - 1]}

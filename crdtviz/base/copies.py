@@ -45,6 +45,10 @@ class Freezer:
         except Exception as error:
             raise TypeError(f"the copy of the object cannot be restored ({error}). {REMEDY}") from error
 
+    def copy(self, held: Any) -> Any:
+        """Return a copy of an object that shares no mutable data with it."""
+        return self.thaw(self.freeze(held))
+
     def place(self, held: Any) -> int | None:
         """Return the number of an object to store as a reference, or None for one to copy."""
         if type(held) not in (str, object) and not isinstance(held, SHARED):

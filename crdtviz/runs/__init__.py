@@ -1,6 +1,7 @@
 """Run a schedule next to the fixed version, and judge the result.
 
-`world` applies one event, and `possible` lists those that can come next. `trace` runs a whole schedule and finds the
+`world` applies one event, `network` holds states that arrive late, and `possible` lists the events that can come next.
+`trace` runs a whole schedule and finds the
 cause of a mistake, which `verdicts` puts into words. `laws` has the properties that are tested, `clocks` gives replicas
 a wrong time, and `states` finds replicas that store the same.
 """

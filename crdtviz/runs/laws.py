@@ -6,6 +6,7 @@ from collections import Counter
 from collections.abc import Sequence
 
 from ..schedules.events import Event, Grammar
+from .world import view_of
 
 LAWS = {
     "shows": "every replica shows the right state",
@@ -14,29 +15,45 @@ LAWS = {
 }
 
 
+class Knowledge:
+    """The updates that each replica has made or received, as (origin, number). `after` has them for 0, 1, … events."""
+
+    def __init__(self, replicas: Sequence[str], events: Grammar) -> None:
+        self.events = events
+        self.made: Counter[str] = Counter()
+        self.after: list[dict[str, frozenset]] = [dict.fromkeys(replicas, frozenset())]
+
+    def record(self, event: Event) -> None:
+        """Add the next event."""
+        kind, first, *rest = event
+        known = dict(self.after[-1])
+        if kind == "deliver" and kind not in self.events:
+            known[rest[0]] |= self.after[rest[1]][first]
+        elif kind not in self.events:  # a reset
+            known[first] = frozenset()
+        elif self.events[kind][0] == "replica":
+            self.made[first] += 1
+            known[first] |= {(first, self.made[first])}
+        elif kind == "merge":
+            known[rest[0]] |= known[first]
+        elif kind == "delta":
+            known[rest[0]] |= {(first, rest[1])}
+        self.after.append(known)
+
+
 def knowledge(schedule: Sequence[Event], replicas: Sequence[str], events: Grammar) -> list[dict[str, frozenset]]:
     """Return the updates that each replica made or received after 0, 1, … events, as (origin, number)."""
-    made: Counter[str] = Counter()
-    known: dict[str, frozenset] = dict.fromkeys(replicas, frozenset())
-    after = [known]
-    for kind, first, *rest in schedule:
-        if events.get(kind, ("",))[0] == "replica":
-            made[first] += 1
-            known = {**known, first: known[first] | {(first, made[first])}}
-        elif kind not in events:  # a reset
-            known = {**known, first: frozenset()}
-        elif kind in ("merge", "delta"):
-            news = known[first] if kind == "merge" else {(first, rest[1])}
-            known = {**known, rest[0]: known[rest[0]] | news}
-        after.append(known)
-    return after
+    known = Knowledge(replicas, events)
+    for event in schedule:
+        known.record(event)
+    return known.after
 
 
 def disagree(world: dict, known: dict[str, frozenset]) -> bool:
     """Return whether two replicas that received the same updates show different states."""
     shown: dict[frozenset, list] = {}
     for name, updates in known.items():
-        view = sorted(world[name].view())
+        view = view_of(world[name])
         if shown.setdefault(updates, view) != view:
             return True
     return False

@@ -22,7 +22,8 @@ from ..types.replica import World
 from ..types.roles import refusal
 from .clocks import stamped, with_clocks, wrong_clock
 from .laws import LAWS, disagree, knowledge
-from .world import call_parts, copied, play, views
+from .network import Network
+from .world import call_parts, copied, views
 
 
 def blame(error: BaseException, schedule: Sequence[Event]) -> None:
@@ -69,9 +70,22 @@ class Trace:
         self.worlds: list[World] = []
         self.screens: list[dict[str, tuple[list, list]]] = []  # after k events: name -> (shown state, right state)
         self.violations: list[list[tuple[Any, str]]] = [[]]  # of the invariant, by event k: (element, sentence)
-        classes, freezer = (self.version, self.family.fixed), Freezer()  # one for all copies: it takes time to make
+        self.run_schedule()
+
+    def run_schedule(self) -> None:
+        """Run all events, and record the result of each."""
+        reference = self.family.fixed
+        if self.family.purging and any(map(self.family.is_late, self.schedule)):
+            reference = self.family.purging.reference
+        members: tuple[str, ...] = ()
+        if not self.family.rejoin and not self.family.knows(self.version):
+            # a user's class may have room only for the names that it gets at the start
+            members = (*self.replicas, *self.identities(len(self)))
+        freezer = Freezer()  # one for all copies: it takes time to make
+        network, model_network = (Network(self.family, freezer, self.schedule, members) for _ in range(2))
         try:
-            world, model = ({name: new(name, self.replicas) for name in self.replicas} for new in classes)
+            world = {name: self.version(name, members or self.replicas) for name in self.replicas}
+            model = {name: reference(name, members or self.replicas) for name in self.replicas}
             self.record(world, model)
         except BaseException as error:
             blame(error, ())
@@ -79,14 +93,14 @@ class Trace:
         for k, event in enumerate(self.schedule, 1):
             if reason := refusal(event, model, self.family):
                 raise ScheduleError(f"event {k} ({sentence(event)}): {reason}")
-            play(model, event, self.family, self.identities(k))
+            model_network.play(model, k, event, self.identities(k))
             try:
                 called, given, _ = call_parts(event, world, self.family)
                 before, world = world, copied(world, [*called, *given], freezer)  # an event can change nothing else
                 made = stamped(event, self.family)
-                play(world, made, self.family, self.identities(k))
+                network.play(world, k, made, self.identities(k))
                 self.record(world, model)
-                found = self.family.violations(self.version, made, before, world)
+                found = self.family.violations(self.version, *network.as_merge(made, before, world))
                 self.violations.append([(element, str(text)) for element, text in found])  # plain data, for users
             except BaseException as error:  # also an interrupt: it shows where an endless loop began
                 blame(error, self.schedule[:k])
@@ -136,13 +150,16 @@ class Trace:
     @cached_property
     def repaired(self) -> dict[tuple[int, int], dict[str, list]]:
         """What each replica would show after k events if the fixed rule had applied from event `at` on, by (at, k)."""
-        shown = {}
+        shown, freezer = {}, Freezer()
         for at in range(1, len(self) + 1):
             world = copied(self.worlds[at - 1])
             for name in self.replicas:
                 world[name].__class__ = self.family.fixed  # the same data, another rule
+            network = Network(self.family, freezer, self.schedule)
+            for k in range(at - 1):
+                network.send_planned(self.worlds[k], k)
             for k in range(at, len(self) + 1):
-                play(world, stamped(self.schedule[k - 1], self.family), self.family, self.identities(k))
+                network.play(world, k, stamped(self.schedule[k - 1], self.family), self.identities(k))
                 shown[at, k] = {name: world[name].view() for name in self.replicas}
         return shown
 
@@ -150,12 +167,16 @@ class Trace:
         """Return the causes of the mistakes after k events, as {number of the event: sentence}.
 
         The cause of a wrong element is the latest event at which the fixed rule would still have prevented it. If all
-        would be right with right clocks, it is the latest wrong time.
+        would be right with right clocks, it is the latest wrong time. If the fixed version makes the same mistake,
+        it is a state that arrived too late for its rule.
         """
         late = [at for at, event in enumerate(self.schedule[:k], 1) if stamped(event, self.family) != event]
         if late and not self.punctual.wrong(k):
             name = self.schedule[late[-1] - 1][1]
             return {late[-1]: wrong_clock(name, *self.family.clocks[name])}
+        unsafe = {at: text for at, text in self.unsafe.items() if at <= k}
+        if unsafe and self.wrong(k) and self.views(k) == self.twin.views(k):
+            return {at: text for at, text in unsafe.items() if self.twin.wrong(at)}
         if not self.family.knows(self.version):
             return self.changed_sources(k)
         causes: dict[int, list[str]] = {}
@@ -167,6 +188,15 @@ class Trace:
                 if text not in causes.setdefault(at, []):
                     causes[at].append(text)
         return {at: ", and ".join(causes[at]) for at in sorted(causes)}
+
+    @cached_property
+    def unsafe(self) -> dict[int, str]:
+        """The events that violate what the fixed version assumes about the network, as {number: sentence}."""
+        purging, found = self.family.purging, {}
+        for k, event in enumerate(self.schedule, 1):
+            if purging and self.family.is_late(event) and (text := purging.violation(self.schedule[:k])):
+                found[k] = f"{text}, but even the fixed rule is safe only if {purging.assumption}"
+        return found
 
     @cached_property
     def received(self) -> list[dict[str, frozenset]]:

@@ -27,9 +27,13 @@ def verdict(trace: Trace, k: int, faults: bool = True) -> Verdict:
         return Verdict("bad", wrong_screens(trace, k), causes)
     if k in blamed:
         return Verdict("soon", "The screens are right, but there is a mistake in this step:", violated(trace, k))
+    if k in trace.unsafe:
+        return Verdict("soon", "The screens are right, but this step is not safe:", trace.unsafe[k])
     if blamed:
         where = f"steps {series([*map(str, blamed)])} had mistakes" if blamed[1:] else f"step {blamed[0]} had a mistake"
         return Verdict("soon", f"The screens are right, although {where}.")
+    if unsafe := [at for at in trace.unsafe if at < k]:
+        return Verdict("soon", f"The screens are right, although step {unsafe[0]} was not safe.")
     if surprises := trace.surprises(k):
         return Verdict("good", "Correct for this data type:", "; ".join(surprises))
     if len({*trace.received[k].values()}) == 1 < len(trace.replicas) and k:

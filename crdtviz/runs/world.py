@@ -27,20 +27,31 @@ def call_parts(event: Event, world: World, family: Family) -> tuple[list, list, 
     return called, given, list(roles.values())
 
 
-def play(world: World, event: Event, family: Family, identities: Sequence[str] = ()) -> None:
+def play(
+    world: World,
+    event: Event,
+    family: Family,
+    identities: Sequence[str] = (),
+    *,
+    members: Sequence[str] = (),
+    in_flight: World | None = None,
+) -> None:
     """Apply `event` to `world`. For data types with deltas, an add or a remove returns one, which is stored as well.
 
     identities: what replicas call themselves after a reset, up to this event. Each is new, because others know what the
         old one did.
+    members, in_flight: for a reset, see `Network`.
     """
+    if family.is_late(event):
+        raise ScheduleError("a late state needs the steps before it; run the whole schedule with Trace")
     if event[0] not in family.events:  # a reset, which every data type has
         before, names = world[event[1]], [part for part in world if isinstance(part, str)]
-        world[event[1]] = type(before)(identities[-1], [*names, *identities])
+        world[event[1]] = type(before)(identities[-1], [*members] or [*names, *identities])
         if family.rejoin and not isinstance(before, family.base):
             what = f"{type(before).__name__} cannot be reset in this data type, because its other replicas have to know"
             raise ScheduleError(f"{what}; let {event[1]} depart instead")
         if family.rejoin:
-            family.rejoin(world, event[1], before)
+            family.rejoin(world | (in_flight or {}), event[1], before)
         return
     called, given, rest = call_parts(event, world, family)
     for name in called:
@@ -57,12 +68,20 @@ def next_delta(world: World, name: str) -> tuple[str, int]:
 def copied(world: World, parts: Collection | None = None, freezer: Freezer | None = None) -> World:
     """Return a world in which some `parts`, or all, are copies that share no mutable data with anything else."""
     freezer, parts = freezer or Freezer(), world if parts is None else parts
-    return {part: freezer.thaw(freezer.freeze(held)) if part in parts else held for part, held in world.items()}
+    return {part: freezer.copy(held) if part in parts else held for part, held in world.items()}
 
 
 def views(replica: Replica, model: Replica) -> tuple[list, list]:
     """Return what a replica shows and what it should show. Once it has left the group, anything it shows is right."""
+    seen = view_of(replica)
+    return seen, seen if gone(model) else cast(list, model.view())
+
+
+def view_of(replica: Replica) -> list:
+    """Return what a replica shows, sorted; a map as `key: value`. Raises TypeError if that cannot be compared."""
     shown = replica.view()
+    if isinstance(shown, dict) and all(isinstance(value, str) for value in shown.values()):
+        shown = [f"{key}: {value}" for key, value in shown.items()]
     try:
         seen = sorted(islice(shown, EVENTS + 1))  # it may have no end
         hash((*seen,))  # arrays and the like cannot be compared
@@ -73,8 +92,8 @@ def views(replica: Replica, model: Replica) -> tuple[list, list]:
         if shown is None:
             right = f"{NO_RETURN} {right}"
         elif isinstance(shown, dict):
-            right += ", such as the keys: list(…)"
+            right += ": for a set, such as the keys, list(…); for a map, each key with only its visible value"
         elif isinstance(shown, (list, tuple, set, frozenset)):
             right += ", which can be sorted and hashed, such as strings"
         raise TypeError(f"view returned {short(shown)}. {right}") from None
-    return seen, seen if gone(model) else cast(list, model.view())
+    return seen

@@ -13,8 +13,11 @@ EVENTS = 1000  # most events in a schedule
 Event = tuple
 
 Grammar = Mapping[str, tuple[str, ...]]  # kind of event -> the roles of its arguments, in order
-COMMON: Grammar = {"reset": ("device",)}  # the events that every data type has
-COUNT_ROLES = {"timestamp": 0, "number": 1}  # role -> the smallest integer allowed
+COMMON: Grammar = {  # the events that every data type has
+    "reset": ("device",),
+    "deliver": ("source", "destination", "step sent"),  # a merge of the state that the source had after an earlier step
+}
+COUNT_ROLES = {"timestamp": 0, "number": 1, "step sent": 0}  # role -> the smallest integer allowed
 REPLICA_ROLES = ("replica", "source", "destination", "leaver", "device")
 
 

@@ -42,6 +42,7 @@ COLUMNS = {
     "value": f"value text content body new {ITEM}",
     "timestamp": "timestamp time ts at when date clock updated modified created",
     "number": "number n change",
+    "sent": "sent",
 }
 
 KNOWN_COLUMNS = {*" ".join((EVENT, *COLUMNS.values())).split()}
@@ -58,6 +59,7 @@ WORD = re.compile(
     re.IGNORECASE,
 )
 BEFORE_NAMES = re.compile(rf"""("[^"]*"|'[^']*')|(?<!\S)(?:{"|".join(sorted(WHOSE))})\s+(?=\S)""", re.IGNORECASE)
+FROM_STEP = re.compile(r"(.*\S) from step ([0-9]+)")
 CALL = re.compile(r"(?:([^\s.()]+)\.)?(\w+)\s*\((.*)\);?")
 
 ARROW = r"\s*(?:-+>|=+>|→|⇒|⟶|➜)\s*"
@@ -188,7 +190,9 @@ class Reader:
             for words in ways(rest):
                 linked = keyed(self.grammar.get(self.kind(words[:1] and words[0]) or "", ()))
                 if not (linked and LINKS & {*words}) and (event := self.event(words, time)):
-                    return [event]
+                    # in other words, it would be a guess who sends a late state, and whether the number is a step
+                    if "step sent" not in self.grammar[event[0]] or loose_words(rest) == ["deliver", *words[1:]]:
+                        return [event]
             if events := self.told(rest):
                 return events
         parts = [self.events(part) for part in line.split(";") if part.strip()] if ";" in line else []
@@ -198,6 +202,10 @@ class Reader:
         """Return the events of a sentence, such as `tablet merges phone's copy`."""
         if len(rest) > 1000:  # no sentence is that long
             return []
+        if late := FROM_STEP.fullmatch(rest):
+            merges = self.told(late[1])
+            if len(merges) == 1 and merges[0][0] == "merge":
+                return [["deliver", *merges[0][1:], int(late[2])]]
         # a merge has no time
         rest = re.sub(rf"{AT_TIME.pattern}(?:{MOMENT}|{CLOCK}|\d+)$", "", rest, flags=re.IGNORECASE)
         if inner := nested(rest):

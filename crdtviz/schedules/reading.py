@@ -92,6 +92,8 @@ def check_event(event: Any, number: int, replicas: frozenset[str], grammar: Gram
             check_name(value, role, where)
         if role in REPLICA_ROLES and value not in replicas:
             raise ScheduleError(f"{where}: unknown replica {short(value)}; use one of {listed(sorted(replicas))}")
+        if role == "step sent" and value >= number:
+            raise ScheduleError(f"{where}: step {value} has not happened yet; name an earlier step, or 0 for the start")
         if role == "outsider" and value in replicas:
             raise ScheduleError(f"{where}: {short(value)} is a member; an observer needs a name of its own")
     return tuple(event)

@@ -43,6 +43,8 @@ def show_schedule(schedule: str | Sequence[Event]) -> str:
 def sentence(event: tuple) -> str:
     """Describe an event: who does what."""
     kind, *parts = event
+    if kind == "deliver" and len(parts) == 3:  # a user's data type may have another event of this name
+        return f"{SAYS['merge'].format(*parts)} from step {parts[2]}"
     said = SAYS[kind].format(*parts) if kind in SAYS else " ".join([parts[0], f"{kind}s", *parts[1:2]])
     timed = kind != "delta" and isinstance(parts[-1], int)  # a delta ends with its number
     return f"{said} at time\xa0{parts[-1]}" if timed else said

@@ -82,15 +82,20 @@ def blind(trace: Trace) -> int:
 
 
 def without(schedule: Sequence[Event], out: range, family: Family) -> list[Event]:
-    """Return the events without those at the places `out`. A delta is removed with its change, or renumbered."""
+    """Return the events without those at the places `out`.
+
+    A delta is removed with its change, or renumbered. A late state still leaves after the same remaining events.
+    """
     makers = [event[1] if family.events[event[0]][0] == "replica" else None for event in schedule]
-    left = []
+    left: dict[int, Event] = {}
     for place, event in enumerate(schedule):
         if "number" in family.events[event[0]]:
             changes = [at for at, maker in enumerate(makers) if maker == event[1]][: event[3]]
             if changes[-1] in out:
                 continue
             event = (*event[:3], sum(at not in out for at in changes))
+        elif family.is_late(event):
+            event = (*event[:3], sum(at < event[3] for at in left))
         if place not in out:
-            left.append(event)
-    return left
+            left[place] = event
+    return [*left.values()]

@@ -137,10 +137,9 @@ class Remembers:
 
 def test_each_reset_gives_a_new_identity_and_all_identities_are_members():
     trace = Trace("causal_context", Remembers, "add a x\nreset a\nadd b x\nreset b\nreset a\nadd a y", ["a", "b"])
-    assert trace.worlds[1]["a"].names == ["a", "a", "b"]
-    assert trace.worlds[2]["a"].names == ["a\u2032", "a", "b", "a\u2032"]
-    assert trace.worlds[4]["b"].names == ["b\u2032", "a", "b", "a\u2032", "b\u2032"]
-    assert trace.worlds[6]["a"].names == ["a\u2032\u2032", "a", "b", "a\u2032", "b\u2032", "a\u2032\u2032"]
+    members = ["a", "b", "a\u2032", "b\u2032", "a\u2032\u2032"]  # the same list everywhere, from the start
+    for (k, name), me in zip([(1, "a"), (1, "b"), (2, "a"), (4, "b"), (6, "a")], members):
+        assert trace.worlds[k][name].names == [me, *members]
 
 
 def test_what_a_replica_confirmed_before_it_lost_its_data_does_not_count():

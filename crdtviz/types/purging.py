@@ -1,0 +1,26 @@
+"""What runs and searches need to know about a data type that purges tombstones."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Sequence
+from typing import NamedTuple
+
+from ..schedules.events import Event
+
+
+class Purging(NamedTuple):
+    """When a purge is safe, and where to look for mistakes in it.
+
+    assumption: what the fixed version needs from the network. Searches try only schedules in which it holds.
+    violation: given a schedule that ends with `deliver`, says how this event violates the assumption, or returns "".
+    reference: a version that never purges. It defines the right result if states arrive late.
+    opening: given replicas and an element, returns events after which a tombstone exists.
+    rounds: given the same, yields schedules in which the element is added and removed, and then may be forgotten by the
+        replica of the last event.
+    """
+
+    assumption: str
+    violation: Callable[[Sequence[Event]], str]
+    reference: type
+    opening: Callable[[Sequence[str], str], list[Event]]
+    rounds: Callable[[Sequence[str], str], Iterable[list[Event]]]

@@ -1,0 +1,84 @@
+"""States that arrive late or twice."""
+
+from random import Random
+
+import pytest
+
+from crdtviz import FAMILIES, Player, ScheduleError, Trace, read_schedule, show_schedule, shrink
+from crdtviz.runs.verdicts import verdict
+from tests import says
+from tests.meaning import History, possible
+
+NAMES = ["a", "b", "c"]
+PURGED = "add a x; merge a b; rem a x; merge a b; ack b a; ack a b; purge a; purge b"
+
+
+def random_history(family, seed):
+    """A schedule with late states and resets, and what the replicas that have not left should show after each step."""
+    chance, history, schedule, right = Random(seed), History(family, NAMES), [], []
+    for k in range(25):
+        late = [("deliver", *chance.sample(NAMES, 2), chance.randint(0, k))]
+        resets = [("reset", chance.choice(NAMES))] if seed % 3 == 0 and k == 12 else []
+        events = [event for event in possible(history, ["x", "y"]) if event[0] != "depart" or k > 20]
+        events += filter(history.can, late)
+        kind = chance.choice(sorted({event[0] for event in events}))
+        schedule.append(chance.choice(resets or [event for event in events if event[0] == kind]))
+        history.do(schedule[-1])
+        right.append({name: history.view(name) for name in NAMES if name not in history.left})
+    return schedule, right
+
+
+@pytest.mark.parametrize("family", FAMILIES)
+def test_a_late_state_brings_what_its_sender_knew_when_it_left(family):
+    for seed in range(40):
+        if family == "lww_map" and seed % 3 == 0:
+            continue  # the history does not say who wins a tie between a replica and its former self
+        schedule, right = random_history(family, seed)
+        trace = Trace(family, "fixed", schedule, NAMES)
+        for k, views in enumerate(right, 1):
+            assert {name: trace.screens[k][name][1] for name in views} == views, schedule[:k]
+        assert trace.unsafe or not (trace.fails() or trace.fails("agrees")), schedule
+
+
+@pytest.mark.parametrize(
+    "line", ["deliver a b 1", "a -> b from step 1", "3. b merges a's copy from step 1. b shows x."]
+)
+def test_a_late_state_can_be_written_in_several_ways(line):
+    trace = Trace("or_set", "fixed", f"add a x\nrem a x\n{line}", NAMES)
+    assert trace.schedule[-1] == ("deliver", "a", "b", 1) and trace.views(3) == [[], ["x"], []]
+    assert read_schedule(show_schedule(trace.schedule), NAMES, trace.family.events)[0] == trace.schedule
+
+
+@pytest.mark.parametrize(
+    "line", ["deliver a b 2", "deliver a a 1", "deliver a b", "deliver a b at 1", "deliver a to b 1"]
+)
+def test_an_impossible_or_unclear_delivery_is_named(line):
+    with pytest.raises(ScheduleError, match="event 2"):
+        Trace("or_set", "fixed", f"add a x\n{line}", NAMES)
+
+
+def test_send_and_receive_still_mean_a_merge():
+    assert Trace("or_set", "fixed", "send a b\nb receives a", NAMES).schedule == [("merge", "a", "b")] * 2
+
+
+def test_a_mistake_in_the_merge_of_a_late_state_is_explained():
+    trace = Trace("lww_element_set", "broken", "add a x 1; rem a x 2; add a x 3; deliver a b 2", NAMES)
+    assert says(trace.why(4)[4], "ignores … x … removed")
+
+
+def test_a_state_older_than_an_acknowledgement_brings_a_purged_element_back():
+    player = Player("tombstone_gc", f"{PURGED}; deliver b a 2", ["a", "b"], "fixed")
+    assert player.traces[0].wrong(9) == ["a"]
+    assert says(player.words()[-1], "a shows x … nothing … step 9 … step 2 … step 5 … safe only if")
+
+
+def test_such_a_state_is_not_ticked_as_right_even_if_it_does_no_harm():
+    before_purge = PURGED.removesuffix("; purge a; purge b")
+    trace = Trace("tombstone_gc", "fixed", f"{before_purge}; deliver b a 2; purge a", ["a", "b"])
+    assert [verdict(trace, k).status for k in (6, 7, 8)] == ["good", "soon", "soon"]
+    assert not Trace("tombstone_gc", "fixed", f"{PURGED}; deliver b a 4", ["a", "b"]).unsafe
+
+
+def test_shrinking_renumbers_a_late_state():
+    short = shrink("lww_element_set", "broken", "add c y 1; add a x 1; rem a x 2; add a x 3; deliver a b 3", NAMES)
+    assert short == [("add", "a", "x", 1), ("rem", "a", "x", 2), ("deliver", "a", "b", 2)]
