@@ -57,3 +57,9 @@ class Freezer:
         if place == len(self.kept):
             self.kept.append(held)
         return place
+
+
+def stored_size(held: Any) -> int:
+    """Return about how many bytes an object stores."""
+    freezer = Freezer()
+    return len(freezer.freeze(held)) + sum(len(text) for text in freezer.kept if type(text) is str)

@@ -7,6 +7,7 @@ import json
 import os
 import sys
 from pathlib import Path
+from time import monotonic
 from typing import Any
 
 from ..base.errors import ScheduleError, pick
@@ -19,20 +20,23 @@ from ..pictures.graphs.model import StateGraph
 from ..pictures.player import Player
 from ..records.cases import answers
 from ..runs.possible import first_schedule
+from ..runs.storage import STORAGE_LAWS
 from ..runs.trace import Trace, blamed
-from ..runs.verdicts import shown_steps
 from ..schedules.events import Event
 from ..schedules.formats import decoded, parse
 from ..schedules.reading import named_replicas, read_schedule
 from ..schedules.writing import plot, show_event
 from ..search.adapters import write_adapter
-from ..search.hunt import go_on, hunt, seek
+from ..search.exhaustive import Progress
+from ..search.found import Found
+from ..search.hunt import go_on, hunt
+from ..search.judge import Judge
 from ..search.loading import load
 from ..search.shrink import endless
 from ..types import find
 from .terminal import progress_bar, progress_line
 
-SECONDS = 20  # for a run, and for schedules of more than 5 steps
+SECONDS = 20  # for a run, and for a hunt that finds nothing
 OWN = "your own class, as package.module:MySet or homework.py:MySet"
 
 
@@ -108,27 +112,36 @@ def do_hunt(options: argparse.Namespace) -> tuple[str, int]:
     if options.json and options.as_test:
         raise ScheduleError("--json and --as-test are two forms of the same answer; choose one")
     with progress_line(None if options.json else options.terminal) as progress:
-        if given and options.seconds:
-            given = {"max_events": None, **given, "seconds": options.seconds}
-        if given:
+        if given.keys() - {"law"}:
+            if options.seconds:
+                given = {"max_events": None, **given, "seconds": options.seconds}
             found = hunt(options.family, version, **given, progress=progress)
         else:
-            found = seek(options.family, version, progress=progress)
-            if found.schedule is None and not found.error:
-                found = go_on(found, options.family, version, options.seconds or SECONDS, progress)
+            found = full_search(options, version, progress)
     if options.json:
         return as_json(found._asdict()), 0
     if options.as_test:
         return found.as_test().rstrip("\n"), 0
     first, *notes = found.summary()
     if found.schedule and not found.error:
-        if options.law == "agrees":  # a Player would compare each screen with the fixed version, but this law does not
-            trace = Trace(options.family, version, found.schedule, found.replicas)
-            told = "\n".join([*shown_steps(trace), found.result])
+        if found.law == "agrees":  # a Player would compare each screen with the fixed version, but this law does not
+            told = "\n".join([*found.steps, found.result])
+        elif found.law in STORAGE_LAWS:
+            told = "\n".join(found.steps)
         else:
             told = str(Player(options.family, found.schedule, found.replicas, named(version), clocks=found.clocks))
         first += f"\n{told}"
     return "\n".join([first, *notes]), 0
+
+
+def full_search(options: argparse.Namespace, version: str | type, progress: Progress) -> Found:
+    """Run the judge. If it finds nothing, use the remaining time for longer and longer schedules."""
+    began = monotonic()
+    found = Judge(options.family, version, options.law or "shows", progress=progress, total=options.seconds).verdict()
+    left = (options.seconds or (0 if options.law else SECONDS)) - (monotonic() - began)
+    if found.schedule is not None or found.error or left <= 0:
+        return found
+    return go_on(found, options.family, version, left, progress)
 
 
 def do_new(options: argparse.Namespace) -> tuple[str, int]:

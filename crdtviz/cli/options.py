@@ -72,9 +72,9 @@ def add_hunt(commands: Commands) -> None:
     says = "find the shortest schedule that breaks a version or your own class"
     command = new_command(commands, "hunt", do_hunt, says)
     command.description = (
-        "Try every schedule of up to 5 events, the shortest first, then random ones, then every schedule of 6, 7, … "
-        "events until the time limit. "
-        "With --law, --replicas, --elements or --max-events, only schedules within these limits are tried."
+        "Try all short schedules of two and three replicas, the shortest first, then varied random ones, then longer "
+        "and longer ones until the time limit. "
+        "With --replicas, --elements, --max-events or --clocks, only schedules within these limits are tried."
     )
     family_argument(command)
     version_argument(command)
@@ -90,7 +90,7 @@ def add_hunt(commands: Commands) -> None:
         "--seconds",
         type=count,
         metavar="S",
-        help=f"the time limit for the longer schedules (default: {SECONDS}); with --max-events, for the whole search",
+        help=f"the time limit for the whole search (default: {SECONDS}, or as long as a slow class needs)",
     )
     command.add_argument("--as-test", action="store_true", help="print the counterexample as a test for pytest")
     clocks_argument(command)

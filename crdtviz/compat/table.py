@@ -41,7 +41,10 @@ FORMER = {
     "hints": "widgets.hints",
     "history": "widgets.playground.history",
     "homework.feedback": "for_homework=compat.wrappers.for_homework",
-    "hunt": "search.hunt search.found search.twins search.exhaustive search.random_runs search.stopping",
+    "hunt": """
+        search.hunt search.found search.twins search.exhaustive search.random_runs search.stopping search.judge
+        compat.wrappers
+    """,
     "incidents": "widgets.playground.incidents",
     "lab": "cli.lab",
     "laws": "knowledge=compat.wrappers.knowledge runs.laws",
@@ -71,6 +74,8 @@ FORMER = {
         example=schedules.reading.as_list schedules.reading base.errors base.words schedules.formats schedules.phrases
         schedules.events schedules.writing schedules.spelling
     """,
+    "search.hunt": "seek=search.verify.seek seek_longer=compat.wrappers.seek_longer DEEP=search.judge.DEEP",
+    "search.random_runs": "roam=compat.wrappers.roam SHRUNK=compat.wrappers.SHRUNK",
     "shrink": "search.shrink",
     "solved": "widgets.solved",
     "spelling": "schedules.spelling",

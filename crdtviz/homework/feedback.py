@@ -19,10 +19,13 @@ from ..base.words import printed
 from ..compat.importer import restore_names
 from ..pictures.player import Player
 from ..pictures.player.pages import PAGES
+from ..pictures.timeline import STEPS
 from ..runs.verdicts import wrong_screens
 from ..schedules.writing import plot, sentence, show_schedule
 from ..search.hunt import hunt
+from ..search.judge import Judge
 from ..search.shrink import shrink
+from ..search.stopping import STUCK
 from ..types import Family, find
 from ..types.playlist import task
 from .exam import ELEMENTS, NAMES, PARTS, Test
@@ -35,7 +38,7 @@ MADE = '<meta name="generator" content="crdtviz marks">'  # in pages that the ne
 def explain(
     family: Family, version: type, failed: Sequence[tuple[Any, Test]], renew: Callable[[], None]
 ) -> tuple[list[dict[str, Any]], str, bool]:
-    """Return the examples for a page, a hint or "", and whether a hunt has found nothing.
+    """Return the examples for a page, a hint or "", and whether the search has found nothing.
 
     The examples are the shortest counterexample, and a published case that fails.
 
@@ -48,8 +51,18 @@ def explain(
     right = told = False
     renew()
     try:
-        found = hunt(family, version, replicas=replicas, elements=ELEMENTS, seconds=10, omit_advice=FOR_ENGINEERS)
-        schedule, hint, right = found.schedule or (), found.note, found.schedule is None
+        if failed:  # only a short example is needed
+            found = hunt(family, version, replicas=replicas, elements=ELEMENTS, seconds=10, omit_advice=FOR_ENGINEERS)
+        else:
+            found = Judge(
+                family, version, "shows", replicas, ELEMENTS, seconds=15, total=50, omit_advice=FOR_ENGINEERS
+            ).verdict()
+        if found.schedule is None:  # a slow class keeps its points, with a remark
+            right, hint = True, "" if failed else found.error
+        elif found.law != "shows" or found.error == STUCK or len(found.schedule) > STEPS:
+            hint = f"{found.result or found.error} The steps: {plot(found.schedule)}."  # a player cannot show it
+        else:
+            schedule, replicas, hint = found.schedule, found.replicas, found.note
     except ScheduleError as error:  # the class fails at once, or not every time
         hint = without_kinds(message_of(error), "untested")
         told = kinds(message_of(error)).isdisjoint({"shared-data", "random"})  # then the example says the same

@@ -49,12 +49,13 @@ class Guard:
     folder: where it writes what it is running ("running"), and where it was when the watchdog ended it ("trace").
     ended: what ended earlier processes, as {what was running: sentence}.
     changed: whether a merge has changed its source. That affects nothing else while `copies` is true.
+    counts: whether the lines that a method runs are limited.
     """
 
     def __init__(self, folder: Path, ended: dict[str, str]):
         self.running, self.trace = (folder / "running").open("wb", buffering=0), (folder / "trace").open("w")
         self.ended, self.freezer = ended, Freezer()
-        self.copies, self.changed = True, False
+        self.copies, self.changed, self.counts = True, False, True
         self.defaults: dict[FunctionType, list[Any]] = {}
         if hasattr(os, "fork"):
             os.fork = refuse
@@ -100,6 +101,8 @@ class Guard:
             if sys.gettrace():  # called by another method, whose limits apply
                 return method(replica, *given)
             self.enter(name)
+            if not self.counts:
+                return method(replica, *given)
             sources = given if name == "merge" and self.copies else ()
             if sources:
                 given = self.freezer.thaw(self.freezer.freeze(given))

@@ -1,4 +1,4 @@
-"""Mark a version or a user's class: by the published cases, by every short schedule, and by random ones."""
+"""Mark a version or a user's class: by the published cases, by the full search, and by random schedules."""
 
 from __future__ import annotations
 
@@ -12,17 +12,17 @@ from ..records.cases import RECORDS, answers
 from ..runs.laws import LAWS
 from ..runs.world import copied, play
 from ..search.found import Found
-from ..search.hunt import hunt
 from ..search.random_runs import STORIES, fails, stories
+from ..search.verify import seek
 from ..types import Family, find
 
 
 def marks(family: str, version: str | type, seconds: float = 20) -> list[dict[str, Any]]:
-    """Score a version or a class of your own in hunts and on random schedules.
+    """Score a version or a class of your own in the search of `seek` and on random schedules.
 
     Returns a list of dictionaries with the keys check, actual, expected, passed, note and points, which are (earned,
-    possible). A hunt earns a point for each length up to which every schedule passes, a random schedule earns one if it
-    passes. Each part may take `seconds`.
+    possible). A complete search without a find earns 5 points; otherwise, one for each length up to which every
+    schedule passes, at most 4. A random schedule earns one if it passes. Each stage may take `seconds`.
     """
     data_type, report = find(family), []
     version = data_type.version(version)
@@ -35,12 +35,13 @@ def marks(family: str, version: str | type, seconds: float = 20) -> list[dict[st
         if law == "agrees" and report[0]["passed"]:
             break  # if every state is right, replicas with the same updates show the same
         try:
-            found = hunt(family, version, law, seconds=seconds)
+            found = seek(family, version, seconds=seconds, law=law)
         except ScheduleError as error:
             found = Found(None, 0, (), str(error))
         passed = found.most if found.schedule is None else max(len(found.schedule) - 1, 0)
         wrong = None if found.schedule is None and not found.error else str(found)
-        part(f"{LAWS[law]} (schedules of up to 5 steps)", wrong, None, passed, 5, note=found.note)
+        check = "the search finds no mistake" if law == "shows" else LAWS[law]
+        part(check, wrong, None, min(passed, 4) if wrong else 5, 5, note=found.note)
     right = 0
     with suppress(TooLong), at_most(seconds):
         for schedule in stories(data_type, ("a", "b", "c"), ("x", "y")):

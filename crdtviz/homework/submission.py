@@ -130,9 +130,11 @@ def mark(job: dict[str, Any], guard: Guard) -> dict[str, Any]:
     guard.limit(version, ["__init__", *calls(family)])
     earned, failed = take(tests, family, version, guard)
     guard.copies = False  # from here on, the class runs as it does for the student
-    guard.within(60)
+    guard.counts = bool(failed)  # the full search has long runs, which need more lines, and time limits of its own
+    guard.within(90)
     wrong = [(steps, tests[number]) for number, steps in failed.items()]
     examples, hint, right = explain(family, version, wrong, guard.renew)
+    guard.counts = True
     parts, remarks = points(tests, earned, right), []
     if family.bounded and (why := no_solution(tests, family, version, guard)):
         half = " So it earns half of the points." if any(parts.values()) else ""

@@ -15,7 +15,7 @@ class Network:
     """The states in flight during one run. Unlike `world.play`, its `play` also handles the event `deliver`.
 
     schedule: the events of the run, if they are known. The states that it delivers are then sent automatically.
-    members: what a replica is told as the list of all names after a reset; by default, the names so far.
+    members: the names that the replicas were told at the start. After a reset, a replica is told them again.
     """
 
     def __init__(

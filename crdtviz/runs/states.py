@@ -6,6 +6,7 @@ from typing import Any
 
 from ..base.errors import ScheduleError
 from ..base.words import shown
+from ..types import Family
 from .trace import Trace
 
 LETTERS = "∅ABCDEFGHIJKLMNOPQRSTUVWXYZ"  # ∅ is the start; after Z come numbers
@@ -26,11 +27,16 @@ def states(trace: Trace) -> list[dict[str, str]]:
             if k and world[name] is trace.worlds[k - 1][name]:  # nothing happened there
                 letters[k][name] = letters[k - 1][name]
                 continue
-            state = {key: steady(held) for key, held in vars(world[name]).items() if key not in trace.family.private}
+            state = state_of(world[name], trace.family)
             known += [state] if state not in known else []
             number = known.index(state)
             letters[k][name] = LETTERS[number] if number < len(LETTERS) else str(number)
     return letters
+
+
+def state_of(replica: Any, family: Family) -> dict[str, str]:
+    """Return what a replica of one of our versions stores, without what merges never copy."""
+    return {key: steady(held) for key, held in vars(replica).items() if key not in family.private}
 
 
 def steady(held: Any) -> str:

@@ -14,6 +14,7 @@ from typing import Any
 
 from ..base.copies import Freezer
 from ..base.errors import ScheduleError, pick
+from ..base.limits import TooLong, at_most
 from ..schedules.events import Event
 from ..schedules.reading import read_schedule
 from ..schedules.writing import plot, sentence
@@ -23,12 +24,13 @@ from ..types.roles import refusal
 from .clocks import stamped, with_clocks, wrong_clock
 from .laws import LAWS, disagree, knowledge
 from .network import Network
+from .storage import STORAGE_LAWS
 from .world import call_parts, copied, views
 
 
-def blame(error: BaseException, schedule: Sequence[Event]) -> None:
-    """Attach the schedule that led to `error`, as `error.schedule` and as a note."""
-    vars(error)["schedule"] = tuple(schedule)
+def blame(error: BaseException, schedule: Sequence[Event], *, replicas: Sequence[str] = ()) -> None:
+    """Attach the schedule that led to `error`, as `error.schedule` and as a note; and its replicas, if they vary."""
+    vars(error).update(schedule=tuple(schedule), replicas=tuple(replicas))
     error.add_note(f"The steps that led there: {plot(schedule)}.")
 
 
@@ -46,6 +48,7 @@ class Trace:
     replicas: their names.
     clocks: which replicas have a wrong clock, as {"phone": -5} for one that is behind by 5, or {"phone": (-5, 8)} if
         that is so from time 8 on. The schedule has the right times, and the right state follows from these.
+    seconds: a time limit, after which TimeoutError is raised. By default, there is none.
 
     Attributes: `schedule` and `replicas`, a list of tuples and a tuple of names; `worlds`, the replicas after 0, 1, …
     events, as objects by name; `violations`, how each event violated the invariant, as pairs (element, sentence).
@@ -61,6 +64,8 @@ class Trace:
         schedule: Any,
         replicas: Sequence[str],
         clocks: Mapping[str, Any] | None = None,
+        *,
+        seconds: float | None = None,
     ):
         self.family = find(family)
         self.version = self.family.version(version)
@@ -70,22 +75,29 @@ class Trace:
         self.worlds: list[World] = []
         self.screens: list[dict[str, tuple[list, list]]] = []  # after k events: name -> (shown state, right state)
         self.violations: list[list[tuple[Any, str]]] = [[]]  # of the invariant, by event k: (element, sentence)
-        self.run_schedule()
+        self.members = self.replicas  # the names that each replica is told
+        if not self.family.rejoin and not self.family.knows(self.version):
+            # a user's class may have room only for the names that it gets at the start
+            self.members += tuple(self.identities(len(self)))
+        if seconds is None:
+            self.run_schedule()
+            return
+        try:
+            with at_most(seconds):
+                self.run_schedule()
+        except TooLong as error:
+            raise TimeoutError(f"step {len(blamed(error))} did not end in {seconds} seconds") from error
 
     def run_schedule(self) -> None:
         """Run all events, and record the result of each."""
         reference = self.family.fixed
         if self.family.purging and any(map(self.family.is_late, self.schedule)):
             reference = self.family.purging.reference
-        members: tuple[str, ...] = ()
-        if not self.family.rejoin and not self.family.knows(self.version):
-            # a user's class may have room only for the names that it gets at the start
-            members = (*self.replicas, *self.identities(len(self)))
         freezer = Freezer()  # one for all copies: it takes time to make
-        network, model_network = (Network(self.family, freezer, self.schedule, members) for _ in range(2))
+        network, model_network = (Network(self.family, freezer, self.schedule, self.members) for _ in range(2))
         try:
-            world = {name: self.version(name, members or self.replicas) for name in self.replicas}
-            model = {name: reference(name, members or self.replicas) for name in self.replicas}
+            world = {name: self.version(name, self.members) for name in self.replicas}
+            model = {name: reference(name, self.members) for name in self.replicas}
             self.record(world, model)
         except BaseException as error:
             blame(error, ())
@@ -142,8 +154,15 @@ class Trace:
         return [name for name, (seen, right) in self.screens[k].items() if seen != right]
 
     def fails(self, law: str = "shows") -> bool:
-        """Return whether the version ever violates `law`: "shows", "own" or "agrees", as in `hunt`."""
-        if pick(law, LAWS, "law") == "agrees":
+        """Return whether the version ever violates `law`: "shows", "own" or "agrees", as in `hunt`.
+
+        Three more laws are about how data is stored. "isolated": the views are the same if replicas are not copied
+        between events. "repeats": repeating the last merge does not make a state grow without end. "frees": neither
+        does repeating the steps from the last add to a final purge.
+        """
+        if pick(law, [*LAWS, *STORAGE_LAWS], "law") in STORAGE_LAWS:
+            return bool(STORAGE_LAWS[law](self))
+        if law == "agrees":
             return any(map(disagree, self.worlds, self.received))
         return any(self.violations) if law == "own" else any(self.wrong(k) for k in range(len(self) + 1))
 

@@ -46,7 +46,7 @@ def play(
         raise ScheduleError("a late state needs the steps before it; run the whole schedule with Trace")
     if event[0] not in family.events:  # a reset, which every data type has
         before, names = world[event[1]], [part for part in world if isinstance(part, str)]
-        world[event[1]] = type(before)(identities[-1], [*members] or [*names, *identities])
+        world[event[1]] = type(before)(identities[-1], [*dict.fromkeys([*names, *members, *identities])])
         if family.rejoin and not isinstance(before, family.base):
             what = f"{type(before).__name__} cannot be reset in this data type, because its other replicas have to know"
             raise ScheduleError(f"{what}; let {event[1]} depart instead")

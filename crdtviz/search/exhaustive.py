@@ -62,8 +62,11 @@ def shortest(
     progress: Progress,
     *,
     tally: Tally | None = None,
+    start: Sequence[Event] = (),
 ) -> tuple[tuple[Event, ...] | None, int]:
     """Return the first schedule, shortest first, that violates a law, or None; and how many were tried.
+
+    Every schedule begins with the events `start`, which do not count towards `max_events`.
 
     If an exception ends the search, it has the schedule that led to it, and `tally` says how far the search came.
     """
@@ -88,6 +91,7 @@ def shortest(
         def key_of_all(here: dict, path: tuple[Event, ...], known: dict) -> tuple:
             return key_of(here, alike), *known.values(), latest(path, family) if steady else 0
 
+        max_events += len(start)
         seen, layer = {key_of_all(here, path, {})}, [(path, here)]
         for length in range(1, max_events + 1):
             nearer, layer = layer, []
@@ -98,6 +102,8 @@ def shortest(
                 if steady:
                     times = ticks(past, family)
                 for event, calls in twins.able(here, times):
+                    if length <= len(start) and event != start[length - 1]:
+                        continue
                     if twins.blind and event[0] == "rem":
                         if not family.shows(views(*twins.pairs[here[event[1]]])[0], event[2]):
                             continue  # people remove only what they see

@@ -6,11 +6,13 @@ from typing import NamedTuple
 
 from ..base.words import amount, series, steps
 from ..runs.clocks import wrong_clock
+from ..runs.storage import STORAGE_LAWS
 from ..runs.trace import Trace
 from ..runs.verdicts import items, shown_steps, wrong_screens
 from ..schedules.events import Event
 from ..schedules.writing import plot, sentence
-from .regression import regression_test
+from ..types import Family
+from .regression import name_of_type, name_of_version, regression_test
 
 
 class Found(NamedTuple):
@@ -21,7 +23,7 @@ class Found(NamedTuple):
     most: if `schedule` is None, every schedule of up to this many events passed.
     replicas: the names in the schedule.
     error: what stopped the version or the hunt. Then nothing is known about what would come after it.
-    note: a remark for the reader.
+    note: remarks for the reader: the violated law of merging and advice or, without a find, what was tried.
     how: how the schedule was found.
     tried: how many schedules were run. Of those that lead to equal states, only one is extended.
     result: what is wrong at the end of the schedule.
@@ -62,8 +64,13 @@ class Found(NamedTuple):
             return [str(self)]
         if self.error:
             clocks = [f"{wrong_clock(name, *wrong)}." for name, wrong in (self.clocks or {}).items()]
-            return [self.error, " ".join([f"Steps to reproduce: {plot(self.schedule)}.", *clocks])]
-        return [f"{self.how} after {steps(self.schedule)}:", *filter(None, [self.note])]
+            return [
+                self.error,
+                " ".join([f"Steps to reproduce: {plot(self.schedule)}.", *clocks]),
+                *filter(None, [self.note]),
+            ]
+        unseen = self.result if self.law in STORAGE_LAWS else ""  # a Player does not show that
+        return [f"{self.how} after {steps(self.schedule)}:", *filter(None, [unseen, self.note])]
 
     def as_test(self) -> str:
         """Return the counterexample as a test for pytest, which passes once the class is fixed.
@@ -75,7 +82,16 @@ class Found(NamedTuple):
             return f"# {self}\n"
         happened = self.steps or [f"{k}. {sentence(event)}." for k, event in enumerate(self.schedule, 1)]
         story = [*happened, self.result or self.error]
-        return regression_test(self.family, self.version, self.law, self.schedule, self.replicas, story, self.clocks)
+        case = self.schedule, self.replicas
+        return regression_test(
+            self.family, self.version, self.law, *case, story, self.clocks, note=self.note, limited=bool(self.error)
+        )
+
+
+def nothing_found(family: Family, version: type, law: str, replicas: tuple[str, ...]) -> Found:
+    """Return the result of a search that has not begun."""
+    tested = Found(None, 0, replicas, family=name_of_type(family), version=name_of_version(version, family), law=law)
+    return tested._replace(clocks=dict(family.clocks))
 
 
 def explained(found: Found, trace: Trace) -> Found:
@@ -84,7 +100,9 @@ def explained(found: Found, trace: Trace) -> Found:
 
 
 def mistake(trace: Trace, law: str) -> str:
-    """Describe how a trace violates a law, one of the LAWS."""
+    """Describe how a trace violates a law, one of the LAWS or STORAGE_LAWS."""
+    if law in STORAGE_LAWS:
+        return STORAGE_LAWS[law](trace)
     last = len(trace)
     if law == "own":
         return f"{[text for found in trace.violations for _, text in found][-1]}."

@@ -1,9 +1,8 @@
-"""Try random schedules, which are longer than an exhaustive search can reach. They are the same in every run."""
+"""Uniform random schedules, the same in every run. Homework earns points for each, so they must not change."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from itertools import islice
 from random import Random
 
 from ..base.aliases import formerly
@@ -12,11 +11,9 @@ from ..runs.possible import clock, following
 from ..runs.trace import Trace, blamed
 from ..runs.world import play
 from ..schedules.events import Event
-from ..types import Family, find
-from .shrink import retold, shrink
+from ..types import Family
 
 STORIES, LENGTH = 200, 20  # random schedules, and the events in each
-SHRUNK = 10  # so many failing schedules are shrunk, the shortest first: it takes time
 
 
 @formerly(names="replicas")
@@ -34,27 +31,6 @@ def stories(family: Family, replicas: Sequence[str], elements: Sequence[str]) ->
             schedule.append(chance.choice(able[chance.choice([*able])]))
             play(model, schedule[-1], family)
         yield schedule
-
-
-@formerly(names="replicas")
-def roam(
-    family: str | Family,
-    version: str | type,
-    replicas: Sequence[str] = ("a", "b", "c"),
-    elements: Sequence[str] = ("x", "y"),
-) -> tuple[Event, ...] | None:
-    """Return a short schedule on which a version shows a wrong state or raises an exception; or None.
-
-    It is found among random schedules, so it can be longer than those a hunt can reach, and much is missed. Half of
-    them have only two replicas: what goes wrong there is easier to follow.
-    """
-    family, found = find(family), []
-    for some in (replicas[:2], replicas):
-        for long in islice(stories(family, some, elements), STORIES // 2):
-            if (wrong := until_wrong(family, version, long, replicas)) is not None:
-                found.append(wrong)
-    short = [shrink(family, [version], wrong, replicas) for wrong in sorted(found, key=len)[:SHRUNK]]
-    return retold(family, version, min(short, key=len), replicas, elements) if short else None
 
 
 def until_wrong(

@@ -55,8 +55,14 @@ def regression_test(
     replicas: Sequence[str],
     story: Sequence[str],
     clocks: Mapping[str, tuple[int, int]] | None = None,
+    *,
+    note: str = "",
+    limited: bool = False,
 ) -> str:
-    """Return a test that fails as long as a version violates a law on a schedule. Its comments tell the `story`."""
+    """Return a test that fails as long as a version violates a law on a schedule.
+
+    Its comments tell the `story`, and a `note`. A test that is `limited` fails instead of running forever.
+    """
     imports, called = ["from crdtviz import Trace"], written(version)
     if ":" in version:
         place, _, name = version.rpartition(":")
@@ -66,14 +72,16 @@ def regression_test(
         imports.append("from my_module import FAMILY  # replace my_module by the module that defines your data type")
     # backslashes first, because what follows adds some
     text = show_schedule(schedule).replace("\\", r"\\").replace('"""', r"\"\"\"")
-    wrong = f", clocks={json.dumps(clocks, ensure_ascii=False)}" if clocks else ""
-    title = "_".join([re.sub(r"\W+", "_", called).strip("_").lower(), *(event[0] for event in schedule)])
+    options = f", clocks={json.dumps(clocks, ensure_ascii=False)}" if clocks else ""
+    if limited:
+        options += ", seconds=10"
+    title = "_".join([re.sub(r"\W+", "_", called).strip("_").lower(), *(event[0] for event in schedule[:10])])
     body = [
-        *(f"# {printable(line)}" for text in story for line in text.splitlines()),
+        *(f"# {printable(line)}" for text in [*story, note] for line in text.splitlines()),
         'schedule = """',
         *map(printable, text.split("\n")),
         '"""',
-        f"trace = Trace({written(family) if family else 'FAMILY'}, {called}, schedule, {written(replicas)}{wrong})",
+        f"trace = Trace({written(family) if family else 'FAMILY'}, {called}, schedule, {written(replicas)}{options})",
         f"assert not trace.fails({'' if law == 'shows' else written(law)})",
     ]
     return "\n".join(

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from itertools import count
 from typing import Any
 
@@ -63,16 +63,24 @@ def shrink(
     family = find(family)
     classes = [family.version(one) for one in ([versions] if isinstance(versions, (str, type)) else versions)]
     schedule, replicas = read_schedule(schedule, replicas, family.events)
-    size = len(schedule)
     allowed = blind(Trace(family, "fixed", schedule, replicas))
-    while size:
+    return min([schedule, *reductions(schedule, family, still, tries)], key=len)
+
+
+def reductions(
+    schedule: Sequence[Event], family: Family, still: Callable[[list[Event]], bool], tries: int
+) -> Iterator[list[Event]]:
+    """Yield shorter and shorter parts of a schedule for which `still` holds (delta debugging)."""
+    size = len(schedule)
+    while size and tries > 0:
         before = len(schedule)
         for start in reversed(range(0, before, size)):
             shorter, tries = without(schedule, range(start, start + size), family), tries - 1
-            schedule = shorter if tries >= 0 and still(shorter) else schedule
+            if tries >= 0 and still(shorter):
+                schedule = shorter
+                yield shorter
         # single events are tried again until none can be removed
         size = size // 2 if size > 1 or len(schedule) == before else 1
-    return list(schedule)
 
 
 def blind(trace: Trace) -> int:

@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
+from contextlib import suppress
 from dataclasses import dataclass
+from time import monotonic
 
 from ..base.errors import ScheduleError
 from ..base.limits import TooLong, at_most
@@ -11,13 +13,12 @@ from ..base.tracebacks import describe, users_line
 from ..base.words import amount
 from ..runs.trace import Trace, blamed
 from ..schedules.events import Event
-from ..schedules.writing import plot
 from ..types import Family
 from .found import Found
 
 LOOP = "If it always stops there, look for an infinite loop."
-SLOW = "That schedule alone ends soon, so this is no infinite loop: the search was slow. Give it more seconds."
-STUCK = "That schedule alone does not end either: look for an infinite loop."
+SLOW = "The search reached its time limit because it was slow: give it more seconds."
+STUCK = "The last step does not end within the time limit: look for an infinite loop."
 ALONE = 5  # seconds for the schedule at which a search reached its time limit, to tell a slow class from a loop
 
 
@@ -79,10 +80,10 @@ def watched(
         return known._replace(note=str(error)) if unbounded else known._replace(error=str(error))
     except TooLong as error:
         known = nothing._replace(most=tally.done, tried=tally.tried)
-        why = f"The search reached its time limit while trying: {plot(blamed(error))}."
-        if not ends(family, version, blamed(error), nothing.replicas):
-            return known._replace(error=f"{why} {STUCK}")
-        return known if unbounded else known._replace(error=f"{why} {SLOW}")
+        schedule, replicas = blamed(error), getattr(error, "replicas", ()) or nothing.replicas
+        if not ends(family, version, schedule, replicas):
+            return known._replace(schedule=schedule, replicas=replicas, error=STUCK)
+        return known if unbounded else known._replace(error=SLOW)
     except KeyboardInterrupt as error:
         tally.attach(error)
         raise
@@ -93,12 +94,17 @@ def watched(
 
 
 def ends(family: Family, version: type, schedule: Sequence[Event], replicas: Sequence[str]) -> bool:
-    """Return whether a schedule ends soon if nothing else runs. An exception ends it too."""
-    try:
-        with at_most(ALONE):
-            Trace(family, version, schedule, replicas)
-    except TooLong:
-        return False
-    except (Exception, SystemExit):
-        pass
-    return True
+    """Return False if the last event of a schedule takes longer than ALONE seconds, and those before it do not."""
+
+    def within(seconds: float, events: Sequence[Event]) -> bool:
+        try:
+            with at_most(seconds), suppress(Exception, SystemExit):
+                Trace(family, version, events, replicas)
+        except TooLong:
+            return False
+        return True
+
+    began = monotonic()
+    if schedule and not within(ALONE, schedule[:-1]):
+        return True  # the class is slow
+    return within(2 * (monotonic() - began) + ALONE, schedule)

@@ -4,7 +4,9 @@ from __future__ import annotations
 
 import inspect
 from collections.abc import Sequence
+from functools import partial
 
+from ..base.copies import Freezer
 from ..base.errors import ScheduleError
 from ..base.messages import Message, combined
 from ..base.tracebacks import describe
@@ -16,6 +18,7 @@ from ..schedules.events import Event
 from ..schedules.writing import plot, sentence
 from ..types import Family
 from .advice import IGNORED, RANDOM, SHARED, clock_use
+from .class_data import shared_container
 
 IMPLICIT = "replica", "destination", "number"  # roles that are not arguments of the method
 
@@ -105,14 +108,28 @@ def first_wrong_view(trace: Trace) -> str:
             seen, right = map(short, trace.screens[k][name])
             when = f"after {plot(trace.schedule[:k])}" if k else "before the first event"
             why = ""
-            if k and name != trace.family.parties(trace.schedule[k - 1])[1]:
+            if shared := shared_container(trace.version, partial(run_fails, trace, "shows")):
+                why = shared
+            elif k and name != trace.family.parties(trace.schedule[k - 1])[1]:
                 why = SHARED
-            elif k and trace.view(k, name) == trace.view(k - 1, name):
+            elif k and trace.view(k, name) == trace.view(k - 1, name) and not stores_element(trace, k, name):
                 why = IGNORED
             elif len({type(item) for screen in trace.screens[k][name] for item in screen}) > 1:
                 why = "Let view return the items as the methods got them"
             return combined(f"{when}, {name} shows {seen} instead of {right}", why, separator=". ")
     return ""
+
+
+def stores_element(trace: Trace, k: int, name: str) -> bool:
+    """Return whether a replica stores the element of the first event anywhere, after k events."""
+    freezer = Freezer()
+    freezer.freeze(trace.worlds[k][name])
+    return any(element in freezer.places for element in trace.schedule[0][2:3])
+
+
+def run_fails(trace: Trace, law: str) -> bool:
+    """Run a trace again, and return whether it violates a law."""
+    return Trace(trace.family, trace.version, trace.schedule, trace.replicas).fails(law)
 
 
 def check_repeatable(
@@ -122,14 +139,22 @@ def check_repeatable(
     path: Sequence[Event],
     law: str,
     elements: Sequence[str] = ("x",),
+    *,
+    passed_first: bool = True,
 ) -> None:
-    """Raise ScheduleError unless a class always gives the same results, on the simplest schedule and on `path`."""
+    """Raise ScheduleError unless a class always gives the same results, on the simplest schedule and on `path`.
+
+    passed_first: whether `check_class` has accepted the class with these names.
+    """
     first = first_schedule(family, replicas, elements)
-    odd = law == "agrees" or family.knows(version)  # check_class has not tried the simplest schedule with this law
+    what = f"{version.__name__} does not give the same result every time."
+    for schedule in (first, path):
+        if shared := shared_container(version, partial(run_fails, Trace(family, version, schedule, replicas), law)):
+            raise ScheduleError(combined(f"{what} ", shared, f". This failed once: {plot(path)}"))
+    odd = not passed_first or law != "shows" or family.knows(version)
     expected = [odd and Trace(family, version, first, replicas).fails(law), True]
     if not all(
         [Trace(family, version, one, replicas).fails(law) for one in (first, path)] == expected for _ in range(5)
     ):
         why = clock_use(family, version, path, replicas) or RANDOM
-        what = f"{version.__name__} does not give the same result every time."
         raise ScheduleError(combined(what, why, f"This failed once: {plot(path)}", separator=" "))

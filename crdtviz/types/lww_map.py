@@ -59,6 +59,11 @@ class MapLargerValue(LwwMap):
         return time, value
 
 
+class MapLargerName(LwwMap):
+    def order(self, time: int, writer: str, number: int, value: str) -> tuple:
+        return time, writer, number
+
+
 def one_is_later(event, before, after):
     """Yield each violation of the invariant: of two different writes of a key, one counts as later on every replica.
 
@@ -72,7 +77,7 @@ def one_is_later(event, before, after):
         both = f"{called(element, old)} and {called(element, new)}"
         if kept[0] < max(old[0], new[0]):
             yield element, f"{me} keeps {called(element, kept)}, although there is a later write of {element}"
-        elif local and kept != new and new[0] == old[0] and not isinstance(after[me], MapLargerValue):
+        elif local and kept != new and new[0] == old[0] and not isinstance(after[me], (MapLargerValue, MapLargerName)):
             yield element, f"{me} ignores its own change: {called(element, old)} has the same time"
         elif old[3] != new[3] and before[me].order(*old) == before[me].order(*new):
             so = "others may keep the old one" if local else f"{me} keeps what it has"
@@ -121,7 +126,8 @@ def tie(element, won, lost, replica):
     both = f"{called(element, won)} by {won[1]} and {called(element, lost)} by {lost[1]} have the same time ({won[0]})"
     if isinstance(replica, MapLargerValue):
         return f"{both}, and the larger value wins a tie"
-    return f"{both}, and {'the larger name wins a tie' if won[2] == lost[2] else 'the one that replaced another wins'}"
+    by_name = won[1] != lost[1] if isinstance(replica, MapLargerName) else won[2] == lost[2]
+    return f"{both}, and {'the larger name wins a tie' if by_name else 'the one that replaced another wins'}"
 
 
 def latest(worlds, me):
@@ -157,6 +163,6 @@ FAMILY = Family(
     surprises=overruled,
     picture=latest,
     names=lambda item: tuple(str(item).split(": ", 1)),
-    promises={"larger-value": MapLargerValue},  # on a tie
+    promises={"larger-value": MapLargerValue, "larger-name": MapLargerName},  # on a tie
     stores=stores,
 )

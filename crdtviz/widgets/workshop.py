@@ -18,16 +18,19 @@ from ..base.messages import combined
 from ..base.tracebacks import YOURS
 from ..base.words import printed, short
 from ..pictures.player import Player
+from ..pictures.timeline import STEPS
 from ..records.cases import LATE, answers
+from ..runs.storage import STORAGE_LAWS
 from ..runs.trace import Trace, blamed
 from ..runs.world import NO_RETURN
 from ..schedules.events import Event
 from ..schedules.writing import plot
 from ..search.exhaustive import Progress
 from ..search.found import Found
-from ..search.hunt import seek
+from ..search.judge import DEEP, Judge
 from ..search.random_runs import stories
-from ..search.stopping import LOOP, Tally
+from ..search.stopping import LOOP, STUCK, Tally
+from ..search.swarm import more_replicas
 from ..types import Family, find
 from .hints import folded, hints
 from .panel import Result, paragraphs
@@ -115,7 +118,7 @@ class Workshop:
     family: the name of a data type, such as "or_set".
     rule: a function that takes the place of the one method in which the versions of this data type differ; or a class
         of your own that has all the methods.
-    replicas, elements: the names that the search uses.
+    replicas, elements: the names that the search begins with.
     seconds: the time limit for each part of the search.
 
     For example, to test a rule that gives each added element a tag:
@@ -151,7 +154,7 @@ class Workshop:
                 if said := "" if isinstance(rule, type) else misfit(find(family), rule):
                     self.said.append(said)
                 else:
-                    self.judge(self.version(rule), replicas, elements, seconds)
+                    self.judge(self.version(rule), replicas or ("a", "b"), elements, seconds)
         except KeyboardInterrupt as error:
             busy = plot(blamed(error))
             why = f"The search was interrupted, so nothing else is known. It was trying: {busy}."
@@ -183,8 +186,17 @@ class Workshop:
         if any(case["actual"] == LATE for case in cases):
             seconds = min(seconds, 3)  # it does not end there either
         with meanwhile(self.said, "Now searching for a counterexample …") as progress:
-            found = seek(self.family, version, replicas, elements, seconds, progress, omit_advice=["intended"])
-        stopped = found.error and found.schedule is not None  # at a time limit there is no schedule
+            found = Judge(
+                self.family,
+                version,
+                "shows",
+                replicas,
+                elements,
+                seconds=seconds,
+                progress=progress,
+                omit_advice=["intended"],
+            ).verdict()
+        stopped = found.error and found.schedule is not None and found.error != STUCK
         if stopped and not found.line:  # our code failed, because of what the rule returned
             because = [f", after your function returned {short(one)}" for one in self.answered if one is not None]
             found = found._replace(error="".join([found.error, *because]))
@@ -195,29 +207,40 @@ class Workshop:
         right = found.schedule is None and not found.error and not failing
         self.mark = solved("rule" if family.knows(version) else self.family, now=right)
         if found.schedule is not None and family.knows(version):
-            self.hints = self.hints_for(version, found, elements)
+            self.hints = self.hints_for(
+                version, found, elements, other_names=not {*found.replicas} <= {*more_replicas(replicas, 5)}
+            )
         if found.error:
             return
         if found.schedule is None:
             self.said[-1] = f"✓ Solved. {found}" if right else f"{found} But it fails the test “{failing[0]}”."
             return
+        if found.law in STORAGE_LAWS or len(found.schedule) > STEPS:  # a player cannot show it
+            self.said.append("\n".join(found.steps))
+            self.said += [] if found.result in self.said else [found.result]
+            return
         beside = [] if family.telling else ["fixed"]
         name = "yours" if family.knows(version) else version.__name__
         versions = {name: version} | {other: other for other in beside}
-        player = Player(self.family, found.schedule, replicas, versions, end=True, graph="offered")
+        player = Player(self.family, found.schedule, found.replicas, versions, end=True, graph="offered")
         self.page, self.words = player.html(), player.words()
         if any(family.roles(event).get("timestamp") == 0 for event in found.schedule):
             self.said.append("(A phone whose clock was never set says time 0.)")
 
-    def hints_for(self, version: type, found: Found, elements: Sequence[str]) -> list[str]:
-        """Return the hints that fit the counterexample for a rule."""
+    def hints_for(
+        self, version: type, found: Found, elements: Sequence[str], *, other_names: bool = False
+    ) -> list[str]:
+        """Return the hints that fit the counterexample for a rule, which may need `other_names` than the usual."""
         family = find(self.family)
         long = next(stories(family, found.replicas, elements))
         wrong = found.error or faults(family, version, found.schedule or (), found.replicas)
+        needs = "other-names" if other_names else "many-steps" if len(found.schedule or ()) > DEEP else ""
         values = ""
         with suppress(Exception):  # a class may lack the rule, or return what cannot be printed
             values = repr(returned(family, getattr(version, family.rule), base=version))
-        return hints(self.family, wrong, lambda: faults(family, version, long, found.replicas), returned=values)
+        return hints(
+            self.family, wrong, lambda: faults(family, version, long, found.replicas), returned=values, needs=needs
+        )
 
     def _repr_mimebundle_(self, **_: Any) -> dict[str, str]:
         page = paragraphs(self.said) + folded(self.hints) + Markup(self.page) + self.mark

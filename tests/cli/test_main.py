@@ -105,7 +105,11 @@ def test_check_json_has_the_form_of_the_records(cli, family):
 
 def test_homework_is_marked_part_by_part(cli):
     status, out, _ = cli("check", "or_set", "homework.py:Right")
-    assert status == 0 and [line[0] for line in out.splitlines()] == ["✓"] * 3 and says(out, "✓ 40 of 40")
+    assert (
+        status == 0
+        and [line[0] for line in out.splitlines() if line[0] != " "] == ["✓"] * 3
+        and says(out, "✓ 40 of 40")
+    )
     status, out, _ = cli("check", "or_set", "homework.py:Wrong")
     assert status == 1 and "✗ 3 of 5" in out
     assert "a adds x; b merges a's copy; a removes x; b merges a's copy" in out

@@ -85,6 +85,7 @@ def test_marks_rank_mistakes_as_a_teacher_would(marked):
     totals = [total(marked, f"{name}.py") for name in [*order.split(), "outline"]]
     assert totals == sorted(set(totals), reverse=True) and (totals[0], totals[-1]) == (100, 0)
     assert total(marked, "two_phase.py") < total(marked, "comes_back.py") < 100
+    assert total(marked, "comes_back.py") <= total(marked, "merge_appends.py") < 100
     assert total(marked, f"{BO}/homework.py") == total(marked, "tags_collide.py"), "it must not import Ana's tags"
 
 

@@ -22,7 +22,7 @@ import crdtviz
 from binder.shared.links import on_pages
 from crdtviz.cli.lab import lay_out
 from tests import FIGURES, README, REPOSITORY, mark
-from tests.tools import benchmark, mutants, visits
+from tests.tools import benchmark, faults, mutants, visits
 
 PROJECT = tomllib.loads((REPOSITORY / "pyproject.toml").read_text())["project"]
 RUNTIME, TEST = (PROJECT["optional-dependencies"][extra] for extra in ("pinned", "test"))
@@ -132,6 +132,7 @@ def test_the_top_level_holds_nothing_else():
     [
         (FIGURES, "bench", benchmark.TABLE),
         (FIGURES, "bench ARGS=site", visits.TABLE),
+        (FIGURES, "bench ARGS=faults", faults.TABLE),
         (FIGURES, "mutants", mutants.TABLE),
         (README, "bench", benchmark.HEADLINE),
     ],

@@ -9,7 +9,8 @@ import pytest
 
 from crdtviz.runs.trace import Trace
 from crdtviz.schedules.writing import plot
-from crdtviz.search.hunt import hunt, seek
+from crdtviz.search.hunt import hunt
+from crdtviz.search.verify import seek
 
 PUBLISHED = Path(sys.prefix, "published")  # `make` puts them there: their own pins do not go with ours
 if not PUBLISHED.exists():
@@ -86,5 +87,5 @@ def test_a_published_set_holds():
     start = time.process_time()
     found = seek("or_set", Nexus)
     assert time.process_time() - start < 20
-    assert found.schedule is None and found.most == 5 and "200" in found.note
+    assert found.schedule is None and found.most == 5 and "random" in found.note
     assert hunt("or_set", Nexus, "agrees").schedule is None

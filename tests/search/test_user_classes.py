@@ -15,8 +15,9 @@ from crdtviz.pictures.player import Player
 from crdtviz.runs.laws import knowledge
 from crdtviz.schedules.events import grammar
 from crdtviz.search.advice import MEANT
-from crdtviz.search.hunt import hunt, seek
+from crdtviz.search.hunt import hunt
 from crdtviz.search.loading import load
+from crdtviz.search.verify import seek
 from crdtviz.types import FAMILIES, find
 from crdtviz.widgets.workshop import Workshop
 from tests import says
@@ -94,7 +95,7 @@ def test_a_removal_may_arrive_before_what_it_removes():
                 super().rem(element, time)
 
     assert hunt("lww_element_set", Waits, max_events=4).schedule is None
-    assert len(seek("lww_element_set", Waits).schedule) == 2
+    assert len(seek("lww_element_set", Waits).schedule) <= 3
 
 
 @pytest.mark.parametrize(
@@ -104,7 +105,7 @@ def test_a_removal_may_arrive_before_what_it_removes():
         (type("Alone", (OR,), {"__init__": lambda self: None}), "1 … 3"),
         (OnTheClass, "OnTheClass … a adds x … b … self"),
         (MergesNothing, "MergesNothing … a adds x; b merges a's copy … b shows [] … ['x'] … self"),
-        (Remembers, "Remembers … random … self"),
+        (Remembers, "Remembers … `gone` … self"),
         (ByChance, "ByChance … random"),
     ],
 )
@@ -143,7 +144,7 @@ def test_an_interrupt_that_gets_lost_comes_again(short_limits):
             Slow()
             time.sleep(99)
 
-    assert says(hunt("or_set", Loses, seconds=0.2).error, "time limit … a removes x")
+    assert says(str(hunt("or_set", Loses, seconds=0.2)), "a removes x … time limit")
 
 
 class Hostile:

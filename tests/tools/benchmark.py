@@ -2,6 +2,7 @@
 
 python -m tests.tools.benchmark        # writes them into tests/README.md
 python -m tests.tools.benchmark class  # what a class of ten costs the machine that serves it
+python -m tests.tools.benchmark faults # only how many wrong classes each search finds
 python -m tests.tools.benchmark long   # whether anything piles up in long use
 python -m tests.tools.benchmark site   # what a visit of the web site costs
 """
@@ -39,7 +40,7 @@ from tests.browser.conftest import CHROMIUM, FLAGS
 from tests.browser.lab import Lab, LabPage
 from tests.notebooks.execute import NOTEBOOKS, client
 from tests.search.test_hunt import enumerated
-from tests.tools import long_use, visits
+from tests.tools import faults, long_use, visits
 from tests.tools.long_use import memory, opened, story
 
 TABLE = """
@@ -203,6 +204,7 @@ def main() -> None:
     write_figures("bench", table)
     write_figures("bench", HEADLINE.format(rounded[7], *rounded[5:7]), README)
     print(table)
+    faults.main()
 
 
 async def learner(path: Path, done: asyncio.Barrier) -> float:
@@ -240,4 +242,8 @@ def classroom(size: int = 10) -> None:
 
 
 if __name__ == "__main__":
-    sys.exit({"class": classroom, "long": long_use.main, "site": visits.main}.get(sys.argv[-1], main)())
+    sys.exit(
+        {"class": classroom, "faults": faults.main, "long": long_use.main, "site": visits.main}.get(
+            sys.argv[-1], main
+        )()
+    )

@@ -93,6 +93,8 @@ MISTAKES = {
         (lambda self, source: joined(self.adds, source), "without quotes"),
     ],
     "or_set": [
+        (lambda self, replica, element, counter: (replica[0], counter), "similar names"),
+        (lambda self, replica, element, counter: (replica, counter % 10), "why does it repeat"),
         (lambda self, replica, element, counter: counter, "on which phones"),
         (lambda self, replica, element, counter: (replica, element), "from one add to the next"),
         (lambda self, replica, element, counter: replica, "from one add to the next"),

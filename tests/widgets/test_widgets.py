@@ -53,7 +53,7 @@ def said(rule, family="lww_element_set", **more):
 def test_a_right_rule():
     workshop = Workshop("lww_element_set", right, *PEOPLE)
     tests, found = workshop.said
-    assert says(tests, "45 of 45") and says(found, "✓ … 5 steps … 200 longer")
+    assert says(tests, "45 of 45") and says(found, "✓ … 5 steps … longer random")
     assert workshop.page == ""
 
 
@@ -71,7 +71,7 @@ def test_the_most_common_rule_passes_all_tests_but_has_a_counterexample():
         (raises, "self.adds = self.adds + source.adds"),
         (raises, "ben merges ana's copy"),
         (leaves, "SystemExit: 1 … line"),
-        (prints, "200 longer … printed:\nhere … more lines"),
+        (prints, "longer random … printed:\nhere … more lines"),
         (lambda self: None, "1 … argument … 2"),
         ("merge", "Workshop('lww_element_set', merge)"),
     ],

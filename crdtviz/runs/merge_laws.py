@@ -1,0 +1,123 @@
+"""Name the law of merging that the states of a run violate, with the two results that should be equal.
+
+Only states of one run are combined: two runs may use the same tag for different updates. Our versions are compared by
+what they store. A user's class is compared only by what it shows, and a replica of it never merges its own state.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from contextlib import suppress
+from itertools import permutations
+from typing import Any, NamedTuple
+
+from ..base.copies import Freezer
+from .states import state_of
+from .trace import Trace
+from .verdicts import items
+from .world import view_of
+
+LAST_STEPS, MOST_PARTS = 15, 5  # how many steps are examined, and how many replicas and deltas are combined in each
+
+
+class Claim(NamedTuple):
+    """Two states that a law says are equal, each with the words that introduce it."""
+
+    violation: str
+    one: tuple[str, Any]
+    other: tuple[str, Any]
+
+
+def violated_law(trace: Trace) -> str:
+    """Return a sentence about a law that a run violates, and the fixed version keeps on the same steps; or ""."""
+    known = trace.family.knows(trace.version)
+    ours, fixed = Experiments(trace, known), Experiments(trace.twin, known)
+    steps = range(len(trace), 0, -1)[:LAST_STEPS]
+    for law in ("source_unchanged", "idempotent", "commutative", "inflationary", "associative"):
+        for k in steps:
+            with suppress(Exception):  # a class need not be able to run what is not in the schedule
+                for claim, reference in zip(getattr(ours, law)(k), getattr(fixed, law)(k)):
+                    if (text := ours.refute(claim)) and not fixed.refute(reference):
+                        return text
+    return ""
+
+
+class Experiments:
+    """Merges of copies of the states in a run. The method for each law yields what it claims about step k."""
+
+    def __init__(self, trace: Trace, known: bool) -> None:
+        self.trace, self.known, self.freezer = trace, known, Freezer()
+
+    def refute(self, claim: Claim) -> str:
+        """Return a sentence with the two results of a claim if they differ, or else ""."""
+        (first, one), (second, other), family = claim.one, claim.other, self.trace.family
+        if view_of(one) != view_of(other):
+            results = [f"shows {items(view_of(state))}" for state in (one, other)]
+        elif self.known and family.stores and state_of(one, family) != state_of(other, family):
+            results = [f"stores [{'; '.join(family.stores(state)) or 'nothing'}]" for state in (one, other)]
+        else:
+            return ""
+        return f"{claim.violation}: {first} {results[0]}, but {second} {results[1]}."
+
+    def merged(self, first: Any, *others: Any) -> Any:
+        """Return a copy of a state after it has merged copies of others."""
+        result = self.freezer.copy(first)
+        for other in others:
+            result.merge(self.freezer.copy(other))
+        return result
+
+    def merge_at(self, k: int) -> Iterator[tuple[str, Any, str, Any]]:
+        """If step k is a merge, yield the name and the state of its destination, then those of its source."""
+        event, worlds = self.trace.schedule[k - 1], self.trace.worlds
+        if event[0] == "merge" or self.trace.family.is_late(event):
+            source, destination = event[1:3]
+            sent = k - 1 if event[0] == "merge" else event[3]
+            yield destination, worlds[k - 1][destination], source, worlds[sent][source]
+
+    def source_unchanged(self, k: int) -> Iterator[Claim]:
+        for _, mine, source, theirs in self.merge_at(k):
+            afterwards = self.freezer.copy(theirs)
+            self.freezer.copy(mine).merge(afterwards)
+            violation = f"The merge in step {k} changes its source"
+            yield Claim(violation, (f"before it, {source}", theirs), (f"after it, {source}", afterwards))
+
+    def idempotent(self, k: int) -> Iterator[Claim]:
+        for me, mine, _, theirs in self.merge_at(k):
+            once = f"after step {k}, {me}", self.merged(mine, theirs)
+            twice = "after the same merge again, it", self.merged(mine, theirs, theirs)
+            yield Claim("The merge is not idempotent", once, twice)
+        if self.known:
+            _, me = self.trace.family.parties(self.trace.schedule[k - 1])
+            mine = self.trace.worlds[k][me]
+            doubled = "merged with itself, it", self.merged(mine, mine)
+            yield Claim("The merge is not idempotent", (f"after step {k}, {me}", mine), doubled)
+
+    def commutative(self, k: int) -> Iterator[Claim]:
+        for me, mine, source, theirs in self.merge_at(k):
+            forward = f"with the states of step {k}, {source} merged into {me}", self.merged(mine, theirs)
+            backward = f"{me} merged into {source}", self.merged(theirs, mine)
+            yield Claim("The merge is not commutative", forward, backward)
+
+    def inflationary(self, k: int) -> Iterator[Claim]:
+        kind, me, *_ = self.trace.schedule[k - 1]
+        others = [name for name in self.trace.replicas if name != me]
+        if self.trace.family.events[kind][0] != "replica" or not others:
+            return
+        empty, before, after = self.trace.worlds[0][others[0]], self.trace.worlds[k - 1][me], self.trace.worlds[k][me]
+        both = self.merged(empty, after, before)
+        if view_of(both) == view_of(self.merged(empty, before, after)):  # otherwise the merge is at fault
+            alone = f"a replica that merges {me}'s new state", self.merged(empty, after)
+            violation = f"The update in step {k} does not include the state before it"
+            yield Claim(violation, alone, ("one that also merges the old state", both))
+
+    def associative(self, k: int) -> Iterator[Claim]:
+        world = self.trace.worlds[k - 1]
+        parts = {name: world[name] for name in self.trace.replicas}
+        for key, delta in world.items():
+            if self.known and isinstance(key, tuple) and isinstance(delta, self.trace.family.base):
+                parts[f"{key[0]}'s change {key[1]}"] = state = self.freezer.copy(delta)
+                state.__class__ = self.trace.version  # our deltas are states without a rule
+        for (x, first), (y, second), (z, third) in permutations([*parts.items()][:MOST_PARTS], 3):
+            left = f"before step {k}, merge(merge({x}, {y}), {z})", self.merged(first, second, third)
+            right = f"merge({x}, merge({y}, {z}))", self.merged(first, self.merged(second, third))
+            yield Claim("The merge is not associative", left, right)

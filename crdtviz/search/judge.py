@@ -1,0 +1,295 @@
+"""The full search, which decides whether a class counts as right: for `seek`, `verify`, the Workshop and marks."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection, Iterator, Sequence
+from contextlib import suppress
+from functools import partial
+from math import inf
+from time import monotonic
+from typing import NamedTuple
+
+from ..base.limits import TooLong, at_most
+from ..base.words import amount, series, steps
+from ..runs.storage import STORAGE_LAWS
+from ..runs.trace import Trace
+from ..schedules.reading import check_replicas
+from ..types import Family, find
+from .advice import advised, shared_state
+from .exhaustive import Progress, shortest
+from .found import Found, explained, nothing_found
+from .hunt import bounds, check_law, check_seconds, hunt, takes_four, varied
+from .simplify import simplifications
+from .stopping import Tally, TooLarge, watched
+from .swarm import BurstRun, Names, PurgeRun, RandomRun, more_replicas, short_runs, varied_elements, varied_replicas
+from .trial import Case, Subject, failure
+from .user_classes import check_repeatable
+
+# Up to so many steps, every schedule is tried: with the given names; with two replicas and one element; with three
+# replicas and one element; and after a tombstone was made.
+SHORT, DEEP, WIDE, AFTER_REMOVAL = 5, 7, 5, 4
+# Random runs for a rule; a whole class gets twice as many.
+RUNS = {12: 120, 30: 100, 80: 20}  # by length
+BURSTS = {12: 16, 70: 6, 270: 1}  # by the number of adds or writes in a row
+PURGES = {10: 100}  # by the number of steps before the purge
+SITUATIONS = 5000  # after the first stage, schedules are not extended once they lead to more different situations
+SECONDS = 60  # for each stage, unless a limit is given
+REPEATED = 10  # short runs whose merges are repeated
+
+
+class Stage(NamedTuple):
+    """One part of the search: what it tries, in words, and the function that does it.
+
+    If that finds nothing, its result has a `note` only if it has tried less.
+    """
+
+    tries: str
+    search: Callable[[], Found]
+
+
+class Judge:
+    """A search in stages. Those with the shortest counterexamples come first.
+
+    law, replicas, elements, progress, omit_advice: as in `hunt`.
+    keep_replicas, keep_elements: whether only the given names may be used.
+    seconds: the time limit for each stage.
+    total: the time limit for all stages together.
+    """
+
+    def __init__(
+        self,
+        family: str | Family,
+        version: str | type,
+        law: str = "shows",
+        replicas: Sequence[str] = ("a", "b"),
+        elements: Sequence[str] = ("x", "y"),
+        *,
+        keep_replicas: bool = False,
+        keep_elements: bool = False,
+        seconds: float | None = None,
+        total: float | None = None,
+        progress: Progress = lambda *_: None,
+        omit_advice: Collection[str] = (),
+    ) -> None:
+        self.family = find(family)
+        self.version, self.law = self.family.version(version), law
+        self.subject = Subject(self.family, self.version, law)
+        self.replicas, self.elements = check_replicas(replicas), check_replicas(elements, "elements")
+        check_law(*self.subject)
+        for limit in (seconds, total):
+            if limit is not None:
+                check_seconds(limit)
+        self.three = self.replicas[:3] if keep_replicas else more_replicas(self.replicas, 3)
+        self.names = Names(
+            [self.replicas] if keep_replicas else varied_replicas(self.replicas),
+            [self.elements] if keep_elements else varied_elements(self.elements),
+        )
+        self.seconds, self.end = seconds or total or SECONDS, monotonic() + (total or inf)
+        self.progress, self.omit_advice = progress, omit_advice
+        self.arguments = 4 if takes_four(progress) else 3
+        self.nothing = nothing_found(*self.subject, self.replicas)
+        self.tally = Tally()  # `done` is about the first stage, and `tried` about all
+
+    def verdict(self) -> Found:
+        """Return the first find. Without one, `note` says what was tried, and `error` what could not be finished."""
+        finished: list[str] = []
+        unfinished: list[str] = []
+        reason = ""
+        for number, stage in enumerate(self.stages()):
+            if unfinished and monotonic() > self.end:
+                unfinished.append(stage.tries)
+                continue
+            try:
+                found = stage.search()
+            except KeyboardInterrupt as interrupt:
+                if number:
+                    self.tally.attach(interrupt)
+                raise
+            self.tally.reach(0 if number else found.most, self.tally.tried + found.tried)
+            if found.schedule is not None:
+                return found._replace(tried=self.tally.tried)
+            if found.error:
+                unfinished.append(stage.tries)
+                reason = reason or found.error
+            else:
+                finished.append(found.note or stage.tries)
+        notes = [f"Tried: {'; '.join(finished)}."] if finished else []
+        if self.family.purging:
+            notes.append(f"The search assumes that {self.family.purging.assumption}.")
+        if not unfinished and not self.family.knows(self.version):
+            notes.append(shared_state(self.family, self.version, self.replicas, self.elements))
+        error = f"{reason} Not finished: {'; '.join(unfinished)}." if unfinished else ""
+        note = " ".join(notes).strip()
+        return self.nothing._replace(most=self.tally.done, tried=self.tally.tried, error=error, note=note)
+
+    def stages(self) -> Iterator[Stage]:
+        """Yield the stages that apply to this data type and law."""
+        two, one, purging = self.replicas[:2], self.elements[:1], self.family.purging
+        yield self.exhaustive(self.law, self.replicas, self.elements, SHORT)
+        if len(self.three) > len(self.replicas):
+            wide = WIDE - 1 if purging else WIDE  # it has many kinds of events, and a stage of its own below
+            yield self.exhaustive(self.law, self.three, one, wide, "With three replicas, a schedule breaks it")
+        yield self.exhaustive(self.law, two, one, DEEP, "A longer schedule breaks it")
+        if self.law == "shows" and self.family.knows(self.version):
+            how = "Every screen is right in the short schedules. But there is a mistake that no screen shows,"
+            hidden = self.exhaustive("own", two, one, DEEP, how)
+            yield hidden._replace(tries="the same for mistakes that no screen shows")
+        if purging:
+            yield self.shrinking(f"all ways to go on for {AFTER_REMOVAL} steps after a removal", self.after_removal)
+        # before the long runs, in which a state that doubles with each merge would fill the memory
+        yield self.shrinking("whether repeated merges make a state grow", self.repeated_merges)
+        yield self.shrinking(self.describe_runs(), self.random_runs)
+        if purging and self.law == "shows" and self.names.elements[1:]:
+            yield self.shrinking("whether purges free memory", self.repeated_purges)
+
+    def time_limit(self) -> float:
+        """Return the seconds for a stage that begins now."""
+        return max(min(self.seconds, self.end - monotonic()), 0.001)
+
+    def exhaustive(self, law: str, replicas: Sequence[str], elements: Sequence[str], most: int, how: str = "") -> Stage:
+        """Return a stage that is a hunt. All but the first have a `how`, which introduces their find."""
+        reached = most
+
+        def tries() -> str:
+            return f"all schedules of up to {reached} steps with {bounds(self.family, replicas, elements)}"
+
+        def tell(length: int, done: int, total: int, tried: int) -> None:
+            nonlocal reached
+            if how and total > SITUATIONS:
+                reached = length - 1
+                raise TooLarge  # without a message, so the result has no error
+            self.tell(length, done, total, tried)
+
+        def search() -> Found:
+            limits = replicas, elements, most, self.time_limit()
+            found = hunt(self.family, self.version, law, *limits, tell, omit_advice=self.omit_advice)
+            if found.schedule is None:
+                return found._replace(note=tries() if reached < most else "")
+            if not how:
+                return found
+            retold = varied(self.family, self.version, found, self.elements)._replace(how=how)
+            return retold if retold.schedule == found.schedule else self.advised(retold)
+
+        return Stage(tries(), search)
+
+    def shrinking(self, tries: str, search: Callable[[], Found]) -> Stage:
+        """Return a stage whose search returns only a schedule, its replicas and the law. The stage explains it."""
+
+        def explaining() -> Found:
+            start = self.nothing._replace(replicas=self.three)
+            found = watched(self.family, self.version, search, start, self.time_limit())
+            if found.schedule is None or found.error:
+                return found
+            if found.law != "frees":  # with fewer confirmations, a careful class would be right to wait
+                with suppress(TooLong), at_most(self.time_limit()):  # a long counterexample is better than none
+                    for simpler in self.simpler(found):
+                        found = simpler
+            return self.advised(watched(self.family, self.version, partial(self.replayed, found), found, self.seconds))
+
+        return Stage(tries, explaining)
+
+    def simpler(self, found: Found) -> Iterator[Found]:
+        """Yield simpler and simpler finds. For a rule, the last ones end where it violates the invariant."""
+        case = first = Case(found.schedule or (), found.replicas)
+        for case in simplifications(self.family, first, self.names, partial(self.fails, found.law)):
+            yield self.find(case, found.law, found.how)
+        if found.law == "shows" and self.family.knows(self.version) and self.fails("own", case):
+            how = f"A screen can be wrong after {steps(case.schedule)}. The mistake that leads to it happens"
+            for simpler in self.simpler(self.find(case, "own", how)):
+                if len(simpler.schedule or ()) < len(case.schedule):
+                    yield simpler
+
+    def fails(self, law: str, case: Case) -> bool:
+        """Return whether a case is a counterexample to a law."""
+        if law not in STORAGE_LAWS:
+            return bool(failure(self.subject._replace(law=law), case))
+        with suppress(Exception):  # an event depends on one that was removed
+            return Trace(self.family, self.version, *case).fails(law)
+        return False
+
+    def replayed(self, found: Found) -> Found:
+        """Run a find as its regression test will, and describe it. Raises what the class raises."""
+        trace, law = Trace(self.family, self.version, found.schedule, found.replicas), found.law
+        if not trace.fails(law):
+            law = "isolated"  # a trial differs from a Trace only in that it makes no copies
+        elif law == "shows" and not trace.wrong(len(trace)):
+            first = next(k for k in range(len(trace)) if trace.wrong(k))
+            trace = Trace(self.family, self.version, trace.schedule[:first], trace.replicas)
+        if law not in ("repeats", "frees"):  # these have run thousands of events already
+            check_repeatable(
+                self.family, self.version, trace.replicas, trace.schedule, law, self.elements, passed_first=False
+            )
+        return explained(found._replace(schedule=tuple(trace.schedule), law=law), trace)
+
+    def advised(self, found: Found) -> Found:
+        return advised(found, self.family, self.version, self.names, self.seconds, self.omit_advice)
+
+    def find(self, case: Case, law: str, how: str) -> Found:
+        return self.nothing._replace(
+            schedule=case.schedule, most=self.tally.done, replicas=case.replicas, law=law, how=how
+        )
+
+    def tell(self, length: int, done: int, total: int, tried: int) -> None:
+        self.progress(*(length, done, total, tried)[: self.arguments])
+
+    # The searches that are no hunts
+
+    def after_removal(self) -> Found:
+        assert self.family.purging
+        start = self.family.purging.opening(self.three, self.elements[0])
+        path, tried = shortest(*self.subject, self.three, self.elements[:1], AFTER_REMOVAL, self.tell, start=start)
+        self.tally.tried += tried
+        if path is None:
+            return self.nothing
+        return self.find(Case(path, self.three), self.law, "A longer schedule breaks it")
+
+    def repeated_merges(self) -> Found:
+        for trial in short_runs(self.subject, Names([self.three], [self.elements]), REPEATED):
+            self.tally.tried += 1
+            if trial.failed:
+                continue  # the random runs report that
+            ends = {event[0]: k for k, event in enumerate(trial.schedule, 1) if event[0] in ("merge", "delta")}
+            for k in ends.values():
+                if self.fails("repeats", case := Case(trial.case.schedule[:k], self.three)):
+                    return self.find(case, "repeats", "The screens are right, but the state grows without end")
+        return self.nothing
+
+    def repeated_purges(self) -> Found:
+        assert self.family.purging
+        for replicas in dict.fromkeys([self.three[:2], self.three]):
+            for schedule in self.family.purging.rounds(replicas, self.elements[0]):
+                self.tally.tried += 1
+                if self.fails("frees", case := Case(tuple(schedule), replicas)):
+                    return self.find(case, "frees", "The screens are right, but memory is not freed")
+        return self.nothing
+
+    def runs(self) -> list[tuple[type[RandomRun], int]]:
+        """List the kind and the length of each random run, the shortest first."""
+        times = 1 if self.family.knows(self.version) else 2
+        runs: list[tuple[type[RandomRun], int]] = []
+        for kind, numbers in ((RandomRun, RUNS), (PurgeRun, PURGES if self.family.purging else {}), (BurstRun, BURSTS)):
+            for length, number in numbers.items():
+                # the fixed version of a project goes through the whole history for each view
+                if not self.family.bounded or length < 50:
+                    runs += [(kind, length)] * number * times
+        return runs
+
+    def describe_runs(self) -> str:
+        features = [f"up to {amount(max(map(len, self.names.replicas)), 'replica')}"]
+        if len(self.three) > 1:
+            features.append("late states")
+        if self.names.replicas[1:] or self.names.elements[1:]:
+            features.append("similar names")
+        if any("timestamp" in roles for roles in self.family.events.values()):
+            features.append("large times")
+        return f"{len(self.runs())} longer random schedules with {series(features)}"
+
+    def random_runs(self) -> Found:
+        runs = self.runs()
+        for seed, (kind, length) in enumerate(runs):
+            self.tell(length, seed, len(runs), self.tally.tried)
+            self.tally.tried += 1
+            trial = kind(self.subject, self.names, seed).run(length)
+            if trial.failed:
+                return self.find(trial.case, self.law, "A random schedule, reduced to the steps it needs, breaks it")
+        return self.nothing

@@ -1,0 +1,122 @@
+"""Make a failing random run easy to follow: fewer events and replicas, plain names, small times."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from itertools import count, islice, product
+from typing import Any
+
+from ..base.words import series
+from ..runs.possible import COLOURS
+from ..schedules.events import REPLICA_ROLES, keyed
+from ..types import Family
+from .shrink import endless, reductions
+from .swarm import Names
+from .trial import Case
+
+EVENTS = 100_000  # about so many are played in one round of shrinking
+Fails = Callable[[Case], object]
+
+
+def simplifications(family: Family, case: Case, names: Names, fails: Fails) -> Iterator[Case]:
+    """Yield simpler and simpler cases that still fail. The caller can stop at any time."""
+
+    def still(schedule: Sequence) -> bool:
+        return bool(fails(case._replace(schedule=tuple(schedule))))
+
+    for _ in range(2):  # with fewer names and late states, more events can go
+        for schedule in reductions(case.schedule, family, still, EVENTS // (len(case.schedule) + 1)):
+            case = case._replace(schedule=tuple(schedule))
+            yield case
+        for change in (on_time, fewer_replicas, fewer_elements):
+            while simpler := next(filter(fails, change(family, case)), None):
+                case = simpler
+                yield case
+    for rename in (plain_replicas, plain_elements, plain_times):
+        if fails(simpler := rename(family, case, names)):
+            case = simpler
+            yield case
+
+
+def circumstances(family: Family, case: Case, names: Names, fails: Fails) -> Iterator[str]:
+    """Yield a sentence for each kind of unusual argument without which a case does not fail."""
+    plain = plain_replicas(family, case, names)
+    if not {*case.replicas} <= {*names.replicas[0]} and not fails(plain):
+        yield f"The names matter: these steps fail with {series(case.replicas)}, but not with {series(plain.replicas)}."
+    usual = {*islice(endless(names.elements[0]), len(case.schedule)), *names.elements[0], *COLOURS}
+    used = {*arguments(family, case, "element"), *arguments(family, case, "value")}
+    if not used <= usual and not fails(plain_elements(family, case, names)):
+        yield f"The spelling matters: with plain names such as {names.elements[0][0]}, these steps do not fail."
+    if not fails(plain_times(family, case, names)):
+        yield "The exact times matter: with times in the same order, but counted from 1, these steps do not fail."
+
+
+def on_time(family: Family, case: Case) -> Iterator[Case]:
+    """Yield the case with an ordinary merge in place of one late state."""
+    for place, event in enumerate(case.schedule):
+        if family.is_late(event):
+            yield case._replace(schedule=(*case.schedule[:place], ("merge", *event[1:3]), *case.schedule[place + 1 :]))
+
+
+def fewer_replicas(family: Family, case: Case) -> Iterator[Case]:
+    """Yield the case without one of three or more replicas; another one takes over its events."""
+    if len(case.replicas) < 3:
+        return
+    for name in reversed(case.replicas):
+        others = tuple(other for other in case.replicas if other != name)
+        for other in others:
+            yield replaced(family, case, "replica", {name: other})._replace(replicas=others)
+
+
+def fewer_elements(family: Family, case: Case) -> Iterator[Case]:
+    """Yield the case with one of its last elements replaced by one of the first two, if it has more than two."""
+    elements = arguments(family, case, "element")
+    if "write" in family.events:
+        return  # different values are easier to follow
+    for late, early in product(elements[2:][-5:], elements[:2]):
+        yield replaced(family, case, "element", {late: early})
+
+
+def plain_replicas(family: Family, case: Case, names: Names) -> Case:
+    """Return the case with the first plain names, in the same alphabetical order, because that may decide a tie."""
+    plain = tuple(names.replicas[0][: len(case.replicas)])
+    return replaced(family, case, "replica", zip(sorted(case.replicas), sorted(plain)))._replace(replicas=plain)
+
+
+def plain_elements(family: Family, case: Case, names: Names) -> Case:
+    """Return the case with plain elements and values."""
+    for sort, plain in (("element", names.elements[0]), ("value", COLOURS)):
+        case = replaced(family, case, sort, zip(arguments(family, case, sort), endless(plain)))
+    return case
+
+
+def plain_times(family: Family, case: Case, names: Names) -> Case:
+    """Return the case with the times 1, 2, … in the same order."""
+    return replaced(family, case, "timestamp", zip(sorted(arguments(family, case, "timestamp")), count(1)))
+
+
+def sorts(roles: Sequence[str]) -> Iterator[str]:
+    """Yield what each part of an event with these roles is: "kind", "replica", "element", "value" (in a map), …"""
+    yield "kind"
+    for role in roles:
+        if role in REPLICA_ROLES:
+            yield "replica"
+        elif role.endswith("element") or (role == "value" and not keyed(roles)):
+            yield "element"
+        else:
+            yield role
+
+
+def arguments(family: Family, case: Case, sort: str) -> list:
+    """List the different arguments of a sort, in order of appearance."""
+    parts = (pair for event in case.schedule for pair in zip(event, sorts(family.events[event[0]])))
+    return [*dict.fromkeys(part for part, its_sort in parts if its_sort == sort)]
+
+
+def replaced(family: Family, case: Case, sort: str, changes: Iterable[Any]) -> Case:
+    """Return the case with other arguments of a sort. `changes` is a table or pairs, from old to new."""
+    new, schedule = dict(changes), []
+    for event in case.schedule:
+        parts = zip(event, sorts(family.events[event[0]]))
+        schedule.append(tuple(new.get(part, part) if its_sort == sort else part for part, its_sort in parts))
+    return case._replace(schedule=tuple(schedule))

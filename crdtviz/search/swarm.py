@@ -1,0 +1,219 @@
+"""Random runs that differ in kind, not only in their events (swarm testing: Groce and others, ISSTA 2012).
+
+Each run draws its own names and clock, which kinds of events are frequent or absent, and which replicas are busy. A
+uniform choice would seldom let one replica count to ten, or another stay silent. The same seed gives the same run.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from itertools import accumulate, islice, pairwise, permutations
+from random import Random
+from string import punctuation
+from typing import Any, NamedTuple
+
+from ..runs.possible import COLOURS
+from ..schedules.events import REPLICA_ROLES, Event, keyed
+from ..types.roles import candidates
+from .shrink import endless
+from .trial import Subject, Trial
+
+ELEMENTS = (
+    ("tea", "tea pot", "pot"),
+    ("0", "9", "10", "010"),
+    ("Tea", "tea", "tea ", "thé"),
+    ("a", "a:1", "a,b", "a|b", "a-1", f"a{punctuation}%20z"),
+    ("-a", "茶🍵", f"{'long ' * 14}1", f"{'long ' * 14}2"),
+    tuple("abcdefghijklmnopqrstuvwxyz"),
+)
+VALUES = "0", "None", "a:1"  # of a map, besides colours
+CLOCKS = (  # the first time, and the step to the next
+    (0, 1),
+    (0, 1),
+    (5, 1),
+    (2**31 - 5, 1),
+    (2**32 - 5, 1),
+    (1_700_000_000, 1_000_000),  # seconds, many days apart
+    (1_700_000_000 * 10**3, 1),
+    (1_700_000_000 * 10**9, 1),
+    (1_700_000_000 * 10**9, 10**15),
+)
+FREQUENCIES = 0, 1, 1, 4  # of a kind of event
+ATTEMPTS = 4  # to draw an event that can happen, for each step of a run
+
+
+class Names(NamedTuple):
+    """The names that runs choose from. The first of each are the plain ones, in which a find is told if possible."""
+
+    replicas: Sequence[Sequence[str]]
+    elements: Sequence[Sequence[str]]
+
+
+def more_replicas(given: Sequence[str], number: int) -> tuple[str, ...]:
+    """Return so many names: the given ones first, then others in their style."""
+    others = "abcde" if len(given[0]) == 1 else ("eva", "ben", "ana", "tim", "zoe")
+    return tuple(dict.fromkeys([*given, *others]))[:number]
+
+
+def varied_replicas(given: Sequence[str]) -> list[Sequence[str]]:
+    """Return groups of two to five replicas; in some, names share their beginning or end, or are not in order."""
+    a, b, c, d, e = more_replicas(given, 5)
+    alike = [(a, f"{a}1"), (a, f"1{a}"), (f"{a}-9", f"{a}-10", f"{a}-01"), (f"{b}A", f"{b}a")]
+    return [(a, b, c, d, e), (a, b), (a, b, c), (c, a, b), (b, d, c, a), *alike]
+
+
+def varied_elements(given: Sequence[str]) -> list[Sequence[str]]:
+    """Return groups of elements: few, so that much repeats; many; and some that are easily confused or split."""
+    return [given, given[:1], given[:1], given[:2], *ELEMENTS]
+
+
+class RandomRun:
+    """The choices for one run."""
+
+    def __init__(self, subject: Subject, names: Names, seed: int, copies: bool = False) -> None:
+        self.family, self.chance = subject.family, Random(seed)
+        self.replicas = names.replicas[seed % len(names.replicas)]  # in turn, so that a few runs try all
+        self.elements = self.chance.choice(names.elements)
+        self.clock = self.chance.choice(CLOCKS)
+        self.values: Sequence[str] = COLOURS
+        self.new_elements = iter(self.elements)
+        self.invents = len(names.elements) > 1  # otherwise, the class may know only the given elements
+        if self.invents:
+            self.values, self.new_elements = (*COLOURS[:4], *VALUES), endless(self.elements)
+        self.kinds = [*dict.fromkeys([*self.family.events, "deliver"])]
+        self.trial = Trial(subject, self.replicas, copies=copies)
+
+    def run(self, length: int) -> Trial:
+        """Play about `length` events, until the first failure."""
+        for event in () if self.trial.failed else self.events(length):
+            if self.trial.allows(event):
+                self.trial.play(event)
+            if self.trial.failed:
+                break
+        return self.trial
+
+    def events(self, length: int) -> Iterator[Event]:
+        """Yield the events to try: often some that all receive, then one to three phases, each with its own mix."""
+        if self.chance.random() < 0.5:
+            yield from self.common_start()
+        yield from self.phases(length)
+
+    def common_start(self) -> Iterator[Event]:
+        for _ in range(self.chance.randint(1, 3)):
+            yield from self.draw(self.kinds[0], self.replicas)
+        yield from self.exchange()
+
+    def phases(self, length: int) -> Iterator[Event]:
+        number = self.chance.choice((1, 2, 3))
+        for _ in range(number):
+            yield from self.phase(length // number)
+        yield from self.exchange()
+
+    def exchange(self) -> Iterator[Event]:
+        """Yield merges that bring every update to every replica."""
+        for pair in pairwise([*self.replicas, *self.replicas[:-1]]):
+            yield "merge", *pair
+
+    def phase(self, length: int) -> Iterator[Event]:
+        """Yield events until the run is longer by `length`."""
+        chance, trial, end = self.chance, self.trial, len(self.trial.schedule) + length
+        frequency = {kind: self.frequency(kind) for kind in self.kinds}
+        busy = [name for name in self.replicas for _ in range(chance.choice((1, 1, 6)))]
+        weights = [*accumulate(frequency.values())]
+        for _ in range(ATTEMPTS * length):
+            if frequency["deliver"] and chance.random() < 0.15:
+                trial.send(chance.choice(busy))
+            if trial.failed or len(trial.schedule) >= end:
+                return
+            (kind,) = chance.choices(self.kinds, cum_weights=weights)
+            yield from self.draw(kind, busy)
+
+    def frequency(self, kind: str) -> float:
+        """Draw how often a kind of event happens in a phase."""
+        drawn = self.chance.choice(FREQUENCIES)
+        if {"leaver", "outsider"} & {*self.family.events[kind]}:
+            return drawn / 10  # once is enough
+        if kind in (self.kinds[0], "delta" if "delta" in self.kinds else "merge"):
+            return drawn + 0.5  # without these, nothing happens
+        return drawn
+
+    def draw(self, kind: str, busy: Sequence[str]) -> Iterator[Event]:
+        """Yield one event of a kind, unless there is no argument for one of its roles."""
+        roles, sent = self.family.events[kind], self.trial.network.sent
+        chosen: dict[str, Any] = {}
+        if "step sent" in roles:
+            if not sent:
+                return
+            chosen["source"], chosen["step sent"] = self.chance.choice([*sent])
+        for role in roles:
+            if role not in chosen:
+                if not (pool := self.pool(kind, role, chosen, busy)):
+                    return
+                chosen[role] = self.chance.choice(pool)
+        yield kind, *(chosen[role] for role in roles)
+
+    def pool(self, kind: str, role: str, chosen: dict[str, Any], busy: Sequence[str]) -> Sequence:
+        """Return the arguments to draw from for a role, after some were `chosen`."""
+        trial = self.trial
+        if role in REPLICA_ROLES:
+            return [name for name in busy if name != chosen.get("source")]
+        if role == "timestamp":  # it mostly goes forward, but also stands still and goes back
+            (start, step), k = self.clock, len(trial.schedule)
+            return [start + step * ticks for ticks in (k, k, k // 4, k // 4, self.chance.randint(0, k))]
+        if role == "new element":
+            return [*islice(self.new_elements, 1)]
+        if role == "seen element":
+            return trial.right[chosen["replica"]]
+        if role == "value" and keyed(self.family.events[kind]):
+            return self.values
+        if role in ("element", "value"):
+            return self.elements
+        if role == "number":
+            return [key[1] for key in trial.model if isinstance(key, tuple) and key[0] == chosen["source"]]
+        return candidates(trial.model, self.elements, ())[role]
+
+
+class BurstRun(RandomRun):
+    """A run in which one replica makes many changes in a row, so that its counters, logs and windows overflow."""
+
+    def events(self, length: int) -> Iterator[Event]:
+        first, usual = self.replicas[:1], self.elements
+        different = self.invents and length < 100 and self.chance.random() < 0.5  # more would make every view slow
+        removes = "rem" in self.kinds and (not different or self.chance.random() < 0.5)
+        yield from self.phase(8)
+        self.trial.send(first[0])
+        for element in islice(endless(usual), length):
+            self.elements = [element] if different else usual
+            yield from self.draw(self.kinds[0], first)
+            if removes:
+                yield from self.draw("rem", first)
+        self.elements = usual
+        for name in self.replicas:
+            yield from self.draw(self.kinds[0], [name])
+        for _ in range(12 if "delta" in self.kinds else 0):  # far out of order, before a merge fills the gaps
+            yield from self.draw("delta", self.replicas[:2])
+        yield from self.phases(18)
+
+
+class PurgeRun(RandomRun):
+    """A run in which one member misses some removals, the others purge, and then they merge its state."""
+
+    def events(self, length: int) -> Iterator[Event]:
+        chance = self.chance
+        behind, *others = chance.sample(self.replicas, len(self.replicas))
+        yield from self.common_start()
+        for kind in ["rem", *chance.choices(("rem", "merge", "add"), (4, 4, 1), k=chance.randrange(length))]:
+            yield from self.draw(kind, others if chance.random() < 0.9 else self.replicas)
+        silence = chance.choice((0, 0.3))
+        yield from (("ack", *pair) for pair in permutations(self.replicas, 2) if chance.random() >= silence)
+        for kind in chance.choices(("depart", "observe", "merge", "rem"), k=chance.randrange(3)):
+            yield from self.draw(kind, others)
+        for name in others:
+            yield "purge", name
+            yield "merge", behind, name
+
+
+def short_runs(subject: Subject, names: Names, number: int) -> Iterator[Trial]:
+    """Yield trials that are safe with any class: too short for a state to become huge, and without shared memory."""
+    for seed in range(number):
+        yield RandomRun(subject, names, seed, copies=True).run(10)

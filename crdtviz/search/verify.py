@@ -1,0 +1,87 @@
+"""The full search as public functions: `seek` returns its result, and `verify` asserts that nothing was found."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Sequence
+
+from ..base.aliases import formerly
+from ..base.errors import ScheduleError
+from ..schedules.reading import check_replicas
+from ..types import Family
+from .exhaustive import Progress
+from .found import Found
+from .judge import Judge
+
+
+@formerly(names="replicas")
+def seek(
+    family: str | Family,
+    version: str | type,
+    replicas: Sequence[str] = (),
+    elements: Sequence[str] = ("x", "y"),
+    seconds: float = 60,
+    progress: Progress = lambda *_: None,
+    *,
+    law: str = "shows",
+    omit_advice: Collection[str] = (),
+) -> Found:
+    """Search for a counterexample: in all short schedules of two and three replicas, then in varied random ones.
+
+    replicas, elements: if you name some, no others are used. By default, the search varies their number and spelling.
+    seconds: the time limit for each stage of the search.
+    law, progress, omit_advice: as in `hunt`.
+
+    Without a find, `note` says what was tried, and `error` which stages reached a limit. Besides `law`, a find can be
+    about an invariant or about how data is stored; its own `law` says which (see `Trace.fails`).
+    """
+    return Judge(
+        family,
+        version,
+        law,
+        replicas or ("a", "b"),
+        elements,
+        keep_replicas=bool(replicas),
+        keep_elements=check_replicas(elements, "elements") != ("x", "y"),
+        seconds=seconds,
+        progress=progress,
+        omit_advice=omit_advice,
+    ).verdict()
+
+
+def verify(
+    family: str | Family,
+    cls: str | type,
+    *,
+    law: str = "shows",
+    replicas: Sequence[str] = (),
+    elements: Sequence[str] = (),
+    seconds: float | None = None,
+) -> Found:
+    """Assert that the search of `seek` runs to its end and finds nothing. The result says what was tried.
+
+    law, replicas, elements: as in `seek`.
+    seconds: the time limit for the whole search. By default, each stage may take a minute.
+
+    Raises AssertionError for a counterexample, with its steps and a regression test; for a search that reached a limit;
+    and for a class that cannot be tested. Raises ScheduleError for invalid arguments.
+    """
+    __tracebackhide__ = True  # pytest then shows the user's line
+    judge = Judge(
+        family,
+        cls,
+        law,
+        replicas or ("a", "b"),
+        elements or ("x", "y"),
+        keep_replicas=bool(replicas),
+        keep_elements=bool(elements),
+        total=seconds,
+    )
+    try:
+        found = judge.verdict()
+    except ScheduleError as error:
+        raise AssertionError(str(error)) from None
+    if found.schedule is not None:
+        raise AssertionError(found.as_test())
+    if found.error:
+        raise AssertionError(f"{found.error} {found.note}".strip())
+    return found

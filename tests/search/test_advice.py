@@ -1,0 +1,82 @@
+"""What is said about a counterexample: the law that it violates, and advice whose cause was confirmed."""
+
+import time
+
+import pytest
+
+from crdtviz import FAMILIES, ScheduleError, Trace, hunt
+from crdtviz.runs.merge_laws import violated_law
+from tests import says
+from tests.search.corpus import example
+
+
+@pytest.mark.parametrize(
+    ("tested", "schedule", "said"),
+    [
+        (("lww_element_set", "broken"), "add a x 1; rem a x 2; merge a b", "commutative … shows x … shows nothing"),
+        (("lww_element_set", "attempt"), "rem a x 2; merge b a", "changes its source … nothing … x removed"),
+        (("or_set", "broken"), "add a x; rem a x; merge a b; add b y", "idempotent … shows y … shows nothing"),
+        (("mv_register", "attempt"), "write a x; merge a b; write b y", "step 3 … not include … y … x and y"),
+        (("causal_context", "broken"), "add a x; add a y; delta a b 2", "associative … x and y … shows y"),
+        (example("wrong_mv_twice"), "write a x; merge a b", "idempotent … shows x, … x and x"),
+        (example("more_sets:DrainsSource"), "add a x; rem a x; merge a b", "changes its source … nothing … x"),
+        (example("more_sets:TrustsSender"), "add a x; merge a b; deliver a b 0", "commutative … nothing … x"),
+    ],
+)
+def test_a_violated_law_is_named_with_both_results(tested, schedule, said):
+    assert says(violated_law(Trace(*tested, schedule, ["a", "b"])), said)
+
+
+@pytest.mark.parametrize("name", ["more_sets:Doubles", "wrong_or_two_phase", "right_or_lock"])
+def test_nothing_is_claimed_that_the_views_of_a_class_do_not_show(name):
+    schedule = "add a x; merge a b; rem b x; add c x; merge b c; merge b c; add b x"
+    assert violated_law(Trace(*example(name), schedule, ["a", "b", "c"])) == ""
+
+
+def test_a_safe_purge_is_not_called_a_violation():
+    schedule = "add a x; rem a x; merge a b; ack b a; purge a"
+    assert violated_law(Trace("tombstone_gc", "broken", schedule, ["a", "b"])) == ""
+
+
+@pytest.mark.parametrize("name", ["right_cc_paper", "more_maps:Textbook", "more_maps:DictView"])
+def test_a_class_with_other_semantics_is_told_their_name(name):
+    family, version = example(name)
+    assert family in hunt(family.partition(":")[0], version).note
+
+
+@pytest.mark.parametrize("law", ["shows", "agrees"])
+def test_semantics_that_fit_only_one_schedule_are_not_suggested(law):
+    found = hunt("lww_map", example("more_maps:BlindLocalSet")[1], law)
+    assert found.schedule and not any(word in found.note for word in ("lww_map:", "client id", "agrees"))
+
+
+def test_a_class_that_ignores_time_0_is_told_about_times():
+    note = hunt(*example("more_zero:ZeroDefault")).note
+    assert "times" in note and "store it" not in note
+
+
+def test_an_event_at_all_replicas_is_no_shared_data():
+    assert "share" not in hunt(*example("right_gc_plain"), max_events=1).note
+
+
+def test_a_shared_class_attribute_is_named_every_time_and_keeps_its_content():
+    family, version = example("wrong_or_class_dead")
+    for _ in range(2):
+        with pytest.raises(ScheduleError, match="class attribute `dead`"):
+            hunt(family, version)
+    assert version.dead
+
+
+def test_a_clock_that_decides_nothing_is_not_blamed():
+    class Logs(FAMILIES["lww_element_set"].versions["broken"]):
+        def add(self, element, timestamp):
+            time.time()
+            super().add(element, timestamp)
+
+    found = hunt("lww_element_set", Logs)
+    assert found.schedule and "clock" not in found.note
+
+
+def test_a_vector_with_a_place_for_each_member_survives_a_reset():
+    trace = Trace(*example("more_sets:ListVector"), "add a x; merge a b; reset a; add a y; merge a b", ["a", "b"])
+    assert trace.views(5) == [["y"], ["x", "y"]]

@@ -1,0 +1,162 @@
+"""The full search: what it finds, what it accepts, and that it says what it did not finish."""
+
+import json
+import time
+from collections import deque
+
+import pytest
+
+from crdtviz import FAMILIES, ScheduleError, Trace, Workshop, hunt, marks, seek, verify
+from crdtviz.cli.entry import main
+from crdtviz.search.judge import Judge
+from tests import says
+from tests.search.corpus import FOLDER, example
+
+OR, GC = FAMILIES["or_set"].fixed, FAMILIES["tombstone_gc"].fixed
+
+
+class Loops(OR):
+    def rem(self, element):
+        while True:
+            pass
+
+
+class Slow(OR):
+    def merge(self, source):
+        time.sleep(0.02)
+        super().merge(source)
+
+
+def test_an_infinite_loop_is_a_counterexample_whose_test_ends(short_limits):
+    found = hunt("or_set", Loops, seconds=0.3)
+    assert found.schedule == (("add", "a", "x"), ("rem", "a", "x")) and "seconds=" in found.as_test()
+    with pytest.raises(TimeoutError, match="step 2"):
+        Trace("or_set", Loops, found.schedule, found.replicas, seconds=0.1)
+    with pytest.raises(AssertionError, match="infinite loop"):
+        verify("or_set", Loops, seconds=0.3)
+
+
+def test_an_unfinished_search_is_no_pass_and_keeps_its_time_limit(capsys):
+    began = time.monotonic()
+    with pytest.raises(AssertionError, match="time limit"):
+        verify("or_set", Slow, seconds=0.3)
+    assert main(["hunt", "or_set", f"{__name__}:Slow", "--seconds", "1", "--json"]) == 0
+    found = json.loads(capsys.readouterr().out)
+    assert found["schedule"] is None and says(found["error"], "time limit … random")
+    assert time.monotonic() - began < 6
+
+
+def test_a_later_stage_does_not_hide_its_time_limit():
+    class SlowInThrees(OR):
+        def merge(self, source):
+            time.sleep(0.02 * (source.me == "c"))
+            super().merge(source)
+
+    found = seek("or_set", SlowInThrees, seconds=1)
+    assert found.schedule is None and "3 replicas" in found.error and "3 replicas" not in found.note
+
+
+def test_a_stage_that_is_cut_short_says_how_far_it_came(monkeypatch):
+    monkeypatch.setattr("crdtviz.search.judge.SITUATIONS", 3)
+    note = verify("or_set", "fixed").note
+    assert "2 steps with 3 replicas" in note and "7 steps" not in note
+
+
+@pytest.mark.parametrize(
+    "given", [{"law": "all"}, {"seconds": 0}, {"seconds": "5"}, {"replicas": "ab"}, {"law": "own"}]
+)
+def test_a_wrong_argument_is_no_failed_assertion(given):
+    with pytest.raises(ScheduleError):
+        verify("or_set", Slow, **given)
+
+
+def test_names_that_are_given_are_the_only_ones_used():
+    class Picky(OR):
+        def add(self, element):
+            assert self.me in ("1", "2") and element in ("milk", "eggs")
+            super().add(element)
+
+    assert "similar names" not in verify("or_set", Picky, replicas=["1", "2"], elements=["milk", "eggs"]).note
+
+
+@pytest.mark.parametrize("name", ["more_maps:NoRelay", "more_sets:TrustsSender", "wrong_or_alias"])
+def test_convergence_gets_the_same_search(name):
+    family, version = example(name)
+    found = seek(family, version, law="agrees")
+    assert Trace(family, version, found.schedule, found.replicas).fails(found.law)
+
+
+def test_with_other_semantics_only_what_is_shown_is_removed():
+    class TwoPhase(example("wrong_or_two_phase")[1]):
+        def rem(self, element):
+            assert element in self.view()
+            super().rem(element)
+
+    assert verify("or_set", TwoPhase, law="agrees").schedule is None
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("law", ["shows", "own", "agrees"])
+@pytest.mark.parametrize(
+    "family", [*FAMILIES, "playlist:3", *(f"{name}:{other}" for name in FAMILIES for other in FAMILIES[name].promises)]
+)
+def test_random_runs_accept_every_fixed_version(family, law):
+    judge = Judge(family, "fixed", law)
+    for seed, (kind, length) in [*enumerate(judge.runs())][::4]:
+        trial = kind(judge.subject, judge.names, seed).run(length)
+        assert not trial.failed, trial.case
+
+
+def test_counters_and_a_log_with_a_limit_are_no_growth():
+    class Logs(OR):
+        def __init__(self, me, members):
+            super().__init__(me, members)
+            self.merges, self.log = 0, deque(maxlen=1000)
+
+        def merge(self, source):
+            super().merge(source)
+            self.merges += 1
+            self.log.append(source.me)
+
+    assert not Trace("or_set", Logs, "add a x; merge a b", ["a", "b"]).fails("repeats")
+    assert Trace(*example("more_sets:Doubles"), "add a x; merge a b", ["a", "b"]).fails("repeats")
+
+
+@pytest.mark.parametrize(
+    ("asked", "event"),
+    [
+        (lambda self, devices, reporters, departed: devices | reporters - departed, "observe"),
+        (lambda self, devices, reporters, departed: devices | departed, "depart"),
+    ],
+)
+def test_a_class_that_waits_forever_frees_nothing(asked, event):
+    found = Judge("tombstone_gc", type("Waits", (GC,), {"acknowledgers": asked})).repeated_purges()
+    assert (found.law, found.schedule[0][0]) == ("frees", event)
+
+
+@pytest.mark.parametrize(
+    ("tag", "steps", "said"),
+    [
+        (lambda self, replica, element, counter: replica + str(counter), 12, "names … nora and nora1 … tag nora11"),
+        (lambda self, replica, element, counter: (replica[0], counter), 2, "names … tag ( … , 1) … already"),
+        (lambda self, replica, element, counter: (replica, counter % 10), 11, "tag ( … , 1) … already"),
+    ],
+)
+def test_the_workshop_shows_the_two_adds_that_get_the_same_tag(tag, steps, said):
+    workshop = Workshop("or_set", tag, ["nora", "omar"], ["lake", "park"])
+    assert len(workshop.words) == steps and says(" ".join(workshop.said + workshop.words), said)
+
+
+def test_every_caller_reports_what_no_player_shows(capsys):
+    assert "share data" in " ".join(Workshop(*example("wrong_or_alias")).said)
+    assert "share data" in marks(*example("wrong_or_alias"))[0]["actual"]
+    main(["hunt", "or_set", f"{FOLDER / 'wrong_or_alias.py'}:Subject"])
+    assert says(capsys.readouterr().out, "1. … adds … share data")
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", ["wrong_gc_reporters", "wrong_or_default_arg", "wrong_or_concat"])
+def test_a_hard_mistake_costs_marks(name, tmp_path, capsys):
+    assert main(["marks", example(name)[0], str(FOLDER / f"{name}.py"), "--out", str(tmp_path)]) == 0
+    assert 50 < int(capsys.readouterr().out.split()[0]) < 100
+    assert " adds " in (tmp_path / "marks.csv").read_text(encoding="utf-8")
