@@ -10,6 +10,7 @@ from types import FunctionType, ModuleType
 from typing import Any
 
 SHARED = type, FunctionType, ModuleType, type(Lock()), type(RLock()), type(lru_cache(len))
+PLAIN = {int, tuple, list, set, frozenset, dict}  # recognized first, because searches spend much of their time here
 REMEDY = (
     "Define both __getstate__, which returns its data without locks, connections and native objects, "
     "and __setstate__, which restores the object from that data"
@@ -51,9 +52,10 @@ class Freezer:
 
     def place(self, held: Any) -> int | None:
         """Return the number of an object to store as a reference, or None for one to copy."""
-        if type(held) not in (str, object) and not isinstance(held, SHARED):
+        kind = type(held)
+        if kind in PLAIN or (kind not in (str, object) and not isinstance(held, SHARED)):
             return None
-        place = self.places.setdefault(held if type(held) is str else id(held), len(self.kept))
+        place = self.places.setdefault(held if kind is str else id(held), len(self.kept))
         if place == len(self.kept):
             self.kept.append(held)
         return place

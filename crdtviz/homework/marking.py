@@ -29,7 +29,7 @@ from .feedback import MADE, write_page
 
 CODE = ".py", ".ipynb"
 IGNORED = re.compile(r"[.~]|__(pycache__|MACOSX|init__\.py)$")
-SECONDS = 120  # for one process; usually it takes two or three
+SECONDS = 120  # for one process; usually it takes a few
 REMARK = 1000  # characters in the table; the page has all
 ATTEMPTS = 5  # each leaves out what ended those before
 SETTINGS = {"PYTHONHASHSEED": "0", "PYTHONSAFEPATH": "1", "MPLBACKEND": "agg", "OPENBLAS_NUM_THREADS": "1"}

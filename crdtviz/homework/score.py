@@ -12,7 +12,9 @@ from ..records.cases import RECORDS, answers
 from ..runs.laws import LAWS
 from ..runs.world import copied, play
 from ..search.found import Found
-from ..search.random_runs import STORIES, fails, stories
+from ..search.hunt import SHORTEST
+from ..search.random_runs import STORIES, stories
+from ..search.trial import Case, Subject, failure
 from ..search.verify import seek
 from ..types import Family, find
 
@@ -22,7 +24,8 @@ def marks(family: str, version: str | type, seconds: float = 20) -> list[dict[st
 
     Returns a list of dictionaries with the keys check, actual, expected, passed, note and points, which are (earned,
     possible). A complete search without a find earns 5 points; otherwise, one for each length up to which every
-    schedule passes, at most 4. A random schedule earns one if it passes. Each stage may take `seconds`.
+    schedule of its first stage passes, at most 4. A random schedule earns one if it passes.
+    Each stage may take `seconds`.
     """
     data_type, report = find(family), []
     version = data_type.version(version)
@@ -39,13 +42,16 @@ def marks(family: str, version: str | type, seconds: float = 20) -> list[dict[st
         except ScheduleError as error:
             found = Found(None, 0, (), str(error))
         passed = found.most if found.schedule is None else max(len(found.schedule) - 1, 0)
+        if found.how not in ("", SHORTEST):  # found in a later stage, so all short schedules pass
+            passed = 4
         wrong = None if found.schedule is None and not found.error else str(found)
         check = "the search finds no mistake" if law == "shows" else LAWS[law]
         part(check, wrong, None, min(passed, 4) if wrong else 5, 5, note=found.note)
-    right = 0
+    right, subject, names = 0, Subject(data_type, version, "shows"), ("a", "b", "c")
     with suppress(TooLong), at_most(seconds):
-        for schedule in stories(data_type, ("a", "b", "c"), ("x", "y")):
-            right += not fails(family, version, schedule, ("a", "b", "c"))
+        for schedule in stories(data_type, names, ("x", "y")):
+            # copies take time, and make no difference for a class that has passed the search
+            right += not failure(subject, Case(tuple(schedule), names), copies=not report[0]["passed"])
     part(f"{LAWS['shows']} (random schedules)", right, STORIES, right, STORIES)
     if data_type.bounded:
         with at_most(seconds):

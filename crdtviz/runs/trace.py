@@ -195,7 +195,8 @@ class Trace:
             return {late[-1]: wrong_clock(name, *self.family.clocks[name])}
         unsafe = {at: text for at, text in self.unsafe.items() if at <= k}
         if unsafe and self.wrong(k) and self.views(k) == self.twin.views(k):
-            return {at: text for at, text in unsafe.items() if self.twin.wrong(at)}
+            twin = self.twin
+            return {at: text for at, text in unsafe.items() if twin.wrong(at) and twin.views(at) != twin.views(at - 1)}
         if not self.family.knows(self.version):
             return self.changed_sources(k)
         causes: dict[int, list[str]] = {}

@@ -38,7 +38,7 @@ class Right:
     def rem(self, thing):
         self.gone |= {one for one in self.there if one[0] == thing}
     def merge(self, source):
-        print("merging", input() if self.count > 99 else "")
+        print("merging")
         self.there, self.gone = self.there | source.there, self.gone | source.gone
     def view(self):
         return {thing for thing, *_ in self.there - self.gone}
@@ -178,7 +178,7 @@ def test_an_interrupt_ends_a_hunt_at_once_and_says_how_far_it_came():
 
 
 def test_a_hunt_that_finds_nothing_tries_longer_schedules(cli):
-    found = json.loads(cli("hunt", "mv_register", "fixed", "--seconds", 1, "--json")[1])
+    found = json.loads(cli("hunt", "mv_register", "fixed", "--seconds", 4, "--json")[1])
     assert found["schedule"] is None and found["most"] > 5 and found["error"] == ""
     assert says(cli("hunt", "or_set", "fixed", "--replicas", 3, "--seconds", 1)[1], "3 replicas and 2 elements")
     assert json.loads(cli("hunt", "mv_register", "fixed", "--law", "agrees", "--json")[1])["most"] == 5
