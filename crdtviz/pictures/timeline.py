@@ -13,6 +13,7 @@ from ..runs.clocks import told
 from ..runs.trace import Trace
 from ..schedules.events import Event
 from .colours import replica_colours
+from .messages import departure, lost_deltas
 
 STEPS, PEOPLE = 100, 8  # most events and replicas in a picture: drawing time grows with the square
 
@@ -65,6 +66,7 @@ class Timeline:
             name: {"name": name, "row": row, "colour": colour}
             for row, (name, colour) in enumerate(replica_colours(traces[0].replicas).items(), 2)
         }
+        self.lost = lost_deltas(traces[0])
 
     def column(self, k: int) -> dict[str, Any]:
         """Return column k of the timeline: event k or, for 0, the start."""
@@ -72,6 +74,7 @@ class Timeline:
             self.lanes.get(who or "") for who in (self.family.parties(self.schedule[k - 1]) if k else ("", ""))
         )
         rows = [lane["row"] for lane in (source, at) if lane]  # of a merge: from its source to its destination
+        missed = [lane for name, lane in self.lanes.items() if (k, name) in self.lost]
         return {
             "event": self.title(k) if k else "Start",
             "does": self.short(k) if k else ("", ""),
@@ -80,6 +83,10 @@ class Timeline:
             "at": at,
             "flow": sorted(rows) if source else [],
             "way": ("down", "right") if rows == sorted(rows) else ("up", "left"),  # on the timeline, and between phones
+            "sent": departure(self.traces[0], k) if k else None,  # the column where a slanted arrow starts
+            "late": bool(k) and self.family.is_late(self.schedule[k - 1]),
+            "lost": sorted({"down" if lane["row"] > rows[0] else "up" for lane in missed}),  # ways of this step's delta
+            "missed_by": series([lane["name"] for lane in missed]) if missed else "",
             "marks": list(self.marks(k, at)),
         }
 
@@ -95,7 +102,8 @@ class Timeline:
     def flag(self, k: int, name: str, here: bool) -> str:
         """Return "wrong" if event k makes a screen wrong, "fault" for a fault that no screen shows yet, else ""."""
         turned = any(mistakes(trace, k, name) - (mistakes(trace, k - 1, name) if k else set()) for trace in self.traces)
-        hidden = here and self.faults and any(trace.violations[k] and not trace.wrong(k) for trace in self.traces)
+        faulty = [trace for trace in self.traces if trace.violations[k] or k in trace.unsafe]
+        hidden = here and self.faults and any(not trace.wrong(k) for trace in faulty)
         return "wrong" if turned else "fault" if hidden else ""
 
     def short(self, k: int) -> tuple[str, str]:
@@ -103,6 +111,8 @@ class Timeline:
         event = self.schedule[k - 1]
         if event[0] == "delta":
             return "", f"gets {' '.join(self.change(event[1], event[3])).removeprefix('+ ')}"
+        if self.family.is_late(event):
+            return "", "old copy"
         sign, what = SIGNS.get(event[0], ("", event[0]))
         return sign, what.format(*event)
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from functools import partial
 from itertools import accumulate, chain
 from textwrap import wrap
@@ -17,9 +17,11 @@ from ..runs.trace import Trace
 from .canvas import canvas
 from .colours import WRONG
 from .graphs.painter import dark
+from .graphs.shapes import Point
 from .timeline import Timeline, neighbours
 
 SIZE, LEADING, GAP = 9, 12.5, 6  # font size, line height and space between items, in points
+LOSS = 16  # the room for a lost message, above or below its lane
 
 
 class Box(NamedTuple):
@@ -78,8 +80,18 @@ def signs_of(step: dict[str, Any]) -> Iterator[tuple[str, list[tuple]]]:
         yield lane["name"], signs
 
 
-def plan(traces: list[Trace], heads: list[str], signs: dict, boxes: list[Box]) -> tuple[list[float], dict]:
-    """Make room for every text. Return the x of the columns and the end and, by replica, the y of its lane and rows."""
+def plan(
+    traces: list[Trace],
+    heads: list[str],
+    signs: dict,
+    boxes: list[Box],
+    *,
+    losses: Collection[tuple[str, int, str]] = (),
+) -> tuple[list[float], dict]:
+    """Make room for every text. Return the x of the columns and the end and, by replica, the y of its lane and rows.
+
+    losses: the lost messages, as (sender, step, "up" or "down").
+    """
     room, rows = [width([head]) for head in heads], range(len(traces))
     heights = {(name, row): LEADING + GAP for name in traces[0].replicas for row in rows}
     for box in boxes:
@@ -89,12 +101,44 @@ def plan(traces: list[Trace], heads: list[str], signs: dict, boxes: list[Box]) -
             heights[box.replica, row] = max(heights[box.replica, row], share)
     for (_, k), here in signs.items():
         room[k] = max(room[k], sum(width([text]) + 2 * GAP for text, *_ in here))
+    for _, k, _ in losses:
+        room[k] = max(room[k], 3 * GAP + width(["lost"]))
     lanes, y = {}, 2 * LEADING + GAP
     for name in traces[0].replicas:
-        lanes[name] = [y, *accumulate((heights[name, row] for row in rows), initial=y + 2 * GAP)]
+        extra = {way: LOSS for sender, _, way in losses if sender == name}
+        y += extra.get("up", 0)
+        top = y + 2 * GAP + extra.get("down", 0)
+        lanes[name] = [y, *accumulate((heights[name, row] for row in rows), initial=top)]
         y = lanes[name][-1] + 3 * GAP
     left = 5 * GAP + width([*traces[0].replicas, *(trace.name for trace in traces)])
     return [*accumulate((wide + 1.5 * GAP for wide in room), initial=left)], lanes
+
+
+def draw_message(ax: Axes, scale: float, step: dict[str, Any], start: Point, end: Point) -> None:
+    """Draw the arrow of a step between two points on lanes. It passes behind all texts."""
+    ink: Any = "black" if step["sent"] is None else dark(step["source"]["colour"])
+    arrow = {"arrowstyle": "-|>", "color": ink, "lw": 1.2 * scale, "mutation_scale": 9 * scale}
+    arrow |= {"shrinkA": 0, "shrinkB": 1.6 * GAP * scale, "linestyle": (0, (2, 1.5)) if step["tells"] else "-"}
+    ax.plot(*start, "o", ms=5 * scale, color=ink, zorder=3)
+    if step["sent"] is not None:  # from the edge of one label to that of another, to stay clear of those between them
+        edge = 1.5 * GAP if end[1] > start[1] else -1.5 * GAP
+        ax.vlines(start[0], start[1], start[1] + edge, [ink], lw=1.2 * scale)
+        start, end = (start[0], start[1] + edge), (end[0], end[1] - edge)
+        arrow["shrinkB"] = 0
+    ax.annotate("", end, start, arrowprops=arrow, zorder=2)
+
+
+def draw_loss(ax: Axes, scale: float, start: Point, way: str) -> None:
+    """Draw a lost message: a dashed line from a point on a lane to a cross, and a word."""
+    x, y = start[0] + 1.5 * GAP, start[1] + (LOSS + 6) * (1 if way == "down" else -1)
+    ax.plot([start[0], x], [start[1], y], color="black", lw=1.2 * scale, linestyle=(0, (2, 1.5)))
+    ax.plot(x, y, "x", color="black", ms=6 * scale, mew=1.4 * scale)
+    ax.text(x + GAP, y, "lost", color="black", size=SIZE * scale, va="center", bbox=backdrop("white"), usetex=False)
+
+
+def backdrop(colour: str) -> dict[str, Any]:
+    """Return the box behind a text that keeps it readable where an arrow passes."""
+    return {"boxstyle": "square,pad=0.1", "fc": colour, "lw": 0}
 
 
 def draw(traces: list[Trace], letters: Sequence[dict[str, str]], ax: Axes | None, *, note: str = "") -> Axes:
@@ -105,7 +149,8 @@ def draw(traces: list[Trace], letters: Sequence[dict[str, str]], ax: Axes | None
     signs = {(name, k): here for k, step in enumerate(steps) for name, here in signs_of(step)}
     times = [family.roles(event).get("timestamp") for event in first.schedule]
     heads = ["0", *(f"{k}" if time is None else f"{k} (time {time})" for k, time in enumerate(times, 1))]
-    x, lanes = plan(traces, heads, signs, boxes := [*boxes_of(traces)])
+    losses = [(step["at"]["name"], k, way) for k, step in enumerate(steps) for way in step["lost"]]
+    x, lanes = plan(traces, heads, signs, boxes := [*boxes_of(traces)], losses=losses)
     faults = any(mark["flag"] == "fault" for step in steps for mark in step["marks"])
     notes = []
     if letters:
@@ -125,7 +170,7 @@ def draw(traces: list[Trace], letters: Sequence[dict[str, str]], ax: Axes | None
         ax.fill_between([x[box.start] + 5, x[box.end] - 1], top, low, fc=fill, ec=ink, lw=border, zorder=0.5)
         top = (top + low - len(box.lines) * LEADING) / 2 + SIZE
         for line, text in enumerate(box.lines):
-            write(x[box.start] + 1.5 * GAP, top + line * LEADING, text, color=ink, weight=weight)
+            write(x[box.start] + 1.5 * GAP, top + line * LEADING, text, color=ink, weight=weight, bbox=backdrop(fill))
     for lane in events.lanes.values():
         y, *rows = lanes[lane["name"]]
         ax.hlines(y, x[0] - GAP, x[-1], lane["colour"], lw=2 * scale, alpha=0.6, zorder=1)
@@ -142,9 +187,9 @@ def draw(traces: list[Trace], letters: Sequence[dict[str, str]], ax: Axes | None
                 write(place, lanes[lane["name"]][0], text, weight="bold", va="center", zorder=4, **style)
                 place += width([text]) + 1.8 * GAP
         if step["source"]:
-            start, end = ((x[k] + 2, lanes[step[who]["name"]][0]) for who in ("source", "at"))
-            arrow = {"arrowstyle": "-|>", "color": "black", "lw": 1.2 * scale, "mutation_scale": 9 * scale}
-            arrow |= {"shrinkA": 0, "shrinkB": 1.6 * GAP * scale, "linestyle": (0, (2, 1.5)) if step["tells"] else "-"}
-            ax.plot(*start, "o", ms=5 * scale, color="black", zorder=3)
-            ax.annotate("", end, start, arrowprops=arrow, zorder=3)
+            sent = k if step["sent"] is None else step["sent"]
+            start, end = (x[sent] + 2, lanes[step["source"]["name"]][0]), (x[k] + 2, lanes[step["at"]["name"]][0])
+            draw_message(ax, scale, step, start, end)
+    for name, k, way in losses:
+        draw_loss(ax, scale, (x[k] + 2, lanes[name][0]), way)
     return ax

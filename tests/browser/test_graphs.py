@@ -38,14 +38,14 @@ def test_a_lesson_steps_through_three_versions_as_timeline_and_graph_without_unf
     player.scroll_into_view_if_needed()
     assert steps.count() == len(graphs[0].places)
     for k, height in step_through(player):
-        assert player.locator("svg:visible").evaluate_all(PLACES) == [graph.places[k] for graph in graphs]
+        assert player.locator(".say svg:visible").evaluate_all(PLACES) == [graph.places[k] for graph in graphs]
         assert height <= MOST
     assert player.locator(".version:visible").all_inner_texts() == ["broken", "attempt", "fixed"]
     assert player.locator(".lane:visible").count() == len(graphs[0].trace.replicas)
     tab.raw.keyboard.press("Shift+Tab")
     tab.raw.keyboard.press("Space")
     expect(player.locator(".which:visible")).to_have_text(["broken", "attempt", "fixed"])
-    assert steps.last.is_checked() and not player.locator("svg:visible").count()
+    assert steps.last.is_checked() and not player.locator(".say svg:visible").count()
     assert player.bounding_box()["height"] <= MOST
 
 
@@ -63,9 +63,9 @@ def test_a_token_moves_from_its_old_box_to_its_new_one(plain):
     plain.set_content(document([Player("or_set", "add a x", ["a", "b"], "fixed", graph=True)]))
     step = "step => { step.click(); document.getAnimations().forEach(one => { one.pause(); one.currentTime = 0 }) }"
     plain.locator("[name=step]").last.evaluate(step)
-    assert plain.locator("svg:visible").evaluate_all(PLACES) == [{"a": 0, "b": 0}]
+    assert plain.locator(".say svg:visible").evaluate_all(PLACES) == [{"a": 0, "b": 0}]
     plain.evaluate("document.getAnimations().forEach(one => one.finish())")
-    assert plain.locator("svg:visible").evaluate_all(PLACES) == [{"a": 1, "b": 0}]
+    assert plain.locator(".say svg:visible").evaluate_all(PLACES) == [{"a": 1, "b": 0}]
 
 
 def test_on_a_projector_the_graphs_fit_side_by_side(chromium, tmp_path):
@@ -84,7 +84,7 @@ def test_a_question_covers_the_graph(plain):
     assert shown(plain, ".plot, .caption span") == []
     plain.get_by_text("nobody").click()
     plain.get_by_text("Show answer").click()
-    assert plain.locator("svg:visible").count() == 1
+    assert plain.locator(".say svg:visible").count() == 1
 
 
 @pytest.mark.parametrize("theme", THEMES)

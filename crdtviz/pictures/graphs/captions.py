@@ -9,6 +9,7 @@ from ...runs.trace import Trace
 from ...runs.verdicts import expected, items, verdict, violated
 from ...schedules.writing import sentence
 from ...types.roles import gone
+from ..messages import is_merge, source_step
 from .model import Move, StateGraph
 
 LEGEND = (
@@ -48,6 +49,8 @@ def label(graph: StateGraph, move: Move) -> str:
         return f"{move.step} {NOTICES[kind].format(*event[1:])}"
     elif kind in LABELS:
         does = LABELS[kind].format(*event[1:])
+    elif trace.family.is_late(event):
+        does = f"{at} merges {event[1]} from step\xa0{event[3]}"
     elif kind == "delta":
         made = trace.schedule[trace.update_steps[event[1], event[3]] - 1]
         change = f"removal of {made[2]}" if made[0] == "rem" else " ".join(map(str, made[2:]))
@@ -62,17 +65,19 @@ def label(graph: StateGraph, move: Move) -> str:
 def shape(graph: StateGraph, k: int) -> str:
     """Describe what is unusual about step k in the graph, or return ""."""
     trace, before, after = graph.trace, graph.places[k - 1], graph.places[k]
-    kind, (source, at) = trace.schedule[k - 1][0], trace.family.parties(trace.schedule[k - 1])
+    source, at = trace.family.parties(trace.schedule[k - 1])
     if not graph.exact:
         return ""
     direction = graph.direction(before[at], after[at])
     if direction in ("sideways", "down"):
         return f"goes {direction}"
     if source:
-        nothing_more = trace.received[k][at] <= trace.received[k][source]
-        if nothing_more and graph.direction(before[source], after[at]) == "up":
-            return f"puts {at} above the sender"
-        if kind == "merge" and before[source] not in graph.includes[after[at]]:
+        then = source_step(trace, k)
+        sent = graph.places[then][source]
+        nothing_more = trace.received[k][at] <= trace.received[then][source]
+        if nothing_more and graph.direction(sent, after[at]) == "up":
+            return f"puts {at} above {'the sender' if sent == before[source] else 'the state that was sent'}"
+        if is_merge(trace, k) and sent not in graph.includes[after[at]]:
             return "does not go up" if direction == "same" else "does not go high enough"
     elif direction == "up" and (first := graph.states[after[at]].step) < k:
         return f"leads to the same box as step {first}"
@@ -109,13 +114,16 @@ def corrections(trace: Trace, k: int) -> str:
 def captions(graph: StateGraph, faults: bool = True) -> list[Caption]:
     """Return the caption after 0, 1, … steps. Without `faults`, no step is blamed.
 
-    The step at fault is the first cause of a wrong screen. If no screen is wrong, it is the latest new violation.
+    The step at fault is the first cause of a wrong screen. If no screen is wrong, it is the latest new violation,
+    of the invariant or of what the fixed version assumes about the network.
     """
     trace, found = graph.trace, []
     first: dict[str, int] = {}  # the step at which each violation first occurred
     for k in range(len(trace) + 1):
         if trace.violations[k]:
             first.setdefault(violated(trace, k), k)
+        elif k in trace.unsafe:
+            first.setdefault(trace.unsafe[k], k)
         if trace.wrong(k):
             result, causes = corrections(trace, k), [*trace.why(k).items()] or first_symptom(trace, k)
         else:
@@ -135,6 +143,8 @@ def right_screens(graph: StateGraph, k: int) -> str:
     if k == 0:
         return ""
     trace = graph.trace
+    if any(step <= k for step in trace.unsafe):
+        return f"No screen is wrong, but step {min(trace.unsafe)} is not safe."
     places = [place for name, place in graph.places[k].items() if not gone(trace.worlds[k][name])]
     purged = graph.exact and trace.schedule[k - 1][0] == "purge" and graph.places[k] != graph.places[k - 1]
     if purged and not trace.violations[k]:

@@ -10,6 +10,7 @@ from ...base.words import shown
 from ...runs.states import states
 from ...runs.trace import Trace
 from ...schedules.writing import sentence
+from ..messages import departure
 from .captions import limitation
 from .model import StateGraph
 
@@ -91,8 +92,8 @@ def add_events(graph: networkx.DiGraph, trace: Trace) -> None:
     for k, letters in enumerate(states(trace)):
         event = trace.schedule[k - 1] if k else ()
         source, at = trace.family.parties(event) if k else (None, None)
-        delta = source, *event[-1:]  # a delta comes from the event that made it
-        made = next((made for made, parts in enumerate(trace.worlds) if delta in parts), k - 1)
+        sent = departure(trace, k) if k else None
+        made = k - 1 if sent is None else sent
         last.append(dict(last[-1]) if k else {})
         for lane, name in enumerate(trace.replicas):
             looks = {"letter": letters[name], "shows": shown(trace.drawn(k, name)), "wrong": name in trace.wrong(k)}

@@ -12,6 +12,7 @@ from ...base.words import shown
 from ...runs.states import states, steady
 from ...runs.trace import Trace
 from ...types import Family
+from ..messages import is_merge, source_step
 
 
 class State(NamedTuple):
@@ -40,7 +41,7 @@ class StateGraph:
     states: the different states.
     places: the state of each replica after 0, 1, … steps.
     moves: one for the replica where each step happens, and one for any other replica that the step changes.
-    inputs: for each merge whose result differs from both states, a Move from the state of its source to the result.
+    inputs: for each merge whose result differs from both states, a Move from the state that was sent to the result.
     """
 
     def __init__(self, trace: Trace):
@@ -58,8 +59,10 @@ class StateGraph:
             source, at = trace.family.parties(event)
             moved = [name for name in trace.replicas if name == at or before[name] != after[name]]
             self.moves += [Move(k, name, before[name], after[name]) for name in moved]
-            if event[0] == "merge" and source and after[at] not in (before[source], before[at]):
-                self.inputs.append(Move(k, source, before[source], after[at]))
+            if source and is_merge(trace, k):
+                sent = self.places[source_step(trace, k)][source]
+                if after[at] not in (sent, before[at]):
+                    self.inputs.append(Move(k, source, sent, after[at]))
 
     def compare_stored_data(self) -> None:
         """Find the states from what replicas store. Raises an exception if the fixed version cannot merge them."""

@@ -155,7 +155,7 @@ class Player:
         changed = any(trace.violations[k] or trace.screens[k] != trace.screens[k - 1] for trace in self.traces)
         return column | {
             "worlds": list(self.side_by_side(k, column["source"], column["at"])),
-            "still": k > 0 and not changed,
+            "still": k > 0 and not changed and k not in self.traces[0].unsafe,
         }
 
     def side_by_side(self, k: int, source: dict | None, at: dict | None) -> Iterator[dict[str, Any]]:

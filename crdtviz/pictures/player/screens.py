@@ -9,6 +9,7 @@ from typing import Any
 from ...base.words import shown
 from ...runs.trace import Trace
 from ...schedules.events import Event
+from ..messages import is_merge, source_step
 
 
 def changes(old: Sequence, new: Sequence) -> list[str]:
@@ -50,14 +51,13 @@ def transfer(trace: Trace, k: int, source: str, at: str) -> dict[str, list[str]]
     if not {*map(element, [*was, *now, *right])} <= {part for event in trace.schedule for part in event[1:]}:  # a sum?
         how = "came" if now == right else "lost" if now == was else "odd"
         return {"came": [], "odd": [], "lost": [], "back": []} | {how: [shown(right) if how == "lost" else shown(now)]}
-    known = {str(event[2]) for event in received(trace, k, source) if event[2:]}
-    there = {*map(str, trace.view(k - 1, source))}
+    sent = source_step(trace, k)
+    merged = is_merge(trace, k)  # a delta may be older than what its source shows
+    known = {str(event[2]) for event in received(trace, sent + 1, source) if event[2:]}
+    there = {*map(str, trace.view(sent, source))}
 
     def sendable(change: str) -> bool:
-        item, merged = (
-            change[2:],
-            trace.schedule[k - 1][0] == "merge",
-        )  # a delta may be older than what its source shows
+        item = change[2:]
         return (
             item in there if merged and change[0] == "+" else element(item) in known and not (merged and item in there)
         )
