@@ -432,3 +432,36 @@ def test_the_notebook_describes_events_as_the_pictures_do():
     }
     assert [sentence(tuple(parse_text(event, grammar)[0])) for event, _ in rows] == [words for _, words in rows]
     assert {event.split()[0] for event, _ in rows} == {*grammar, "reset"} - {"observe"}
+
+
+def test_a_late_state_keeps_its_step_through_every_edit():
+    ground = Playground("or_set", "add a y; add a x; rem a x; add a x; a -> b from step 3", ["a", "b"])
+    ground.kind.value = "lww_element_set"
+    ground.names.value = "ana, b"
+    assert ground.story.value.endswith("\ndeliver ana b 3")
+    for button, sent in (("Text ⇄ JSON", 3), ("Shrink", 2), ("Undo", 3)):
+        press(ground, button)
+        assert ground.good and ground.told()[0][-1] == ("deliver", "ana", "b", sent)
+
+
+@pytest.mark.parametrize(
+    ("typed", "warning"),
+    [
+        ("add b z; add a x; add a y; deliver a b 1", "is now step 2"),
+        ("add a y; deliver a b 1", "is gone"),
+        ("add b z; add a x; add a y; deliver a b 2", ""),
+        ("add a z; add a y; deliver a b 1", ""),
+        ("add a x; deliver a b 1", ""),
+    ],
+)
+def test_typing_that_moves_the_step_of_a_late_state_is_pointed_out(typed, warning):
+    ground = Playground("or_set", "add a x; add a y; deliver a b 1", ["a", "b"])
+    ground.story.value = typed
+    assert "".join(re.findall(r"former step 1 (.*?)\.", ground.says.value)) == warning
+
+
+def test_an_unsafe_step_gets_no_tick():
+    ground = Playground("tombstone_gc", "add a x; merge a b; rem a x; merge a b; ack b a; deliver b a 2", ["a", "b"])
+    assert "too late to be safe" in ground.says.value and "✓" not in ground.says.value
+    ground.story.value += "\npurge a\ndeliver b a 2"
+    assert "how it should be" not in ground.says.value, "the fixed version is wrong too"

@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 import re
 from collections.abc import Callable, Mapping, Sequence
+from difflib import SequenceMatcher
 
 from ...base.errors import ScheduleError
 from ...base.words import series, short
@@ -112,6 +113,24 @@ def translate(text: str, family: Family) -> str:
         return [kind, *parts] if time is None else [kind, *parts[:2]]
 
     return edit(text, change)
+
+
+def shifted(old: Sequence[Event], new: Sequence[Event], family: Family) -> str:
+    """Return a warning if an edit has moved the step that a late state names, or else "".
+
+    The number is not corrected, because the user may mean it.
+    """
+    blocks = SequenceMatcher(None, old, new, autojunk=False).get_matching_blocks()
+    kept = {was + n: now + n for was, now, size in blocks for n in range(1, size + 1)}  # old step -> new step
+    said = []
+    for was, now in kept.items():
+        if family.is_late(old[was - 1]) and (sent := old[was - 1][3]):
+            names = f"Step {now} still delivers the copy from step {sent}"
+            if kept.get(sent, sent) != sent:
+                said.append(f"{names}, but the former step {sent} is now step {kept[sent]}.")
+            elif sent not in kept and now != was:
+                said.append(f"{names}, but the former step {sent} is gone.")
+    return " ".join(said)
 
 
 class Mismatch(ScheduleError):

@@ -51,6 +51,13 @@ class Fit(NamedTuple):
         return f"{mark} {self.title}: {', '.join(said) or 'no version goes wrong'}."
 
 
+class UnsafeFit(Fit):
+    """The same for a schedule that violates what the fixed version assumes about the network. It gets no tick."""
+
+    def __str__(self) -> str:
+        return f"{super().__str__().replace('✓', '!', 1)} An old copy arrives too late to be safe in any version."
+
+
 def fits(text: str, replicas: Sequence[str]) -> list[Fit]:
     """Translate a schedule to each data type and run it there. The results are in the order of FAMILIES."""
     return [fit(text, replicas, family) for family in FAMILIES.values()]
@@ -72,4 +79,5 @@ def judged(traces: Sequence[Trace]) -> Fit:
     """Sum up the runs of one schedule by some versions of a data type."""
     wrong = [trace.name for trace in traces if trace.fails()]
     faulty = [trace.name for trace in traces if trace.name not in wrong and trace.fails("own")]
-    return Fit(traces[0].family.title, wrong, faulty)
+    kind = UnsafeFit if traces[0].unsafe else Fit
+    return kind(traces[0].family.title, wrong, faulty)

@@ -32,7 +32,7 @@ from ...types.roles import gone
 from ..break_it import play
 from ..panel import Panel, close, paragraphs
 from ..phones import Phones
-from .edits import CHANGES, as_json, read, rename, tidied, translate
+from .edits import CHANGES, as_json, read, rename, shifted, tidied, translate
 from .fits import data_type_of, fits, judged
 from .history import History
 from .incidents import about, choices
@@ -111,6 +111,7 @@ class Playground(Panel):
         self.controls = self.kind, self.report, self.names, self.story
         self.offered: tuple[str, ...] = ()  # items that the user typed, for the buttons on the phones
         self.examples: set[str] = set()  # schedules that a hunt found, not the user
+        self.drawn: Sequence[Event] = ()  # the last valid schedule
         self.past, self.good, self.busy = History(), True, False
         acts: list[Callable] = [self.retype, self.load, self.regroup, self.write, self.offer]
         for control, act in zip((*self.controls, self.item), acts):
@@ -190,6 +191,7 @@ class Playground(Panel):
         These events use all items so far and a new one, and the next time.
         """
         player, trouble = self.player()
+        self.drawn = player.schedule
         self.picture = player.html() if player.schedule else ""
         made = [event for event in player.schedule if event[0] in CHANGES]
         items, times = [event[2] for event in made], [player.family.roles(event).get("timestamp", 0) for event in made]
@@ -208,7 +210,8 @@ class Playground(Panel):
         if not player.schedule:
             return "Tap a phone, or write the first step."
         result = judged(player.traces)
-        right = " The phones show how it should be." if result.wrong and not own else ""
+        phones = "the fixed version" if player.traces[-1].fails() else "how it should be"
+        right = f" The phones show {phones}." if result.wrong and not own else ""
         return f"✗ {trouble}." if trouble else f"{result}{right}"
 
     def search(self) -> Found:
@@ -245,17 +248,18 @@ class Playground(Panel):
         gone, new = [name for name in before if name not in now], [name for name in now if name not in known]
         self.story.value = rename(self.story.value, dict(zip(gone, new)))
 
-    def write(self) -> None:
+    def write(self) -> str:
         """Deselect the report, because the schedule was edited, and write it in our format.
 
         If it names only unknown replicas, let them take part.
-        A single unknown name is left alone: it may be a typing mistake.
+        A single unknown name is left alone: it may be a typing mistake. Returns a warning about step numbers, or "".
         """
         self.report.value = ""
         self.story.value = tidied(self.story.value, find(self.kind.value))
         replicas = named_replicas(self.story.value, find(self.kind.value).events)
         if len(replicas) > 1 and not set(replicas) & set(self.people()):
             self.names.value = in_line(replicas)
+        return shifted(self.drawn, self.told()[0], find(self.kind.value))
 
     def load(self) -> None:
         """Load the schedule of the chosen report."""
