@@ -90,7 +90,8 @@ def add_hunt(commands: Commands) -> None:
         "--seconds",
         type=count,
         metavar="S",
-        help=f"the time limit for the whole search (default: {SECONDS}, or as long as a slow class needs)",
+        help=f"the time limit for the whole search (default: {SECONDS}, or as long as a slow class needs); "
+        "telling a slow class from an infinite loop can take some seconds more",
     )
     command.add_argument("--as-test", action="store_true", help="print the counterexample as a test for pytest")
     clocks_argument(command)

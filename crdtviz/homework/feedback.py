@@ -59,6 +59,8 @@ def explain(
             ).verdict()
         if found.schedule is None:  # a slow class keeps its points, with a remark
             right, hint = True, "" if failed else found.error
+        elif not found.schedule:
+            hint = str(found)
         elif found.law != "shows" or found.error == STUCK or len(found.schedule) > STEPS:
             hint = f"{found.result or found.error} The steps: {plot(found.schedule)}."  # a player cannot show it
         else:

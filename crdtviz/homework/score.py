@@ -10,6 +10,7 @@ from ..base.errors import ScheduleError
 from ..base.limits import TooLong, at_most
 from ..records.cases import RECORDS, answers
 from ..runs.laws import LAWS
+from ..runs.storage import STORAGE_LAWS
 from ..runs.world import copied, play
 from ..search.found import Found
 from ..search.hunt import SHORTEST
@@ -35,8 +36,6 @@ def marks(family: str, version: str | type, seconds: float = 20) -> list[dict[st
         report.append({**result, "points": points, "note": note})
 
     for law in ("shows", "own" if data_type.knows(version) else "agrees"):
-        if law == "agrees" and report[0]["passed"]:
-            break  # if every state is right, replicas with the same updates show the same
         try:
             found = seek(family, version, seconds=seconds, law=law)
         except ScheduleError as error:
@@ -47,6 +46,10 @@ def marks(family: str, version: str | type, seconds: float = 20) -> list[dict[st
         wrong = None if found.schedule is None and not found.error else str(found)
         check = "the search finds no mistake" if law == "shows" else LAWS[law]
         part(check, wrong, None, min(passed, 4) if wrong else 5, 5, note=found.note)
+        if found.law in STORAGE_LAWS:
+            break  # the next search would find the same
+        if not wrong and not data_type.knows(version):
+            break  # if every state is right, replicas with the same updates show the same
     right, subject, names = 0, Subject(data_type, version, "shows"), ("a", "b", "c")
     with suppress(TooLong), at_most(seconds):
         for schedule in stories(data_type, names, ("x", "y")):

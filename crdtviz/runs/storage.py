@@ -34,6 +34,9 @@ def shared_memory(trace: Trace) -> str:
             seen = {name: view_of(world[name]) for name in trace.replicas}
         except Exception as error:
             return f"If all replicas are objects in one program, step {k} stops: {describe(error)}"
+        except KeyboardInterrupt as interrupt:
+            trace.blame(interrupt, trace.schedule[:k])
+            raise
         for name, view in seen.items():
             if view != trace.view(k, name):
                 return (
@@ -81,16 +84,20 @@ def endless_growth(trace: Trace, repetition: Callable[[int], Sequence[Event]]) -
     Less than a byte for each repetition does not count, because counters get longer.
     """
     _, name = trace.family.parties(trace.schedule[-1])
-    world, done = copied(trace.worlds[-1]), 0
+    world, played, done = copied(trace.worlds[-1]), [*trace.schedule], 0
     start = size = stored_size(world[name])
     for checkpoint in CHECKPOINTS:
         try:
             for number in range(done, checkpoint):
                 for event in repetition(number):
+                    played.append(event)
                     play(world, event, trace.family)
             before, size = size, stored_size(world[name])
         except Exception as error:
             return f"the class stops within {checkpoint:,} repetitions ({describe(error)})"
+        except KeyboardInterrupt as interrupt:
+            trace.blame(interrupt, played)
+            raise
         if size - before < checkpoint - done:
             return ""
         done = checkpoint

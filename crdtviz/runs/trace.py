@@ -7,7 +7,8 @@ event.
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import contextmanager
 from dataclasses import replace
 from functools import cached_property
 from typing import Any
@@ -29,7 +30,7 @@ from .world import call_parts, copied, views
 
 
 def blame(error: BaseException, schedule: Sequence[Event], *, replicas: Sequence[str] = ()) -> None:
-    """Attach the schedule that led to `error`, as `error.schedule` and as a note; and its replicas, if they vary."""
+    """Attach the schedule that led to `error`, as `error.schedule` and as a note; and its replicas, if they are known."""
     vars(error).update(schedule=tuple(schedule), replicas=tuple(replicas))
     error.add_note(f"The steps that led there: {plot(schedule)}.")
 
@@ -79,14 +80,21 @@ class Trace:
         if not self.family.rejoin and not self.family.knows(self.version):
             # a user's class may have room only for the names that it gets at the start
             self.members += tuple(self.identities(len(self)))
-        if seconds is None:
+        self.seconds = seconds
+        with self.time_limit():
             self.run_schedule()
+
+    @contextmanager
+    def time_limit(self) -> Iterator[None]:
+        """Raise TimeoutError if a block takes longer than `seconds`."""
+        if self.seconds is None:
+            yield
             return
         try:
-            with at_most(seconds):
-                self.run_schedule()
+            with at_most(self.seconds):
+                yield
         except TooLong as error:
-            raise TimeoutError(f"step {len(blamed(error))} did not end in {seconds} seconds") from error
+            raise TimeoutError(f"step {len(blamed(error))} did not end in {self.seconds} seconds") from error
 
     def run_schedule(self) -> None:
         """Run all events, and record the result of each."""
@@ -100,7 +108,7 @@ class Trace:
             model = {name: reference(name, self.members) for name in self.replicas}
             self.record(world, model)
         except BaseException as error:
-            blame(error, ())
+            self.blame(error, ())
             raise
         for k, event in enumerate(self.schedule, 1):
             if reason := refusal(event, model, self.family):
@@ -115,9 +123,13 @@ class Trace:
                 found = self.family.violations(self.version, *network.as_merge(made, before, world))
                 self.violations.append([(element, str(text)) for element, text in found])  # plain data, for users
             except BaseException as error:  # also an interrupt: it shows where an endless loop began
-                blame(error, self.schedule[:k])
+                self.blame(error, self.schedule[:k])
                 raise
         self.model = model  # the fixed version's replicas at the end: they determine what can happen next
+
+    def blame(self, error: BaseException, schedule: Sequence[Event]) -> None:
+        """Attach to an error the events that led to it, and the replicas of this run."""
+        blame(error, schedule, replicas=self.replicas)
 
     def record(self, world: World, model: World) -> None:
         """Store a world, with what each replica shows and should show."""
@@ -161,7 +173,8 @@ class Trace:
         does repeating the steps from the last add to a final purge.
         """
         if pick(law, [*LAWS, *STORAGE_LAWS], "law") in STORAGE_LAWS:
-            return bool(STORAGE_LAWS[law](self))
+            with self.time_limit():
+                return bool(STORAGE_LAWS[law](self))
         if law == "agrees":
             return any(map(disagree, self.worlds, self.received))
         return any(self.violations) if law == "own" else any(self.wrong(k) for k in range(len(self) + 1))

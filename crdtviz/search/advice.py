@@ -55,6 +55,8 @@ def advised(
     found: Found, family: Family, version: type, names: Names, seconds: float, omit: Collection[str] = ()
 ) -> Found:
     """Return a find with a note: the law of merging that it violates, what it needs to fail, and advice."""
+    if found.schedule == () and found.error:
+        return found._replace(note=f"This happens before the first step, with the replicas {series(found.replicas)}.")
     if not found.schedule or found.law in STORAGE_LAWS or (found.error and not found.line):
         return found
     subject, case = Subject(family, version, found.law), Case(found.schedule, found.replicas)

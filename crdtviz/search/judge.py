@@ -10,20 +10,27 @@ from time import monotonic
 from typing import NamedTuple
 
 from ..base.limits import TooLong, at_most
-from ..base.words import amount, series, steps
-from ..runs.storage import STORAGE_LAWS
-from ..runs.trace import Trace
+from ..base.words import amount, series
 from ..schedules.reading import check_replicas
 from ..types import Family, find
 from .advice import advised, shared_state
 from .exhaustive import Progress, shortest
-from .found import Found, explained, nothing_found
+from .found import Found, nothing_found
 from .hunt import bounds, check_law, check_seconds, hunt, takes_four, varied
-from .simplify import simplifications
+from .replay import replayed, simpler_finds, violates
 from .stopping import Tally, TooLarge, watched
-from .swarm import BurstRun, Names, PurgeRun, RandomRun, more_replicas, short_runs, varied_elements, varied_replicas
-from .trial import Case, Subject, failure
-from .user_classes import check_repeatable
+from .swarm import (
+    BurstRun,
+    CountingRun,
+    Names,
+    PurgeRun,
+    RandomRun,
+    more_replicas,
+    short_runs,
+    varied_elements,
+    varied_replicas,
+)
+from .trial import Case, Subject
 
 # Up to so many steps, every schedule is tried: with the given names; with two replicas and one element; with three
 # replicas and one element; and after a tombstone was made.
@@ -177,52 +184,21 @@ class Judge:
 
         def explaining() -> Found:
             start = self.nothing._replace(replicas=self.three)
-            found = watched(self.family, self.version, search, start, self.time_limit())
+            found = watched(self.family, self.version, search, start, self.time_limit(), copied=False)
             if found.schedule is None or found.error:
                 return found
-            if found.law != "frees":  # with fewer confirmations, a careful class would be right to wait
-                with suppress(TooLong), at_most(self.time_limit()):  # a long counterexample is better than none
-                    for simpler in self.simpler(found):
-                        found = simpler
-            return self.advised(watched(self.family, self.version, partial(self.replayed, found), found, self.seconds))
+            with suppress(TooLong), at_most(self.time_limit()):  # a long counterexample is better than none
+                for simpler in simpler_finds(self.subject, self.names, found):
+                    found = simpler
+            replay = partial(replayed, self.subject, found, self.elements)
+            found = watched(self.family, self.version, replay, found, self.seconds)
+            # a class with semantics of its own would have differed in a short schedule
+            return self.advised(found, omit=["intended"])
 
         return Stage(tries, explaining)
 
-    def simpler(self, found: Found) -> Iterator[Found]:
-        """Yield simpler and simpler finds. For a rule, the last ones end where it violates the invariant."""
-        case = first = Case(found.schedule or (), found.replicas)
-        for case in simplifications(self.family, first, self.names, partial(self.fails, found.law)):
-            yield self.find(case, found.law, found.how)
-        if found.law == "shows" and self.family.knows(self.version) and self.fails("own", case):
-            how = f"A screen can be wrong after {steps(case.schedule)}. The mistake that leads to it happens"
-            for simpler in self.simpler(self.find(case, "own", how)):
-                if len(simpler.schedule or ()) < len(case.schedule):
-                    yield simpler
-
-    def fails(self, law: str, case: Case) -> bool:
-        """Return whether a case is a counterexample to a law."""
-        if law not in STORAGE_LAWS:
-            return bool(failure(self.subject._replace(law=law), case))
-        with suppress(Exception):  # an event depends on one that was removed
-            return Trace(self.family, self.version, *case).fails(law)
-        return False
-
-    def replayed(self, found: Found) -> Found:
-        """Run a find as its regression test will, and describe it. Raises what the class raises."""
-        trace, law = Trace(self.family, self.version, found.schedule, found.replicas), found.law
-        if not trace.fails(law):
-            law = "isolated"  # a trial differs from a Trace only in that it makes no copies
-        elif law == "shows" and not trace.wrong(len(trace)):
-            first = next(k for k in range(len(trace)) if trace.wrong(k))
-            trace = Trace(self.family, self.version, trace.schedule[:first], trace.replicas)
-        if law not in ("repeats", "frees"):  # these have run thousands of events already
-            check_repeatable(
-                self.family, self.version, trace.replicas, trace.schedule, law, self.elements, passed_first=False
-            )
-        return explained(found._replace(schedule=tuple(trace.schedule), law=law), trace)
-
-    def advised(self, found: Found) -> Found:
-        return advised(found, self.family, self.version, self.names, self.seconds, self.omit_advice)
+    def advised(self, found: Found, omit: Collection[str] = ()) -> Found:
+        return advised(found, self.family, self.version, self.names, self.seconds, [*self.omit_advice, *omit])
 
     def find(self, case: Case, law: str, how: str) -> Found:
         return self.nothing._replace(
@@ -250,8 +226,8 @@ class Judge:
                 continue  # the random runs report that
             ends = {event[0]: k for k, event in enumerate(trial.schedule, 1) if event[0] in ("merge", "delta")}
             for k in ends.values():
-                if self.fails("repeats", case := Case(trial.case.schedule[:k], self.three)):
-                    return self.find(case, "repeats", "The screens are right, but the state grows without end")
+                if violates(self.subject, "repeats", case := Case(trial.case.schedule[:k], self.three)):
+                    return self.find(case, "repeats", "Repeating a merge makes the state grow without end")
         return self.nothing
 
     def repeated_purges(self) -> Found:
@@ -259,14 +235,14 @@ class Judge:
         for replicas in dict.fromkeys([self.three[:2], self.three]):
             for schedule in self.family.purging.rounds(replicas, self.elements[0]):
                 self.tally.tried += 1
-                if self.fails("frees", case := Case(tuple(schedule), replicas)):
+                if violates(self.subject, "frees", case := Case(tuple(schedule), replicas)):
                     return self.find(case, "frees", "The screens are right, but memory is not freed")
         return self.nothing
 
     def runs(self) -> list[tuple[type[RandomRun], int]]:
-        """List the kind and the length of each random run, the shortest first."""
+        """List the kind and the length of each random run."""
         times = 1 if self.family.knows(self.version) else 2
-        runs: list[tuple[type[RandomRun], int]] = []
+        runs: list[tuple[type[RandomRun], int]] = [(CountingRun, 12)] * len(self.names.replicas)
         for kind, numbers in ((RandomRun, RUNS), (PurgeRun, PURGES if self.family.purging else {}), (BurstRun, BURSTS)):
             for length, number in numbers.items():
                 # the fixed version of a project goes through the whole history for each view
@@ -276,7 +252,7 @@ class Judge:
 
     def describe_runs(self) -> str:
         features = [f"up to {amount(max(map(len, self.names.replicas)), 'replica')}"]
-        if len(self.three) > 1:
+        if len(self.three) > 1 and "merge" in self.family.events:
             features.append("late states")
         if self.names.replicas[1:] or self.names.elements[1:]:
             features.append("similar names")

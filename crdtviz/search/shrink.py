@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Collection, Iterator, Sequence
 from itertools import count
 from typing import Any
 
@@ -89,7 +89,7 @@ def blind(trace: Trace) -> int:
     return sum(not trace.family.shows(trace.screens[k][name][1], element) for k, (_, name, element, *_) in removes)
 
 
-def without(schedule: Sequence[Event], out: range, family: Family) -> list[Event]:
+def without(schedule: Sequence[Event], out: Collection[int], family: Family) -> list[Event]:
     """Return the events without those at the places `out`.
 
     A delta is removed with its change, or renumbered. A late state still leaves after the same remaining events.

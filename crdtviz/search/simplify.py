@@ -6,11 +6,11 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from itertools import count, islice, product
 from typing import Any
 
-from ..base.words import series
+from ..base.words import listed, series
 from ..runs.possible import COLOURS
 from ..schedules.events import REPLICA_ROLES, keyed
 from ..types import Family
-from .shrink import endless, reductions
+from .shrink import endless, reductions, without
 from .swarm import Names
 from .trial import Case
 
@@ -24,6 +24,13 @@ def simplifications(family: Family, case: Case, names: Names, fails: Fails) -> I
     def still(schedule: Sequence) -> bool:
         return bool(fails(case._replace(schedule=tuple(schedule))))
 
+    for kind in dict.fromkeys(event[0] for event in case.schedule):  # in a long run, this saves many tries
+        others = without(
+            case.schedule, {place for place, event in enumerate(case.schedule) if event[0] == kind}, family
+        )
+        if still(others):
+            case = case._replace(schedule=tuple(others))
+            yield case
     for _ in range(2):  # with fewer names and late states, more events can go
         for schedule in reductions(case.schedule, family, still, EVENTS // (len(case.schedule) + 1)):
             case = case._replace(schedule=tuple(schedule))
@@ -42,11 +49,12 @@ def circumstances(family: Family, case: Case, names: Names, fails: Fails) -> Ite
     """Yield a sentence for each kind of unusual argument without which a case does not fail."""
     plain = plain_replicas(family, case, names)
     if not {*case.replicas} <= {*names.replicas[0]} and not fails(plain):
-        yield f"The names matter: these steps fail with {series(case.replicas)}, but not with {series(plain.replicas)}."
+        called = f"if the replicas are called {series(case.replicas)}"
+        yield f"The names matter: these steps fail {called}, but not with {series(plain.replicas)}."
     usual = {*islice(endless(names.elements[0]), len(case.schedule)), *names.elements[0], *COLOURS}
     used = {*arguments(family, case, "element"), *arguments(family, case, "value")}
     if not used <= usual and not fails(plain_elements(family, case, names)):
-        yield f"The spelling matters: with plain names such as {names.elements[0][0]}, these steps do not fail."
+        yield f"The spelling matters: these steps fail with {listed(sorted(used)[:5])}, but not with plain names."
     if not fails(plain_times(family, case, names)):
         yield "The exact times matter: with times in the same order, but counted from 1, these steps do not fail."
 

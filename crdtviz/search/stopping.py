@@ -64,12 +64,14 @@ def watched(
     unbounded: bool = False,
     *,
     tally: Tally | None = None,
+    copied: bool = True,
 ) -> Found:
     """Return the result of a search, or what ended it: a limit, or an error in the class.
 
     nothing: the result if nothing is found.
     unbounded: whether the search is meant to reach a limit. Only an infinite loop is an error then.
     tally: where the search records how far it has come.
+    copied: whether the search copies replicas between events, as a Trace does.
     """
     tally = tally or Tally(nothing.most, nothing.tried)
     try:
@@ -83,6 +85,9 @@ def watched(
         schedule, replicas = blamed(error), getattr(error, "replicas", ()) or nothing.replicas
         if not ends(family, version, schedule, replicas):
             return known._replace(schedule=schedule, replicas=replicas, error=STUCK)
+        if not copied and not ends(family, version, schedule, replicas, law="isolated"):
+            note = "It does end if the replicas are copied between steps: the objects share data."
+            return known._replace(schedule=schedule, replicas=replicas, error=STUCK, law="isolated", note=note)
         return known if unbounded else known._replace(error=SLOW)
     except KeyboardInterrupt as error:
         tally.attach(error)
@@ -93,13 +98,15 @@ def watched(
         return nothing._replace(schedule=blamed(error), error=f"It stopped: {describe(error)}", line=users_line(error))
 
 
-def ends(family: Family, version: type, schedule: Sequence[Event], replicas: Sequence[str]) -> bool:
+def ends(
+    family: Family, version: type, schedule: Sequence[Event], replicas: Sequence[str], *, law: str = "shows"
+) -> bool:
     """Return False if the last event of a schedule takes longer than ALONE seconds, and those before it do not."""
 
     def within(seconds: float, events: Sequence[Event]) -> bool:
         try:
             with at_most(seconds), suppress(Exception, SystemExit):
-                Trace(family, version, events, replicas)
+                Trace(family, version, events, replicas).fails(law)
         except TooLong:
             return False
         return True

@@ -58,7 +58,12 @@ def more_replicas(given: Sequence[str], number: int) -> tuple[str, ...]:
 def varied_replicas(given: Sequence[str]) -> list[Sequence[str]]:
     """Return groups of two to five replicas; in some, names share their beginning or end, or are not in order."""
     a, b, c, d, e = more_replicas(given, 5)
-    alike = [(a, f"{a}1"), (a, f"1{a}"), (f"{a}-9", f"{a}-10", f"{a}-01"), (f"{b}A", f"{b}a")]
+    alike = [
+        (a, f"{a}1"),
+        (a, f"1{a}"),
+        tuple(f"{a}-device-{number}" for number in ("9", "10", "01")),
+        (f"{b}A", f"{b}a"),
+    ]
     return [(a, b, c, d, e), (a, b), (a, b, c), (c, a, b), (b, d, c, a), *alike]
 
 
@@ -80,13 +85,15 @@ class RandomRun:
         self.invents = len(names.elements) > 1  # otherwise, the class may know only the given elements
         if self.invents:
             self.values, self.new_elements = (*COLOURS[:4], *VALUES), endless(self.elements)
-        self.kinds = [*dict.fromkeys([*self.family.events, "deliver"])]
+        self.kinds = [*self.family.events]
+        if "merge" in self.kinds and "deliver" not in self.kinds:
+            self.kinds.append("deliver")
         self.trial = Trial(subject, self.replicas, copies=copies)
 
     def run(self, length: int) -> Trial:
         """Play about `length` events, until the first failure."""
         for event in () if self.trial.failed else self.events(length):
-            if self.trial.allows(event):
+            if event[0] in self.kinds and self.trial.allows(event):
                 self.trial.play(event)
             if self.trial.failed:
                 break
@@ -121,7 +128,7 @@ class RandomRun:
         busy = [name for name in self.replicas for _ in range(chance.choice((1, 1, 6)))]
         weights = [*accumulate(frequency.values())]
         for _ in range(ATTEMPTS * length):
-            if frequency["deliver"] and chance.random() < 0.15:
+            if frequency.get("deliver") and chance.random() < 0.15:
                 trial.send(chance.choice(busy))
             if trial.failed or len(trial.schedule) >= end:
                 return
@@ -171,6 +178,19 @@ class RandomRun:
         if role == "number":
             return [key[1] for key in trial.model if isinstance(key, tuple) and key[0] == chosen["source"]]
         return candidates(trial.model, self.elements, ())[role]
+
+
+class CountingRun(RandomRun):
+    """A run in which the first replica counts past 10 and the others only to 1, so that `a` + 11 meets `a1` + 1."""
+
+    def events(self, length: int) -> Iterator[Event]:
+        first, *others = self.replicas
+        self.elements = self.elements[:1]
+        for name in [*others, *[first] * length]:
+            yield from self.draw(self.kinds[0], [name])
+        if "rem" in self.kinds:
+            yield from self.draw("rem", [first])
+        yield from self.exchange()
 
 
 class BurstRun(RandomRun):

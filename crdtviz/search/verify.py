@@ -6,7 +6,6 @@ from collections.abc import Collection, Sequence
 
 from ..base.aliases import formerly
 from ..base.errors import ScheduleError
-from ..schedules.reading import check_replicas
 from ..types import Family
 from .exhaustive import Progress
 from .found import Found
@@ -18,7 +17,7 @@ def seek(
     family: str | Family,
     version: str | type,
     replicas: Sequence[str] = (),
-    elements: Sequence[str] = ("x", "y"),
+    elements: Sequence[str] = (),
     seconds: float = 60,
     progress: Progress = lambda *_: None,
     *,
@@ -39,9 +38,9 @@ def seek(
         version,
         law,
         replicas or ("a", "b"),
-        elements,
+        elements or ("x", "y"),
         keep_replicas=bool(replicas),
-        keep_elements=check_replicas(elements, "elements") != ("x", "y"),
+        keep_elements=bool(elements),
         seconds=seconds,
         progress=progress,
         omit_advice=omit_advice,

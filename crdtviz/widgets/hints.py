@@ -35,7 +35,7 @@ def hints(family: str, wrong: str, also: Callable[[], str], *, returned: str = "
             return not kinds(wrong) and bool(re.search(hint["error"], wrong))
         if kinds(wrong).isdisjoint(hint["violation"]):
             return False
-        if hint.get("needs", needs) != needs:
+        if hint.get("needs", "") != needs:
             return False
         if "returned" in hint and not re.search(hint["returned"], returned):
             return False

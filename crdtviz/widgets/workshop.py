@@ -20,6 +20,7 @@ from ..base.words import printed, short
 from ..pictures.player import Player
 from ..pictures.timeline import STEPS
 from ..records.cases import LATE, answers
+from ..runs.possible import latest
 from ..runs.storage import STORAGE_LAWS
 from ..runs.trace import Trace, blamed
 from ..runs.world import NO_RETURN
@@ -27,7 +28,7 @@ from ..schedules.events import Event
 from ..schedules.writing import plot
 from ..search.exhaustive import Progress
 from ..search.found import Found
-from ..search.judge import DEEP, Judge
+from ..search.judge import Judge
 from ..search.random_runs import stories
 from ..search.stopping import LOOP, STUCK, Tally
 from ..search.swarm import more_replicas
@@ -103,6 +104,16 @@ def faults(family: Family, version: type, schedule: Sequence[Event], replicas: S
         steps = zip(trace.schedule, trace.worlds, trace.worlds[1:])
         return combined(*(text for step in steps for _, text in family.violations(version, *step)), separator="; ")
     return ""
+
+
+def unusual(family: Family, found: Found, replicas: Sequence[str]) -> str:
+    """Return what a counterexample needs that those of the usual mistakes do not (see hints.toml), or ""."""
+    schedule = found.schedule or ()
+    if not {*found.replicas} <= {*replicas, *more_replicas(replicas, 5)}:
+        return "other-names"
+    if latest(schedule, family) > len(schedule):
+        return "large-times"
+    return "many-steps" if len(schedule) > 10 else ""
 
 
 def elsewhere(rule: Callable) -> bool:
@@ -207,13 +218,12 @@ class Workshop:
         right = found.schedule is None and not found.error and not failing
         self.mark = solved("rule" if family.knows(version) else self.family, now=right)
         if found.schedule is not None and family.knows(version):
-            self.hints = self.hints_for(
-                version, found, elements, other_names=not {*found.replicas} <= {*more_replicas(replicas, 5)}
-            )
+            self.hints = self.hints_for(version, found, elements, needs=unusual(family, found, replicas))
         if found.error:
             return
         if found.schedule is None:
-            self.said[-1] = f"✓ Solved. {found}" if right else f"{found} But it fails the test “{failing[0]}”."
+            passed = f"The search found no mistake. {found.note}"
+            self.said[-1] = f"✓ Solved. {passed}" if right else f"{passed} But it fails the test “{failing[0]}”."
             return
         if found.law in STORAGE_LAWS or len(found.schedule) > STEPS:  # a player cannot show it
             self.said.append("\n".join(found.steps))
@@ -227,14 +237,11 @@ class Workshop:
         if any(family.roles(event).get("timestamp") == 0 for event in found.schedule):
             self.said.append("(A phone whose clock was never set says time 0.)")
 
-    def hints_for(
-        self, version: type, found: Found, elements: Sequence[str], *, other_names: bool = False
-    ) -> list[str]:
-        """Return the hints that fit the counterexample for a rule, which may need `other_names` than the usual."""
+    def hints_for(self, version: type, found: Found, elements: Sequence[str], *, needs: str = "") -> list[str]:
+        """Return the hints that fit the counterexample for a rule. `needs` is as in hints.toml."""
         family = find(self.family)
         long = next(stories(family, found.replicas, elements))
         wrong = found.error or faults(family, version, found.schedule or (), found.replicas)
-        needs = "other-names" if other_names else "many-steps" if len(found.schedule or ()) > DEEP else ""
         values = ""
         with suppress(Exception):  # a class may lack the rule, or return what cannot be printed
             values = repr(returned(family, getattr(version, family.rule), base=version))

@@ -549,7 +549,7 @@ LosesTheSixth = type("LosesTheSixth", (Deep,), {"sixth": lambda self: self.live.
         ("or_set", "broken", 4, 2, "after 4 steps"),
         ("or_set", LosesTheSixth, 6, 2, "random … after 6 steps"),
         ("tombstone_gc", "attempt", 5, 2, "after 5 steps"),
-        ("or_set", "fixed", 0, 2, "5 steps … 8 longer"),
+        ("or_set", "fixed", 0, 2, "5 steps … longer random"),
     ],
 )
 def test_whatever_breaks_a_version_is_sought_in_three_ways(few, family, version, steps, replicas, said):
@@ -561,7 +561,7 @@ def test_whatever_breaks_a_version_is_sought_in_three_ways(few, family, version,
 
 def test_every_part_of_a_search_is_counted(few):
     once = hunt("or_set", "fixed", elements=["x"]).tried
-    assert seek("or_set", "fixed", ["a", "b"], ["x"]).tried == 3 * once + 8 > 50, "three hunts, and 8 random schedules"
+    assert seek("or_set", "fixed", ["a", "b"], ["x"]).tried == 3 * once + 9 > 50, "three hunts, and 9 random schedules"
 
 
 def test_a_longer_schedule_of_two_is_sought_before_random_ones(few, monkeypatch):

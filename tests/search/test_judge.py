@@ -6,8 +6,10 @@ from collections import deque
 
 import pytest
 
-from crdtviz import FAMILIES, ScheduleError, Trace, Workshop, hunt, marks, seek, verify
+from crdtviz import FAMILIES, Family, ScheduleError, Trace, Workshop, hunt, marks, seek, verify
 from crdtviz.cli.entry import main
+from crdtviz.homework.feedback import explain
+from crdtviz.schedules.events import grammar
 from crdtviz.search.judge import Judge
 from tests import says
 from tests.search.corpus import FOLDER, example
@@ -34,6 +36,52 @@ def test_an_infinite_loop_is_a_counterexample_whose_test_ends(short_limits):
         Trace("or_set", Loops, found.schedule, found.replicas, seconds=0.1)
     with pytest.raises(AssertionError, match="infinite loop"):
         verify("or_set", Loops, seconds=0.3)
+
+
+class LoopsIfShared(OR):
+    def merge(self, source):
+        while self.buried is source.buried:
+            pass
+        super().merge(source)
+        if self.buried == source.buried:
+            self.buried = source.buried
+
+
+class LoopsLater(OR):
+    merges = 0
+
+    def merge(self, source):
+        self.merges += 1
+        while self.merges > 7:
+            pass
+        super().merge(source)
+
+
+@pytest.mark.parametrize("version", [LoopsIfShared, LoopsLater])
+def test_a_loop_in_a_later_stage_is_not_called_slow(version, short_limits):
+    found = seek("or_set", version, seconds=0.5)
+    with pytest.raises(TimeoutError):
+        Trace("or_set", version, found.schedule, found.replicas, seconds=0.1).fails(found.law)
+
+
+def test_a_class_that_cannot_start_with_some_replicas_is_told_which():
+    class Three(OR):
+        def __init__(self, me, members):
+            super().__init__("123"[members.index(me)], members)
+
+    _, hint, right = explain(FAMILIES["or_set"], Three, [], lambda: None)
+    assert not right and says(hint, "IndexError … ana, ben, eva and")
+
+
+def test_a_data_type_may_have_another_name_for_its_merge():
+    base = type("Base", (OR,), {"sync": OR.merge})
+    versions = dict.fromkeys(["broken", "fixed"], type("Fixed", (base,), {}))
+    family = Family("Set", grammar("add: replica, element; sync: source, destination"), "tag", versions, lambda *_: ())
+    assert "late states" not in verify(family, "fixed").note
+
+
+def test_growth_costs_points_only_once():
+    assert [part["passed"] for part in marks(*example("more_sets:Doubles"))] == [False, True]
 
 
 def test_an_unfinished_search_is_no_pass_and_keeps_its_time_limit(capsys):
@@ -73,10 +121,11 @@ def test_a_wrong_argument_is_no_failed_assertion(given):
 def test_names_that_are_given_are_the_only_ones_used():
     class Picky(OR):
         def add(self, element):
-            assert self.me in ("1", "2") and element in ("milk", "eggs")
+            assert self.me in ("1", "2") and element in ("x", "y")
             super().add(element)
 
-    assert "similar names" not in verify("or_set", Picky, replicas=["1", "2"], elements=["milk", "eggs"]).note
+    assert "similar names" not in verify("or_set", Picky, replicas=["1", "2"], elements=["x", "y"]).note
+    assert seek("or_set", Picky, ["1", "2"], ["x", "y"]).schedule is None
 
 
 @pytest.mark.parametrize("name", ["more_maps:NoRelay", "more_sets:TrustsSender", "wrong_or_alias"])
@@ -138,6 +187,8 @@ def test_a_class_that_waits_forever_frees_nothing(asked, event):
     ("tag", "steps", "said"),
     [
         (lambda self, replica, element, counter: replica + str(counter), 12, "names … nora and nora1 … tag nora11"),
+        (lambda self, replica, element, counter: f"{counter}{replica}", 12, "number 11 … tag 11nora"),
+        (lambda self, replica, element, counter: f"{element}{replica}{counter}", 12, "tag lakenora11"),
         (lambda self, replica, element, counter: (replica[0], counter), 2, "names … tag ( … , 1) … already"),
         (lambda self, replica, element, counter: (replica, counter % 10), 11, "tag ( … , 1) … already"),
     ],

@@ -226,7 +226,9 @@ class Playground(Panel):
         found = self.search()
         self.story.value = show_schedule(found.schedule or ())
         self.examples.add(self.story.value)
-        return found.note if found.schedule else f"✓ {found}"
+        if found.schedule:
+            return found.note
+        return str(found) if found.error else f"✓ {found}"
 
     def other(self) -> str:
         """Say whether another schedule breaks the user's class, besides the one that they built."""
