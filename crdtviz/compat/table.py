@@ -43,7 +43,7 @@ FORMER = {
     "homework.feedback": "for_homework=compat.wrappers.for_homework",
     "hunt": """
         search.hunt search.found search.twins search.exhaustive search.random_runs search.stopping search.judge
-        compat.wrappers
+        search.verify compat.wrappers
     """,
     "incidents": "widgets.playground.incidents",
     "lab": "cli.lab",

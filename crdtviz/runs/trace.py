@@ -30,7 +30,7 @@ from .world import call_parts, copied, views
 
 
 def blame(error: BaseException, schedule: Sequence[Event], *, replicas: Sequence[str] = ()) -> None:
-    """Attach the schedule that led to `error`, as `error.schedule` and as a note; and its replicas, if they are known."""
+    """Attach the schedule that led to `error`, as `error.schedule` and as a note; and its replicas, if known."""
     vars(error).update(schedule=tuple(schedule), replicas=tuple(replicas))
     error.add_note(f"The steps that led there: {plot(schedule)}.")
 

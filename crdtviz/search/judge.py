@@ -39,9 +39,11 @@ SHORT, DEEP, WIDE, AFTER_REMOVAL = 5, 7, 5, 4
 RUNS = {12: 120, 30: 100, 80: 20}  # by length
 BURSTS = {12: 16, 70: 6, 270: 1}  # by the number of adds or writes in a row
 PURGES = {10: 100}  # by the number of steps before the purge
+COUNT = 12  # how far one replica counts, in one more run for each group of names
 SITUATIONS = 5000  # after the first stage, schedules are not extended once they lead to more different situations
 SECONDS = 60  # for each stage, unless a limit is given
 REPEATED = 10  # short runs whose merges are repeated
+RANDOM = "A random schedule, reduced to the steps it needs, breaks it"  # … after 8 steps:
 
 
 class Stage(NamedTuple):
@@ -198,9 +200,11 @@ class Judge:
         return Stage(tries, explaining)
 
     def advised(self, found: Found, omit: Collection[str] = ()) -> Found:
+        """Return a find with its note."""
         return advised(found, self.family, self.version, self.names, self.seconds, [*self.omit_advice, *omit])
 
     def find(self, case: Case, law: str, how: str) -> Found:
+        """Return a failing case as a find that is not explained yet."""
         return self.nothing._replace(
             schedule=case.schedule, most=self.tally.done, replicas=case.replicas, law=law, how=how
         )
@@ -208,7 +212,7 @@ class Judge:
     def tell(self, length: int, done: int, total: int, tried: int) -> None:
         self.progress(*(length, done, total, tried)[: self.arguments])
 
-    # The searches that are no hunts
+    # The searches of the other stages
 
     def after_removal(self) -> Found:
         assert self.family.purging
@@ -223,7 +227,7 @@ class Judge:
         for trial in short_runs(self.subject, Names([self.three], [self.elements]), REPEATED):
             self.tally.tried += 1
             if trial.failed:
-                continue  # the random runs report that
+                return self.find(trial.case, self.law, RANDOM)
             ends = {event[0]: k for k, event in enumerate(trial.schedule, 1) if event[0] in ("merge", "delta")}
             for k in ends.values():
                 if violates(self.subject, "repeats", case := Case(trial.case.schedule[:k], self.three)):
@@ -242,7 +246,7 @@ class Judge:
     def runs(self) -> list[tuple[type[RandomRun], int]]:
         """List the kind and the length of each random run."""
         times = 1 if self.family.knows(self.version) else 2
-        runs: list[tuple[type[RandomRun], int]] = [(CountingRun, 12)] * len(self.names.replicas)
+        runs: list[tuple[type[RandomRun], int]] = [(CountingRun, COUNT)] * len(self.names.replicas)
         for kind, numbers in ((RandomRun, RUNS), (PurgeRun, PURGES if self.family.purging else {}), (BurstRun, BURSTS)):
             for length, number in numbers.items():
                 # the fixed version of a project goes through the whole history for each view
@@ -267,5 +271,5 @@ class Judge:
             self.tally.tried += 1
             trial = kind(self.subject, self.names, seed).run(length)
             if trial.failed:
-                return self.find(trial.case, self.law, "A random schedule, reduced to the steps it needs, breaks it")
+                return self.find(trial.case, self.law, RANDOM)
         return self.nothing
