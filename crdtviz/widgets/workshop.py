@@ -157,6 +157,7 @@ class Workshop:
         self.words: list[str] = []
         self.hints: list[str] = []
         self.answered: tuple = ()
+        self.tried = ""  # the part of `said` that lists what a search without a find has tried; a page folds it
         if not callable(rule):
             self.said.append(f"Pass the function itself, as in Workshop({family!r}, {find(family).rule}).")
             return
@@ -222,12 +223,12 @@ class Workshop:
         if found.error:
             return
         if found.schedule is None:
-            passed = f"The search found no mistake. {found.note}"
+            self.tried, passed = found.note, f"The search found no mistake. {found.note}"
             self.said[-1] = f"✓ Solved. {passed}" if right else f"{passed} But it fails the test “{failing[0]}”."
             return
         if found.law in STORAGE_LAWS or len(found.schedule) > STEPS:  # a player cannot show it
-            self.said.append("\n".join(found.steps))
-            self.said += [] if found.result in self.said else [found.result]
+            self.said = [line for line in self.said if line != found.result]
+            self.said += ["\n".join(found.steps), found.result]
             return
         beside = [] if family.telling else ["fixed"]
         name = "yours" if family.knows(version) else version.__name__
@@ -250,5 +251,8 @@ class Workshop:
         )
 
     def _repr_mimebundle_(self, **_: Any) -> dict[str, str]:
-        page = paragraphs(self.said) + folded(self.hints) + Markup(self.page) + self.mark
+        page = paragraphs([line.replace(self.tried, "") for line in self.said])
+        if self.tried:
+            page += Markup("<details><summary>What was tried</summary><p>{}</p></details>").format(self.tried)
+        page += folded(self.hints) + Markup(self.page) + self.mark
         return {"text/html": page, "text/plain": "\n".join(self.said + self.words)}

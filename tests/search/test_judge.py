@@ -198,6 +198,11 @@ def test_the_workshop_shows_the_two_adds_that_get_the_same_tag(tag, steps, said)
     assert len(workshop.words) == steps and says(" ".join(workshop.said + workshop.words), said)
 
 
+def test_a_solved_exercise_offers_what_was_tried_once():
+    page = Workshop("or_set", OR.tag)._repr_mimebundle_()["text/html"]
+    assert says(page, "Solved … <details> … 3 replicas") and page.count("3 replicas") == 1
+
+
 def test_every_caller_reports_what_no_player_shows(capsys):
     assert "share data" in " ".join(Workshop(*example("wrong_or_alias")).said)
     assert "share data" in marks(*example("wrong_or_alias"))[0]["actual"]
