@@ -70,8 +70,8 @@ def do_check(options: argparse.Namespace) -> tuple[str, int]:
         lines += [f"    {case['check']}:", f"    expected {case['expected']}", f"    got      {case['actual']}"]
     for part in parts:
         lines.append(f"{'✓' if part['passed'] else '✗'} {part['points'][0]} of {part['points'][1]}: {part['check']}")
-        said = part["note"] if part["passed"] else part["actual"]
-        lines += [f"    {said}"] if said and isinstance(said, str) else []
+        said = part["actual"] if isinstance(part["actual"], str) else part["note"]
+        lines += [f"    {said}"] if said else []
     return "\n".join(lines), 0 if passed else 1
 
 

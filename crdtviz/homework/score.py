@@ -51,11 +51,13 @@ def marks(family: str, version: str | type, seconds: float = 20) -> list[dict[st
         if not wrong and not data_type.knows(version):
             break  # if every state is right, replicas with the same updates show the same
     right, subject, names = 0, Subject(data_type, version, "shows"), ("a", "b", "c")
+    unfinished = "The time limit was reached before all were tried."
     with suppress(TooLong), at_most(seconds):
         for schedule in stories(data_type, names, ("x", "y")):
             # copies take time, and make no difference for a class that has passed the search
             right += not failure(subject, Case(tuple(schedule), names), copies=not report[0]["passed"])
-    part(f"{LAWS['shows']} (random schedules)", right, STORIES, right, STORIES)
+        unfinished = ""
+    part(f"{LAWS['shows']} (random schedules)", right, STORIES, right, STORIES, note=unfinished)
     if data_type.bounded:
         with at_most(seconds):
             wrong = growth(data_type, version)

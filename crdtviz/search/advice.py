@@ -61,7 +61,7 @@ def advised(
         return found
     subject, case = Subject(family, version, found.law), Case(found.schedule, found.replicas)
     notes: list[str] = []
-    with suppress(TooLong), at_most(min(seconds, SECONDS)):
+    with suppress(Exception, SystemExit, TooLong), at_most(min(seconds, SECONDS)):  # the find must not get lost
         if not family.clocks and failure(subject, case, copies=True):
             notes += circumstances(family, case, names, partial(failure, subject, copies=True))
         if not found.error:
@@ -177,10 +177,8 @@ def depends_on_real_time(trace: Trace) -> bool:
             if family.events[one[0]][0] == family.events[other[0]][0] == "replica" and one[1] != other[1]:
                 swapped = [*sample.schedule[:k], other, one, *sample.schedule[k + 2 :]]
                 with suppress(Exception, SystemExit):
-                    if (
-                        Trace(family, trace.version, swapped, sample.replicas).screens[k + 2 :]
-                        != sample.screens[k + 2 :]
-                    ):
+                    again = Trace(family, trace.version, swapped, sample.replicas)
+                    if again.screens[k + 2 :] != sample.screens[k + 2 :]:
                         return True
     return False
 

@@ -94,6 +94,10 @@ def test_an_unfinished_search_is_no_pass_and_keeps_its_time_limit(capsys):
     assert time.monotonic() - began < 6
 
 
+def test_every_part_of_the_marks_names_its_time_limit():
+    assert all("time limit" in f"{part['actual']} {part['note']}" for part in marks("or_set", Slow, seconds=0.05))
+
+
 def test_a_later_stage_does_not_hide_its_time_limit():
     class SlowInThrees(OR):
         def merge(self, source):
