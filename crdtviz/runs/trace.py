@@ -134,7 +134,11 @@ class Trace:
     def record(self, world: World, model: World) -> None:
         """Store a world, with what each replica shows and should show."""
         self.worlds.append(world)
-        self.screens.append({name: views(world[name], model[name]) for name in self.replicas})
+        screens = {name: views(world[name], model[name]) for name in self.replicas}
+        for name, (seen, right) in self.screens[-1].items() if self.screens else ():
+            if screens[name] == (seen, right):  # a map makes new strings for each view, which would fill the memory
+                screens[name] = [*seen], [*right]
+        self.screens.append(screens)
 
     def __len__(self) -> int:
         return len(self.schedule)
