@@ -8,6 +8,7 @@ import json
 import random
 import re
 import time
+import warnings
 from contextlib import suppress
 
 import pytest
@@ -19,15 +20,22 @@ from crdtviz.pictures.player import Player
 from crdtviz.records.cases import RECORDS, fixtures
 from crdtviz.schedules.reading import named_replicas, read_schedule
 from crdtviz.schedules.writing import show_schedule
+from crdtviz.widgets.playground.edits import tidied
 from crdtviz.widgets.workshop import Workshop
 from tests.search.test_user_classes import Hostile
 
 # an interrupt may come while Hypothesis listens to the garbage collector: it is lost there, and comes again
-pytestmark = pytest.mark.filterwarnings("ignore:Exception ignored")
+pytestmark = pytest.mark.filterwarnings("ignore:Exception ignored", "ignore::crdtviz.ScheduleWarning")
 RIGHT = "add a x 1,add a x,add b y,rem a x 2,rem a x,merge a b,merge b a,write a x,delta a b 1,ack a b,purge a,depart b"
 MARKS = [*"#\"'\\[],{\0\x85\u2028\u202e\ud800é١²", "שלום", "-1", "1.0", "", " "]
 WORDS = st.sampled_from(sorted({*re.split("[ ,]", RIGHT), *MARKS})) | st.text(max_size=3)
 LINES = st.sampled_from(RIGHT.split(",")) | st.lists(WORDS, max_size=6).map(" ".join)
+PIECES = """
+    phone phone a b milk milk adds add set removed merges sync pulls ack deliver purge the its to from on at is step
+    time with 's -> <-> = : . ; , | @ " ' ` ** ( ) [ ] 1 5 9:05 2026-06-19 ERROR Device A shows copy #
+"""
+SENTENCE = st.lists(st.tuples(st.sampled_from(PIECES.split()), st.sampled_from([" ", " ", " ", "", ","])), max_size=7)
+SENTENCES = st.lists(SENTENCE.map(lambda pairs: "".join(map("".join, pairs))), min_size=1, max_size=2).map("\n".join)
 # for what takes long; all examples can share the fixture `short_limits`
 FEW = settings(max_examples=settings().max_examples // 4, suppress_health_check=list(HealthCheck))
 ODD = st.recursive(
@@ -56,6 +64,21 @@ def test_every_text_can_be_stepped_or_gets_one_line(family, text):
         assert len(Player(family, schedule, names).words()) == len(schedule)
     except ScheduleError as error:
         one_line(error)
+
+
+@given(st.sampled_from([*FAMILIES]), st.sampled_from(["", "op,device,item,to,time,,status\n"]), SENTENCES)
+def test_every_sentence_is_read_or_gets_one_line(family, header, sentences):
+    text, grammar = header + sentences, FAMILIES[family].events
+    with warnings.catch_warnings(record=True) as caught:
+        warnings.simplefilter("always")
+        try:
+            names = named_replicas(text, grammar) or ["a"]
+            schedule, _ = read_schedule(text, names, grammar)
+            assert read_schedule(tidied(text, FAMILIES[family]), names, grammar)[0] == schedule
+        except ScheduleError as error:
+            one_line(error)
+    for warning in caught:
+        one_line(warning.message)
 
 
 @given(st.sampled_from([*FAMILIES]) | ODD, st.sampled_from(["broken", "fixed"]) | ODD, st.lists(ODD, max_size=5))

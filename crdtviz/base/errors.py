@@ -2,9 +2,13 @@
 
 from __future__ import annotations
 
+import sys
+import warnings
 from collections.abc import Iterable, Sequence, Sized
+from types import FrameType
 from typing import Any
 
+from .tracebacks import OURS
 from .words import listed, short
 
 CHARACTERS = 200  # most characters in a name
@@ -17,6 +21,19 @@ class ScheduleError(ValueError):
     def _render_traceback_(self) -> list[str]:
         """Show only the message in a notebook: the stack trace does not help a learner."""
         return [f"{type(self).__name__}: {self}"]
+
+
+class ScheduleWarning(UserWarning):
+    """A line of a schedule that may have been misread. The message says how it was read, and how to make it clear."""
+
+
+def warn(message: str) -> None:
+    """Issue a ScheduleWarning, for the line of the user's code that called this package."""
+    frame: FrameType | None = sys._getframe()
+    level = 1
+    while frame and frame.f_code.co_filename.startswith(OURS):
+        frame, level = frame.f_back, level + 1
+    warnings.warn(message, ScheduleWarning, stacklevel=level)
 
 
 def check_name(value: Any, what: str, where: str) -> str:

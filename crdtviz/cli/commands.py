@@ -10,7 +10,7 @@ from pathlib import Path
 from time import monotonic
 from typing import Any
 
-from ..base.errors import ScheduleError, pick
+from ..base.errors import ScheduleError, ScheduleWarning, pick
 from ..base.limits import TooLong, at_most
 from ..base.words import short
 from ..homework.marking import mark_folder
@@ -34,7 +34,7 @@ from ..search.judge import Judge
 from ..search.loading import load
 from ..search.shrink import endless
 from ..types import find
-from .terminal import progress_bar, progress_line
+from .terminal import progress_bar, progress_line, warnings_on
 
 SECONDS = 20  # for a run, and for a hunt that finds nothing
 OWN = "your own class, as package.module:MySet or homework.py:MySet"
@@ -183,10 +183,11 @@ def read(options: argparse.Namespace) -> tuple[list[Event], tuple[str, ...]]:
     family = find(options.family)
     parsed = parse(text, family.events)
     options.clocks = options.clocks or parsed.clocks
-    if options.replicas is not None:
-        return read_schedule(parsed, [name.strip() for name in options.replicas.split(",")], family.events)
-    if names := named_replicas(parsed, family.events):
-        return read_schedule(parsed, names, family.events)
+    with warnings_on(options.terminal, ScheduleWarning):
+        if options.replicas is not None:
+            return read_schedule(text, [name.strip() for name in options.replicas.split(",")], family.events)
+        if names := named_replicas(text, family.events):
+            return read_schedule(text, names, family.events)
     read_schedule(parsed, ["a"], family.events)  # reports the first malformed event, if there is one
     line = show_event(first_schedule(family, ["a"])[0])
     raise ScheduleError(f"{short(file)} contains no event; write one event per line, such as: {line}")

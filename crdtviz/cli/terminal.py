@@ -1,9 +1,10 @@
-"""Write to the terminal: one line for an error, and a line that shows how far a hunt has come."""
+"""Write to the terminal: one line for an error or a warning, and a line that shows how far a hunt has come."""
 
 from __future__ import annotations
 
 import os
 import sys
+import warnings
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from time import monotonic
@@ -52,6 +53,17 @@ def progress_bar(stream: Any) -> Iterator[Callable[[int, int], None]]:
     """Show on a terminal how many of all items are done."""
     with status_line(stream) as write:
         yield lambda done, total: write(f"[{'#' * (30 * done // total):<30}] {done} of {total}")
+
+
+@contextmanager
+def warnings_on(stream: Any, category: type[Warning]) -> Iterator[None]:
+    """Print the warnings of a category that a block issues, each as one line, unless it ends with an error."""
+    with warnings.catch_warnings(record=True) as caught:
+        warnings.simplefilter("always", category)
+        yield
+    for warning in caught:
+        if issubclass(warning.category, category) and stream is not None:
+            print(printable(f"crdtviz: warning: {warning.message}"), file=stream)
 
 
 def drop_output() -> None:

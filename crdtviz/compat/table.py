@@ -52,7 +52,7 @@ FORMER = {
     "loading": "search.loading base.tracebacks",
     "panel": "widgets.panel",
     "phones": "widgets.phones",
-    "phrases": "schedules.phrases schedules.events",
+    "phrases": "compat.phrases schedules.phrases schedules.forms schedules.tables schedules.events",
     "player": "timeline=pictures.timeline pictures.player",
     "player.graph": "pictures.player.graph",
     "player.pages": "pictures.player.pages",

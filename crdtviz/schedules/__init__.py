@@ -2,7 +2,8 @@
 
 `events` has the form of an event; each data type lists its own in types/. `reading` checks a schedule, and `writing`
 turns it into text or sentences. The rest parses what people and programs write: `formats` a whole text, `phrases` a
-line, `dates` a time; `spelling` notices misspelled names.
+line or record, `tokens` its words, `dates` a time. `forms` and `tables` list the sentences and columns that are
+understood. `doubts` notices what may have been misread, and `spelling` misspelled names.
 """
 
 from ..base.errors import ScheduleError

@@ -31,6 +31,11 @@ def keyed(roles: Iterable[str]) -> bool:
     return {"element", "value"} <= {*roles}
 
 
+def event_place(number: int, line: int) -> str:
+    """Return the place of an event in a text, for messages."""
+    return f"event {number} (line {line})"
+
+
 def grammar(text: str) -> Grammar:
     """Return the grammar of a data type that is written as `add: replica, element; merge: source, destination`."""
     forms = (form.split(": ") for form in text.split("; "))

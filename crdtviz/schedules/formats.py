@@ -1,7 +1,7 @@
 """Read the text of a schedule: in our own format, or as people and other programs write it.
 
 Our own format has one event per line, or is a JSON array. A text that follows it is read as it stands. In any other
-text, each line or record is understood on its own (see `phrases`).
+text, each line or record is understood on its own (see `phrases`), and `doubts` then looks at them together.
 """
 
 from __future__ import annotations
@@ -11,25 +11,31 @@ import re
 import shlex
 import unicodedata
 from ast import literal_eval
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from typing import Any, NamedTuple
 
 from ..base.errors import ScheduleError, bounded
 from ..base.words import listed, short
-from .events import COUNT_ROLES, EVENTS, Grammar, keyed, with_common
-from .phrases import COLUMNS, EVENT, IN_FRONT, LINKS, SYNONYMS, WHOSE, Reader, column, columns, example, loose_words
+from .doubts import Doubt, Step, doubts
+from .events import COUNT_ROLES, EVENTS, Grammar, event_place, keyed, with_common
+from .forms import LINKS, SYNONYMS, WHOSE
+from .phrases import Reader, example
+from .tables import columns, header, labelled
+from .tokens import IN_FRONT
 from .writing import SAYS
 
 TEXT = 500_000  # most characters in the text of a schedule
 INVISIBLE = "\u200b\u200e\u200f\u2060\ufeff\u2066\u2067\u2068\u2069\u202a\u202b\u202c\u202d\u202e"
-PLAIN = str.maketrans({**dict.fromkeys("“”„‟«»", '"'), **dict.fromkeys("‘’‚‛", "'"), **dict.fromkeys(INVISIBLE, "")})
-PLAIN |= dict.fromkeys(map(ord, "\xa0\u202f\u2007\u2009\u3000"), " ")
+SPACES = str.maketrans({**dict.fromkeys("\xa0\u202f\u2007\u2009\u3000", " "), **dict.fromkeys(INVISIBLE, "")})
+PLAIN = SPACES | str.maketrans({**dict.fromkeys("“”„‟«»", '"'), **dict.fromkeys("‘’‚‛", "'")})
+CURLY = re.compile(r"""("[^"\n]*")|“([^"“”\n]*)”|[“”„‟«»‘’‚‛]""")
+ACCENTS = re.compile(r".?[^\0-\x7f]{1,400}")  # in pieces, because composing a long run takes quadratic time
 COLOURS = re.compile(r"\x1b(?:\[[0-?]*[ -/]*[@-~]|\][^\x07\x1b]*(?:\x07|\x1b\\))")
 # In our own format, only quotes hold such characters together. Outside them, nobody means them as part of a name.
 ODD = re.compile(rf"(?:^|\s)[“”„«‘‚]|[,;](?:\s|$)|[{INVISIBLE}]")
 QUOTED = re.compile(r""""[^"]*"|'[^']*'""")
-COMMENT = re.compile(r"""((?<!\S)(?:"[^"]*"|'[^']*')(?!\S))|(?:^\s*#|(?<!\S)(?:#(?!\S)|//)).*""")  # #12 is a name
+COMMENT = re.compile(r"""("[^"]*"|(?<!\w)'[^']*'(?!\w))|(?:^\s*#|(?<!\S)(?:#(?!\S)|//)).*""")  # #12 is a name
 FENCE = re.compile(r"\s*(?:>\s*)?(?:```|~~~)")
 DATA = re.compile(r"""\s*(?:[\[{]|\(\s*[(\["'])""")  # how JSON and Python literals begin
 
@@ -67,13 +73,34 @@ def decoded(data: bytes) -> str:
 
 def parse(text: str, grammar: Grammar) -> Parsed:
     """Parse the text of a schedule. Raises ScheduleError if it cannot be read at all."""
+    return parse_with_doubts(text, grammar)[0]
+
+
+def parse_with_doubts(text: str, grammar: Grammar) -> tuple[Parsed, list[Doubt]]:
+    """Parse the text of a schedule as `parse` does, and also return what may have been misread."""
     text = text.removeprefix("\ufeff")  # a byte order mark, as some editors write it
     bounded(text, TEXT, "characters", "the schedule")
     if own := own_lines(text, grammar):
-        return own
-    plain = unicodedata.normalize("NFC", COLOURS.sub("", text).translate(PLAIN))
+        return own, []
+    plain = CURLY.sub(straight, COLOURS.sub("", text).translate(SPACES))
+    plain = ACCENTS.sub(lambda found: unicodedata.normalize("NFC", found[0]), plain)
     reader = Reader(grammar, plain)
     lines = [(number, COMMENT.sub(r"\1", line).strip()) for number, line in fenced(plain)]
+    parsed = data_or_lines(text, lines, reader)
+    in_blocks = dict(lines)
+    skip([line for line in enumerate(plain.splitlines(), 1) if line[0] not in in_blocks], reader)
+    return parsed, doubts(reader.evidence, reader.grammar)
+
+
+def straight(found: re.Match[str]) -> str:
+    """Replace the curly quotes that `CURLY` found, but nothing between two double quotes."""
+    if found[2] is not None:
+        return f'"{found[2]}"'
+    return found[1] or found[0].translate(PLAIN)
+
+
+def data_or_lines(text: str, lines: Sequence[tuple[int, str]], reader: Reader) -> Parsed:
+    """Parse a text, which has these lines without comments, as data such as JSON; or else line by line."""
     body = "\n".join(line for _, line in lines)
     if DATA.match(body) and not IN_FRONT.match(body.lstrip()):
         data = loaded(text, body)
@@ -82,11 +109,6 @@ def parse(text: str, grammar: Grammar) -> Parsed:
         if not reader.events(body.strip().partition("\n")[0]):  # [phone] add milk
             raise ScheduleError(f'schedule: this is not JSON ({data}); write [["add", …], …]')
     return foreign_lines(lines, reader)
-
-
-def event_place(number: int, line: int) -> str:
-    """Return the place of an event in a text, for messages."""
-    return f"event {number} (line {line})"
 
 
 def own_lines(text: str, grammar: Grammar) -> Parsed | None:
@@ -147,33 +169,37 @@ def records(data: Any, reader: Reader) -> Parsed:
         name = next((name for name in ("schedule", "events", "steps") if name in data), None)
         if name == "schedule" and data[name] is None:
             raise ScheduleError("schedule: there is none, because this hunt found no counterexample")
-        single = reader.event(reader.record(data))
-        replicas, data = data.get("replicas"), data[name] if name else [single] if single else data
+        replicas = data.get("replicas")
+        if name:
+            data = data[name]
+        elif reader.event(reader.record(data)):
+            data = [data]  # a single event
     if not isinstance(data, (list, tuple)):
         return Parsed(data, replicas, (), clocks)
     if data and isinstance(data[0], str) and reader.event(data):
         data = [data]  # a single event
-    return Parsed([record(item, reader) for item in data], replicas, (), clocks)
+    bounded(data, EVENTS, "events", "the schedule")
+    return Parsed([record(item, reader, where=f"event {n}") for n, item in enumerate(data, 1)], replicas, (), clocks)
 
 
-def record(item: Any, reader: Reader) -> Any:
+def record(item: Any, reader: Reader, *, where: str = "") -> Any:
     """Return the event that an item of a JSON list describes; or the item, if it describes none."""
+    step = Step([*item] if isinstance(item, (list, tuple)) else [])
     if isinstance(item, dict):
-        return reader.event(words := reader.record(item)) or (words if words[0] else item)
-    if isinstance(item, str):
-        events = reader.events(item)
-        return events[0] if len(events) == 1 else item
-    return reader.event(item) or item if isinstance(item, (list, tuple)) else item
+        step = reader.record_step(item)
+    elif isinstance(item, str) and len(steps := reader.steps(item)) == 1:
+        step = steps[0]._replace(text=item)
+    if event := reader.event(step.event):
+        reader.evidence.steps.append(step._replace(event=event, where=where))
+        return event
+    return step.event if isinstance(item, dict) and step.event[0] else item
 
 
 def foreign_lines(lines: Sequence[tuple[int, str]], reader: Reader) -> Parsed:
     """Parse lines, without their comments, that people or other programs wrote, among them tables with a header."""
     codes = [(number, code) for number, code in lines if code.strip(",;|:-= \t`")]
-    if all(code.endswith(".") for _, code in codes):
-        codes = [(number, code[:-1]) for number, code in codes]
-    elif codes[-1][1].endswith(".") and not any(codes[-1][1].split()[-1] in code for _, code in codes[:-1]):
-        codes[-1] = codes[-1][0], codes[-1][1][:-1]  # the end of a sentence, not of a name
     start, names, separator = header([code for _, code in codes[:20]])
+    skipped = codes[: max(start - 1, 0)]  # a title above the table
     events: list = []
     numbers: list[int] = []
     for number, code in codes[start:]:
@@ -183,37 +209,62 @@ def foreign_lines(lines: Sequence[tuple[int, str]], reader: Reader) -> Parsed:
             continue
         if code.count('"') % 2 or re.search(r"(?<!\S)'[^']*$", code):
             split_words(code, where)  # reports a missing quote
+        row = labelled(names, columns(code, separator)) if names and separator in code else {}
         try:
-            row = reader.record(dict(zip(names, columns(code, separator))))
-            event = reader.event(row)
-            found = [event] if event else [] if names and separator in code else reader.events(code)
+            steps = row_steps(row, reader) if row else line_steps(code, reader)
         except ScheduleError as error:
             raise ScheduleError(f"{where}: {error}") from None
-        if not found and code.endswith(":"):
-            continue  # a heading
-        if not found:
-            words = row if row[0] else reader.closest(code) or loose_words(code)
-            if words[0] not in {*reader.grammar, *SYNONYMS, *SAYS} and not row[0]:
-                use = f"use one of {listed(reader.grammar)}, with one step per line"
-                as_in = f'as in "{example(reader.grammar)}" or "phone -> tablet"; put # before what is no step'
-                raise ScheduleError(f"{where}: {short(code)} is not understood; {use}, {as_in}")
-            found = [with_counts(words, roles := reader.grammar.get(words[0], ()), where)]
-            if roles and len(words) == len(roles) + 1:
-                remedy = 'name both replicas, as in "phone -> tablet", or put "…" around a name'
-                raise ScheduleError(f"{where}: it is not clear what {short(code)} means; {remedy}")
+        if not steps and code.endswith(":"):  # a heading
+            skipped.append((number, code[:-1]))
+            bounded(skipped, EVENTS, "headings", where)
+            continue
+        found = [step.event for step in steps] or [malformed(code, row, reader, where)]
+        reader.evidence.steps += [step._replace(where=where, line=number, text=code) for step in steps]
         events += found
         numbers += [number] * len(found)
+    skip(skipped, reader)
     return Parsed(events, None, numbers)
 
 
-def header(codes: Sequence[str]) -> tuple[int, list[str], str]:
-    """Find the header of a table: the place of the first row, the names of the columns, and what separates them."""
-    for place, code in enumerate(codes, 1):
-        for separator in (mark for mark in ",;\t|" if mark in code):
-            names = [column(name) for name in columns(code, separator)]
-            if {*names} & {*EVENT.split()} and {*names} & {*COLUMNS["source"].split()}:
-                return place, names, separator
-    return 0, [], ","
+def row_steps(row: Mapping[str, str], reader: Reader) -> list[Step]:
+    """Return the step in a row of a table, if it has one."""
+    step = reader.record_step(row)
+    event = reader.event(step.event)
+    return [step._replace(event=event)] if event else []
+
+
+def line_steps(code: str, reader: Reader) -> list[Step]:
+    """Return the steps in a line. Our own format has more ways to use quotes than the forms, so it is tried too."""
+    if steps := reader.steps(code):
+        return steps
+    own = own_lines(code, reader.grammar) if "'\"" in code else None
+    return [*map(Step, own.events)] if own else []
+
+
+def malformed(code: str, row: Mapping[str, str], reader: Reader, where: str) -> list:
+    """Return the words of a line with too few or too many of them, which will be reported; or raise ScheduleError."""
+    words = reader.record(row) if row else [""]
+    if not words[0]:
+        words = reader.closest(code) or code.split()
+        too_many = len(words) > len(reader.grammar.get(words[0], ())) + 1
+        if words[0] not in {*reader.grammar, *SYNONYMS, *SAYS} or (too_many and not code.startswith(f"{words[0]} ")):
+            use = f"use one of {listed(reader.grammar)}, with one step per line"
+            as_in = f'as in "{example(reader.grammar)}" or "phone -> tablet"'
+            put = 'put "…" around a name with a space, and # before what is no step'
+            raise ScheduleError(f"{where}: {short(code)} is not understood; {use}, {as_in}; {put}")
+    event = with_counts(words, roles := reader.grammar.get(words[0], ()), where)
+    if roles and len(words) == len(roles) + 1:
+        remedy = f'write it as in "{example({words[0]: roles})}", and put "…" around a name such as "the" or "to"'
+        raise ScheduleError(f"{where}: it is not clear what {short(code)} means; {remedy}")
+    return event
+
+
+def skip(lines: Sequence[tuple[int, str]], reader: Reader) -> None:
+    """Note the steps in lines that are not part of the schedule, because they may be meant as a part of it."""
+    for number, line in lines[:EVENTS]:
+        with suppress(ScheduleError):
+            for step in reader.steps(COMMENT.sub(r"\1", line)):
+                reader.evidence.skipped.append(step._replace(line=number, text=line.strip()))
 
 
 def without_comment(line: str) -> str:

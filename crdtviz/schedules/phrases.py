@@ -1,8 +1,7 @@
-"""Read one event as people write it: `phone: add milk`, `sync phone tablet`, `ben reads ana's list`."""
+"""Read one line or record as people write it: `phone: add milk`, `sync phone tablet`, `ben reads ana's list`."""
 
 from __future__ import annotations
 
-import csv
 import json
 import re
 from collections.abc import Iterator, Mapping, Sequence
@@ -11,134 +10,52 @@ from typing import Any
 
 from ..base.errors import ScheduleError
 from ..base.words import listed
-from .dates import CLOCK, MOMENT, Calendar
+from . import tables
+from .dates import Calendar
+from .doubts import Evidence, Step
 from .events import COUNT_ROLES, REPLICA_ROLES, Grammar, keyed, with_common
-from .writing import SAYS
+from .forms import LINKS, NO_DIRECTION, NO_NAMES, SYNONYMS, VERBS, Form, Name, Sentence, Trust, forms_of, stems
+from .tokens import ARROWS, Token, as_sentence, tokens_of, undecorated
 
-SYNONYMS = {
-    "rem": "remove delete del rm discard erase unset",
-    "add": "insert append put",
-    "write": "set put assign update edit change save",
-    "set": "write put assign update edit change save",
-    "merge": "sync synchronize synchronise send push copy replicate rep transfer join",
-    "ack": "acknowledge confirm",
-}
-WHOSE = {*"the my your his her its our their".split()}  # these stand before a name
-NO_NAMES = WHOSE | {*"this that these those it them again also then now all both everything to from with and".split()}
-NO_NAMES |= {*"changes notes data files successfully completely automatically manually".split()}
-LINKS = {"to", "as", "="}  # in `set note to text`
-# The names that columns and JSON keys have elsewhere. Where an event needs several, the first that is there counts.
-EVENT = "event kind action operation op type method command"
-ITEM = "element item key name thing object note title field record document file row task entry what value"
-REPLICA = "replica device node actor who client user peer site machine host"
-COLUMNS = {
-    "replica": f"{REPLICA} source from",
-    "leaver": f"leaver {REPLICA}",
-    "device": REPLICA,
-    "source": f"source from src sender {REPLICA}",
-    "outsider": f"outsider source from {REPLICA}",
-    "destination": f"destination to dst dest target receiver {REPLICA} {ITEM}",
-    "element": ITEM,
-    "value": f"value text content body new {ITEM}",
-    "timestamp": "timestamp time ts at when date clock updated modified created",
-    "number": "number n change",
-    "sent": "sent",
-}
-
-KNOWN_COLUMNS = {*" ".join((EVENT, *COLUMNS.values())).split()}
-IN_FRONT = re.compile(rf"\[?({MOMENT}|{CLOCK}|\d{{9,}}(?:\.\d+)?)\]?[,:]?\s+", re.IGNORECASE)
-MARK = re.compile(  # what can stand before an event: a bullet, a number, a word of a log
-    r"(?:[>|*•●○◦▪–—+$-]+|\[[ xX✓]?\]|\(?\d+[.):]|step\s+\d+[.:)]?|\d+(?=\s)|(?:then|next|finally|on)\b,?"
-    r"|\[\s*\d+\.\d+\]|\[?(?:debug|info|notice|warn(?:ing)?|error)\]?:?)\s*",
-    re.IGNORECASE,
-)
-OUTCOME = re.compile(r"\.\s(?=.*\bshows? ).*")  # our own output continues with what a replica shows
-AT_TIME = re.compile(r"\s(?:at(?:\s+time)?|time|@|t=|time=)\s*(?=\d)")
-WORD = re.compile(
-    rf"""\s*(?:"((?:[^"]|"")*)":?|'([^']*)':?(?=[\s,;|]|$)|((?:{MOMENT}|{CLOCK})(?=[\s,;|]|$)|[^\s,;|]+))""",
-    re.IGNORECASE,
-)
-BEFORE_NAMES = re.compile(rf"""("[^"]*"|'[^']*')|(?<!\S)(?:{"|".join(sorted(WHOSE))})\s+(?=\S)""", re.IGNORECASE)
-FROM_STEP = re.compile(r"(.*\S) from step ([0-9]+)")
-CALL = re.compile(r"(?:([^\s.()]+)\.)?(\w+)\s*\((.*)\);?")
-
-ARROW = r"\s*(?:-+>|=+>|→|⇒|⟶|➜)\s*"
-NAME = r"""("[^"]+"|'[^']+'|[^\s,;:"'<>=-][^\s,;"']*?)"""
-SYNC = rf"(?:{'|'.join(['merge', *SYNONYMS['merge'].split()])})(?:s|es)?"
-READ = r"(?:merge|read|pull|fetch|get|receive|load)(?:s|es)?"
-TRANSFER = re.compile(rf"{SYNC}|{READ}", re.IGNORECASE)
-MERGES = [  # a sentence about two replicas, and who sends to whom
-    (re.compile(form.replace("A", NAME).replace("B", rf"{NAME}(?:'s(?: \w+)?)?"), re.IGNORECASE), pairs)
-    for form, pairs in (
-        (r"A\s*(?:<-+>|<=+>|↔|⇔|⟷)\s*B", (0, 1, 1, 0)),
-        (rf"A{ARROW}B", (0, 1)),
-        (r"A\s*(?:<-+|<=+|←|⇐|⟵)\s*B", (1, 0)),
-        (rf"{SYNC}\s+(?:from\s+)?A\s+(?:in|on)?to\s+B", (0, 1)),
-        (rf"A:?\s+{SYNC}\s+(?:in|on)?to\s+B", (0, 1)),
-        (rf"A:?\s+{SYNC}\s+from\s+B", (1, 0)),
-        (rf"A:?\s+{READ}\s+(?:from\s+)?B", (1, 0)),
-        (rf"A:?\s+{SYNC}\s+B", (0, 1)),
-        (rf"{SYNC}\s+A\s+(?:with|and)\s+B", ()),
-        (rf"A:?\s+{SYNC}\s+with\s+B", ()),
-        (rf"A\s+and\s+B\s+{SYNC}", ()),
-    )
-]
-
-
-def column(name: Any) -> str:
-    """Return the name of a column or a JSON key as in `COLUMNS`, for example `note` for `noteId`."""
-    plain = re.sub(r"[^a-z]", "", str(name).lower())
-    forms = (plain, *(plain.removesuffix(end) for end in ("id", "name", "at")))
-    return next((form for form in forms if form in KNOWN_COLUMNS), str(name).strip())
+BEFORE_A_TIME = [words.split() for words in ("at time", "at t =", "at", "time", "@", "t =", "ts =", "time =")]
+LONGEST = 500  # most tokens in a sentence; a name such as x=1 has several
+NEXT_TO_AN_ARROW = Form("merge", ("source",), ("{0}!",))
+MERGE_CALL = re.compile(rf"\s*(?:{'|'.join(SYNONYMS['merge'].split())})\s*\(", re.IGNORECASE)
 
 
 def example(grammar: Grammar) -> str:
     """Return a line with the first event of a grammar: `add phone milk`."""
     kind, roles = next(iter(grammar.items()))
-    names = {"element": "milk", "value": "text", "timestamp": "5"}
+    names = {"element": "milk", "value": "text", "destination": "tablet", "timestamp": "5", "number": "1", "sent": "1"}
     return " ".join([kind, *(names.get(role.split()[-1], "phone") for role in roles)])
 
 
-def loose_words(text: str) -> list[str]:
-    """Split a text at spaces, commas, semicolons and bars. Quotes around a word hold it together."""
-    return [quoted.replace('""', '"') or single or bare for quoted, single, bare in WORD.findall(text)]
-
-
-def columns(line: str, separator: str) -> list[str]:
-    """Split a row of a table into its cells."""
-    line = line.strip("|") if separator == "|" else line
-    try:
-        row = next(csv.reader([line], delimiter=separator, skipinitialspace=True), [])
-    except csv.Error:  # such a long line is no row
-        return []
-    return [cell.strip() for cell in row]
-
-
 class Reader:
-    """A reader of single lines, for the events of one data type.
+    """A reader of the lines or records of one text, for the events of one data type.
 
     text: all lines, because it depends on them how a date is read.
+
+    `evidence` is the place for what `doubts` needs to know about the text.
     """
 
     def __init__(self, grammar: Grammar, text: str = ""):
-        self.grammar, self.calendar = with_common(grammar), Calendar(text)
-        self.spoken = [(kind, sentence_form(SAYS[kind])) for kind in self.grammar if kind in SAYS]
+        self.grammar, self.calendar, self.evidence = with_common(grammar), Calendar(text), Evidence()
+        self.forms = [form for kind, roles in self.grammar.items() for form in forms_of(kind, roles)]
+        self.forms.sort(key=lambda form: not form.parts[0].isupper())  # `add copy milk` is an add, so verbs go first
+        self.verbs = {kind: kind for kind in self.grammar}
+        for kind in (kind for kind in SYNONYMS if kind in self.grammar):
+            self.verbs = {**dict.fromkeys(SYNONYMS[kind].split(), kind), **self.verbs}
 
     def kind(self, word: Any) -> str | None:
         """Return the kind of event that a word means, for example `rem` for `Deleted`."""
         if not isinstance(word, str):
             return None
-        name: str = word.lower().strip(":")
-        for stem in (name, *(name.removesuffix(end) for end in ("s", "es", "d", "ed") if name.endswith(end))):
-            if stem in self.grammar:
-                return stem
-            for kind, others in SYNONYMS.items():
-                if kind in self.grammar and stem in others.split():
-                    return kind
-        return None
+        return next((self.verbs[stem] for stem in stems(word) if stem in self.verbs), None)
 
     def count(self, word: Any) -> int | None:
         """Return a number, a date or a time of day as an integer, or None if a word is none of these."""
+        if type(word) is float and word.is_integer() and word < 2**53:  # larger ones have lost their last digits
+            word = int(word)
         if type(word) is int:
             return word if word >= 0 else None
         if not isinstance(word, str):
@@ -156,8 +73,7 @@ class Reader:
         told = event[-1]
         for place, role in enumerate(roles[: len(event) - 1], 1):
             event[place] = self.count(event[place]) if role in COUNT_ROLES else event[place]
-        unnamed = any(role in REPLICA_ROLES and str(name).lower() in NO_NAMES for role, name in zip(roles, event[1:]))
-        if len(event) != len(roles) + 1 or None in event or unnamed:
+        if len(event) != len(roles) + 1 or None in event:
             return None
         if roles[-1:] == ("timestamp",) and isinstance(told, str):
             self.calendar.use(told)
@@ -165,150 +81,199 @@ class Reader:
 
     def record(self, record: Mapping[str, Any]) -> list:
         """Return the words of a record, such as a JSON object or a row below a header, in the order of the event."""
-        values = {column(key): value for key, value in record.items() if value not in ("", None)}
-        named: Any = next((values.pop(name) for name in EVENT.split() if name in values), "")
-        words = [kind := self.kind(named) or named]
+        return self.record_step(record).event
+
+    def record_step(self, record: Mapping[str, Any]) -> Step:
+        """Return the same words as a step, which also has the values that were not used."""
+        unused = {str(key): value for key, value in record.items() if value not in ("", None)}
+        keys = {tables.column(key): key for key in reversed(unused)}
+
+        def take(choices: str) -> tuple[str, Any]:
+            """Return the first of some columns that has a value, and that value. It is then used."""
+            name = next((name for name in choices.split() if keys.get(name) in unused), "")
+            return name, unused.pop(keys[name]) if name else None
+
+        kind_column, verb = take(tables.EVENT)
+        words, used = [kind := self.kind(verb) or verb or ""], []
         for role in self.grammar.get(kind, ()) if isinstance(kind, str) else ():
-            place = next((name for name in COLUMNS.get(role.split()[-1], role).split() if name in values), None)
-            held = [values.pop(place)] if place else []
-            words += (
-                held
-                if role in COUNT_ROLES
-                else [json.dumps(one) if type(one) in (int, float, bool) else one for one in held]
-            )
-        if len(words) <= len(self.grammar.get(kind, ())) and (strange := sorted({*values} - KNOWN_COLUMNS)):
+            name, value = take(tables.COLUMNS.get(role.split()[-1], role))
+            if name:
+                as_text = type(value) in (int, float, bool) and role not in COUNT_ROLES
+                words.append(json.dumps(value) if as_text else value)
+                used.append(name)
+        strange = sorted({*map(tables.column, unused)} - tables.KNOWN_COLUMNS)
+        if strange and isinstance(kind, str) and len(words) <= len(self.grammar.get(kind, ())):
             known = "event, replica, element, value, timestamp, source, destination"
             raise ScheduleError(f"{listed(strange)} is no known column or key; use names such as {known}")
-        return words
+        doubt = ""
+        if kind == "merge" and len(used) == 2 and {*used} <= tables.NO_DIRECTION:
+            order = [*map(tables.column, record)]
+            as_we_write_it = order.index(kind_column) < order.index(used[0]) and used[1] in tables.ITEM.split()
+            if not as_we_write_it and not {*stems(verb)} & {*VERBS["SEND"].split()}:
+                doubt = 'its columns do not say who sends to whom; name them "from" and "to"'
+        return Step(
+            words, doubt=doubt, unused={key: held for key, held in unused.items() if tables.may_matter(key, held)}
+        )
 
     def events(self, line: str) -> list[list]:
         """Return the events that a line describes; none if it cannot be understood.
 
         Raises ScheduleError if it is not clear who sends to whom.
         """
-        for rest, time in beginnings(line):
-            for words in ways(rest):
-                linked = keyed(self.grammar.get(self.kind(words[:1] and words[0]) or "", ()))
-                if not (linked and LINKS & {*words}) and (event := self.event(words, time)):
-                    # in other words, it would be a guess who sends a late state, and whether the number is a step
-                    if "step sent" not in self.grammar[event[0]] or loose_words(rest) == ["deliver", *words[1:]]:
-                        return [event]
-            if events := self.told(rest):
-                return events
-        parts = [self.events(part) for part in line.split(";") if part.strip()] if ";" in line else []
-        return [event for part in parts for event in part] if all(parts) else []
+        return [step.event for step in self.steps(line)]
 
     def told(self, rest: str) -> list[list]:
-        """Return the events of a sentence, such as `tablet merges phone's copy`."""
-        if len(rest) > 1000:  # no sentence is that long
-            return []
-        if late := FROM_STEP.fullmatch(rest):
-            merges = self.told(late[1])
-            if len(merges) == 1 and merges[0][0] == "merge":
-                return [["deliver", *merges[0][1:], int(late[2])]]
-        # a merge has no time
-        rest = re.sub(rf"{AT_TIME.pattern}(?:{MOMENT}|{CLOCK}|\d+)$", "", rest, flags=re.IGNORECASE)
-        if inner := nested(rest):
-            return inner[0]
-        chain = re.split(ARROW, rest)
-        if len(chain) > 2 and all(re.fullmatch(NAME, name) for name in chain):
-            return [["merge", *pair] for pair in pairwise(name.strip("\"'") for name in chain)]
-        for form, pairs in MERGES if "merge" in self.grammar else ():
-            if found := form.fullmatch(rest):
-                names = [name.strip("\"'") for name in found.groups()]
-                if {*map(str.lower, names)} & NO_NAMES:
-                    continue
-                if not pairs:
-                    ways = f"{names[0]} -> {names[1]}, or {names[0]} <-> {names[1]} for both directions"
-                    raise ScheduleError(f"it is not clear who sends to whom; write {ways}")
-                return [["merge", names[one], names[other]] for one, other in zip(pairs[::2], pairs[1::2])]
-        for kind, (form, order) in self.spoken:
-            if found := form.fullmatch(rest):
-                words = [word for _, word in sorted(zip(order, found.groups()))]
-                if event := self.event([kind, *(word.strip("\"'") for word in words)]):
-                    return [event]
+        """Return the events of a single sentence, such as `tablet merges phone's copy`."""
+        return [step.event for step in self.sentence(tokens_of(rest), "")]
+
+    def steps(self, line: str) -> list[Step]:
+        """Return the events of a line as `events` does, each with what is known about how it was written."""
+        text, time, trouble, maybe_name = undecorated(line)
+        steps = self.row_or_sentences(text, time)
+        if not steps and maybe_name:
+            steps = [step.with_trust(Trust.GUESS) for step in self.row_or_sentences(maybe_name + text, time)]
+        elif trouble:
+            doubt = f"it is marked {trouble}; if the step failed, put # before it, and otherwise remove the mark"
+            steps = [step._replace(doubt=doubt) for step in steps]
+        return steps
+
+    def row_or_sentences(self, text: str, time: str) -> list[Step]:
+        """Read a line without its decoration. One that begins with a verb is a row if it can be."""
+        if merges := nested(text):
+            return [Step(event) for event in merges[0]]
+        text = as_sentence(text)
+        tokens = tokens_of(text)
+        if tokens and self.kind(tokens[0].text):
+            return self.row(text, tokens, time) or self.sentences(tokens, time)
+        return self.sentences(tokens, time) or self.row(text, tokens, time)
+
+    def row(self, text: str, tokens: Sequence[Token], time: str) -> list[Step]:
+        """Read a row of a table without a header, in which a cell can have several words: `add,phone,oat milk`."""
+        for separator in tables.SEPARATORS:
+            cells = tables.columns(text, separator)
+            while cells and not cells[-1]:  # a spreadsheet fills short rows
+                cells.pop()
+            whole = (any(token.text in cell for cell in cells) for token in tokens if token.sort == "quoted")
+            if len(tokens) > LONGEST or len(cells) < 2 or not all(cells) or not all(whole):
+                continue  # it is no row, or text in quotes would be split
+            first = tokens_of(cells[0])
+            if len(first) < 2 or not self.kind(first[0].text):  # otherwise, it is as in `add phone, oat milk`
+                first = [Token(cells[0])]
+            if steps := self.by_form([*first, *map(Token, cells[1:])], time):
+                return steps
         return []
+
+    def sentences(self, tokens: Sequence[Token], time: str) -> list[Step]:
+        """Read tokens as one sentence, or else as several. Our own output may continue with what a replica shows."""
+        if steps := self.sentence(tokens, time):
+            return steps
+        outcome = False
+        for part in split(tokens, (".", ";")):
+            found = self.sentence(part, "" if steps else time)
+            outcome |= bool(steps) and any(token.keyword in ("show", "shows") for token in part)
+            if part and not found and not outcome:
+                return []
+            steps += found
+        return steps
+
+    def sentence(self, tokens: Sequence[Token], time: str) -> list[Step]:
+        """Read one sentence. A time at its end replaces the `time` that stood in front of it."""
+        keywords = [token.keyword for token in tokens[-4:]]
+        if keywords[-3:-1] == ["from", "step"] and keywords[-1].isdecimal():
+            merges = self.by_form(tokens[:-3], "") or self.arrows(tokens[:-3])
+            if len(merges) != 1 or merges[0].event[0] != "merge" or "step sent" not in self.grammar["deliver"]:
+                return []
+            event = self.event(["deliver", *merges[0].event[1:], keywords[-1]])
+            return [merges[0]._replace(event=event)] if event else []
+        if len(keywords) > 1 and keywords[-1][:1].isalnum() and self.count(tokens[-1].text) is not None:
+            for words in BEFORE_A_TIME:
+                if keywords[-1 - len(words) : -1] == words:
+                    rest = tokens[: -1 - len(words)]
+                    return self.by_form(rest, tokens[-1].text, timed=True) or self.arrows(rest)
+        return self.by_form(tokens, time) or self.arrows(tokens)
+
+    def by_form(self, tokens: Sequence[Token], time: str, timed: bool = False) -> list[Step]:
+        """Return the step of the first form that the tokens match, if there is one.
+
+        timed: whether the time stood at the end of the sentence. If not, the last token may be the time.
+        """
+        if len(tokens) > LONGEST:
+            return []
+        kinds = [self.kind(token.text) for token in tokens]
+        whole, without_last = Sentence(tokens, kinds), Sentence(tokens[:-1], kinds)
+        for form in self.forms:
+            needs_time = len(form.roles) < len(self.grammar[form.kind])
+            readings = [(whole, time)]
+            if needs_time and not timed and tokens:
+                readings.insert(0, (without_last, tokens[-1].text))
+            for sentence, its_time in readings:
+                if (found := sentence.match(form)) is None:
+                    continue
+                names = [found[place] for place in sorted(found)]
+                if form.doubt == NO_DIRECTION:
+                    raise ScheduleError(NO_DIRECTION.format(*(name.text for name in names)))
+                if event := self.event([form.kind, *(name.text for name in names)], its_time):
+                    return [as_step(event, names, form, tokens)]
+        return []
+
+    def arrows(self, tokens: Sequence[Token]) -> list[Step]:
+        """Read replicas with arrows between them, which may follow a verb: `sync phone -> server -> tablet`."""
+        arrows = [token.keyword for token in tokens if token.keyword in ARROWS]
+        if not arrows or "merge" not in self.grammar:
+            return []
+        parts = [*split(tokens, ARROWS)]
+        if len(parts[0]) > 1 and self.kind(parts[0][0].text) == "merge":
+            parts[0] = parts[0][2:] if parts[0][1].keyword == ":" else parts[0][1:]
+        names = []
+        for part in parts:
+            if (found := Sentence(part, ()).match(NEXT_TO_AN_ARROW)) is None:
+                return []
+            names.append(found[0])
+        pairs = []
+        for arrow, (left, right) in zip(arrows, pairwise(names)):
+            pairs += [(left, right)] if arrow.endswith(">") else []
+            pairs += [(right, left)] if arrow.startswith("<") else []
+        return [Step(["merge", one.text, other.text], (one.trust, other.trust)) for one, other in pairs]
 
     def closest(self, line: str) -> list[str] | None:
         """Return the words of a line that names a kind of event, but not all that it needs; or None."""
-        for rest, _ in beginnings(line):
-            words = loose_words(rest)
-            for order in (words, [*words[1:2], *(word.strip(":") for word in words[:1]), *words[2:]]):
-                if order and (kind := self.kind(order[0])):
-                    linked = keyed(self.grammar[kind])
-                    return [kind, *(word for word in order[1:] if not linked or word not in LINKS)]
+        words = [token.text for token in tokens_of(as_sentence(undecorated(line).text)) if token.keyword != ":"]
+        for order in (words, [*words[1:2], *words[:1], *words[2:]]):
+            if order and (kind := self.kind(order[0])):
+                return [kind, *(word for word in order[1:] if not keyed(self.grammar[kind]) or word not in LINKS)]
         return None
+
+
+def as_step(event: list, names: Sequence[Name], form: Form, tokens: Sequence[Token]) -> Step:
+    """Return an event with the trust in its names. In our own words and order, it is higher than the form's."""
+    if [token.text for token in tokens[: len(names) + 1]] != event[: len(names) + 1]:
+        return Step(event, tuple(name.trust for name in names), form.doubt)
+    replica = Trust.CLEAR if "destination" in form.roles else Trust.ACTOR
+    least = [replica if role in REPLICA_ROLES else Trust.LITERAL for role in form.roles]
+    return Step(event, tuple(max(name.trust, trust) for name, trust in zip(names, least)))
+
+
+def split(tokens: Sequence[Token], marks: Sequence[str] | Mapping[str, str]) -> Iterator[Sequence[Token]]:
+    """Yield the tokens before, between and after some marks."""
+    places = [place for place, token in enumerate(tokens) if token.sort == "mark" and token.keyword in marks]
+    for before, after in pairwise([-1, *places, len(tokens)]):
+        yield tokens[before + 1 : after]
 
 
 def nested(text: str) -> tuple[list[list], str] | None:
     """Return the events of merges inside one another, as in `merge(b, merge(a, c))`, and who has the result."""
-    if re.fullmatch(NAME, text := text.strip()) and "(" not in text:
-        return [], text.strip("\"'")
-    call = re.fullmatch(rf"{SYNC}\s*\((.*)\)", text, re.IGNORECASE)
-    inside = call[1] if call else ""
-    commas = [at for at, mark in enumerate(inside) if mark == "," and inside[:at].count("(") == inside[:at].count(")")]
-    if len(commas) != 1:
+    if len(text) > 1000:  # nobody writes more, and the time grows with the square of the length
         return None
-    before, after = nested(inside[: commas[0]]), nested(inside[commas[0] + 1 :])
+    if not (call := MERGE_CALL.match(text)):
+        names = tokens_of(text)
+        is_name = len(names) == 1 and names[0].sort != "mark" and names[0].keyword not in NO_NAMES and "(" not in text
+        return ([], names[0].text) if is_name else None
+    inside = text[call.end() :].rstrip()
+    commas = [at for at, mark in enumerate(inside) if mark == "," and inside[:at].count("(") == inside[:at].count(")")]
+    if len(commas) != 1 or not inside.endswith(")"):
+        return None
+    before, after = nested(inside[: commas[0]]), nested(inside[commas[0] + 1 : -1])
     if not before or not after:
         return None
     (first, source), (second, result) = before, after
     return [*first, *second, ["merge", source, result]], result
-
-
-def sentence_form(template: str) -> tuple[re.Pattern[str], list[int]]:
-    """Return a pattern for the sentences that a template of `SAYS` makes, and the place of each name in the event."""
-    parts = re.split(r"\{(\d)\}", template)
-    return re.compile("".join(NAME if at % 2 else re.escape(part) for at, part in enumerate(parts))), [
-        int(part) for part in parts[1::2]
-    ]
-
-
-def beginnings(line: str) -> Iterator[tuple[str, str]]:
-    """Yield a line as it is, and then without what stands before its event: bullets, numbers, and a time."""
-    rest, time = line.strip("`* \t"), ""
-    while rest:
-        yield rest, time
-        if (short := OUTCOME.sub("", rest)) != rest:
-            yield short, time
-        if (short := BEFORE_NAMES.sub(r"\1", rest)) != rest:
-            yield short, time  # my phone
-        if call := CALL.fullmatch(rest):
-            yield " ".join(filter(None, call.groups())), time  # phone.add("milk")
-        if front := IN_FRONT.match(rest):
-            time, rest = front[1], rest[front.end() :]
-        elif mark := MARK.match(rest):
-            rest = rest[mark.end() :].strip("`* ")
-        else:
-            return
-
-
-def ways(rest: str) -> Iterator[list[str]]:
-    """Yield the words of a line in the ways in which they can be separated and ordered."""
-    for separator in (mark for mark in ",;\t|" if mark in rest):
-        row = columns(rest, separator)
-        while row and not row[-1]:  # a spreadsheet fills short rows
-            row.pop()
-        yield row
-        yield [*loose_words("".join(row[:1])), *row[1:]]  # add phone, oat milk
-    words = loose_words(AT_TIME.sub(" ", rest).strip("[]()"))
-    yield from orders(words)
-    if (actor := re.match(r"([^:\"]{2,60}): +(?=\S)", rest)) and " " in actor[1] and not MARK.match(rest):
-        kind, *more = loose_words(AT_TIME.sub(" ", rest[actor.end() :]))
-        yield [kind, actor[1], *more]  # my old phone: add milk
-        yield [kind, actor[1], *(word for word in more if word.lower() not in LINKS)]
-    parts = [part for word in words if word.lower() not in LINKS for part in word.split("=", 1)]
-    yield from orders([part for part in parts if part])  # set note to text, or note=text
-
-
-def orders(words: list[str]) -> Iterator[list[str]]:
-    """Yield words in the orders in which they can name an event."""
-    yield words
-    if len(words) > 1:
-        actor, kind, *more = words
-        if len(more) > 1 and more[0].lower() in ("on", "at", "in", "from"):
-            yield [kind, more[1], actor, *more[2:]]  # milk added on phone
-        if not TRANSFER.fullmatch(kind):
-            yield [kind, actor.strip("[]<>:"), *more]  # phone: add milk
-        if len(more) > 1 and not TRANSFER.fullmatch(actor) and more[0].lower() in ("on", "at", "to", "from", "in"):
-            yield [actor, more[1], kind, *more[2:]]  # add milk to phone

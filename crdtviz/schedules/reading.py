@@ -5,10 +5,11 @@ from __future__ import annotations
 import json
 from typing import Any
 
-from ..base.errors import ScheduleError, check_integer, check_list, check_name
+from ..base.errors import ScheduleError, check_integer, check_list, check_name, warn
 from ..base.words import amount, listed, short
-from .events import COUNT_ROLES, EVENTS, REPLICA_ROLES, Event, Grammar, with_common
-from .formats import Parsed, event_place, parse
+from .doubts import Doubt
+from .events import COUNT_ROLES, EVENTS, REPLICA_ROLES, Event, Grammar, event_place, with_common
+from .formats import Parsed, parse, parse_with_doubts
 from .spelling import check_names
 
 NAMES = 50  # most replicas in a schedule
@@ -18,26 +19,29 @@ def read_schedule(schedule: Any, replicas: Any, grammar: Grammar) -> tuple[list[
     """Check a schedule and its replicas, and return them as a list of tuples and a tuple of names.
 
     schedule: a list of events, or text: one event per line, with `#` comments and with quotes around names that contain
-        spaces; a JSON array; the output of `run --json` or `hunt --json`; or another form that `phrases` understands.
+        spaces; a JSON array; the output of `run --json` or `hunt --json`; or another form that `forms` lists.
     replicas: a list of names.
     grammar: the events of the data type, such as `FAMILIES["or_set"].events`.
 
-    Raises ScheduleError for any other input.
+    Raises ScheduleError for any other input. Issues a ScheduleWarning for each line that may have been misread.
     """
     names = check_replicas(replicas)
-    events, _, lines, _ = as_parsed(schedule, grammar)
+    (events, _, lines, _), doubts = as_parsed(schedule, grammar)
     known, checked = frozenset(names), []
     for number, event in enumerate(check_list(events, EVENTS, "events", "the schedule"), 1):
         where = event_place(number, lines[number - 1]) if lines else ""
         checked.append(check_event(event, number, known, grammar, where))
+    for doubt in doubts:
+        if not doubt.replica:
+            warn(doubt.message)
     return checked, names
 
 
-def as_parsed(schedule: Any, grammar: Grammar) -> Parsed:
-    """Return the content of a text, of a list of events, or of a text that was parsed before."""
-    if isinstance(schedule, Parsed):
-        return schedule
-    return parse(schedule, grammar) if isinstance(schedule, str) else Parsed(schedule)
+def as_parsed(schedule: Any, grammar: Grammar) -> tuple[Parsed, list[Doubt]]:
+    """Return the content of a text and the doubts about it. A list of events, or what was parsed before, has none."""
+    if isinstance(schedule, str):
+        return parse_with_doubts(schedule, grammar)
+    return schedule if isinstance(schedule, Parsed) else Parsed(schedule), []
 
 
 def parse_text(text: str, grammar: Grammar) -> Any:
@@ -49,9 +53,10 @@ def named_replicas(schedule: Any, grammar: Grammar) -> list[str]:
     """List the replicas of a schedule (as for `read_schedule`), in order of first appearance.
 
     Our own JSON output lists them itself. Malformed events are skipped: `read_schedule` reports them. Raises
-    ScheduleError for text that cannot be parsed, or in which a replica seems to be spelled in two ways.
+    ScheduleError for text that cannot be parsed, or in which a replica seems to be spelled in two ways. Issues a
+    ScheduleWarning for each word that may not be meant as a replica.
     """
-    events, given, lines, _ = as_parsed(schedule, grammar)
+    (events, given, lines, _), doubts = as_parsed(schedule, grammar)
     if given:
         return [*check_replicas(given)]
     uses: dict[str, list[int]] = {}  # the events that name a replica
@@ -65,6 +70,9 @@ def named_replicas(schedule: Any, grammar: Grammar) -> list[str]:
                     uses.setdefault(name, []).append(number)
     if isinstance(schedule, (str, Parsed)) and len(uses) <= NAMES:
         check_names([event if isinstance(event, (list, tuple)) else () for event in events or ()], uses, idle, lines)
+    for doubt in doubts:
+        if doubt.replica:
+            warn(doubt.message)
     return list(uses)
 
 

@@ -6,9 +6,9 @@ import unicodedata
 from collections.abc import Mapping, Sequence
 from itertools import combinations
 
-from ..base.errors import ScheduleError
+from ..base.errors import CHARACTERS, ScheduleError
 from ..base.words import short
-from .formats import event_place
+from .events import event_place
 
 ROWS = "qwertyuiop", "asdfghjkl", "zxcvbnm"  # of a keyboard
 KEYS = {letter: (row, place) for row, keys in enumerate(ROWS) for place, letter in enumerate(keys)}
@@ -16,7 +16,7 @@ KEYS = {letter: (row, place) for row, keys in enumerate(ROWS) for place, letter 
 
 def folded(name: str) -> str:
     """Return a name without what is easily overlooked: capital letters, spaces at its ends, another form of letters."""
-    return unicodedata.normalize("NFKC", name).casefold().strip(" .")
+    return unicodedata.normalize("NFKC", name[: CHARACTERS + 1]).casefold().strip(" .")
 
 
 def same_name(one: str, other: str, idle: bool) -> bool:

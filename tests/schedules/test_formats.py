@@ -3,6 +3,8 @@
 import csv
 import io
 import json
+from contextlib import suppress
+from time import process_time
 
 import pytest
 from hypothesis import assume, given, settings
@@ -14,6 +16,8 @@ from crdtviz.schedules.reading import named_replicas
 from crdtviz.schedules.writing import sentence
 from tests import says
 
+# test_doubts.py says which texts are read without a warning
+pytestmark = pytest.mark.filterwarnings("ignore::crdtviz.ScheduleWarning")
 GRAMMARS = {name: family.events for name, family in FAMILIES.items()}
 OR, LWW = GRAMMARS["or_set"], GRAMMARS["lww_element_set"]
 OWN = [("add", "phone", "milk"), ("merge", "phone", "tablet"), ("rem", "tablet", "milk")]
@@ -233,6 +237,68 @@ def test_ordinary_words_are_no_devices_and_nothing_is_guessed(text):
             read(f"merge phone tablet\n{text}", grammar)
 
 
+@pytest.mark.parametrize(
+    "sentences",
+    [
+        "phone merge server|phone merges server|phone merged server|phone: Merged server",
+        "phone pull server|phone pulls server|phone pulled server|phone got server|phone downloaded from server",
+        "server send phone|server sends phone|server sent phone|server pushed to phone|server is merged into phone",
+        "phone syncs server's changes|phone synced server's changes|phone copied server's list",
+        "phone copies from server|phone fetched data from server|server uploads its changes to phone",
+        "merge server's changes into phone|sync phone from server|pull from server to phone",
+        "sync: server -> phone|server -> phone's list|phone <- server|server⟶phone",
+    ],
+)
+def test_tense_and_wording_never_change_the_direction(sentences):
+    for text in sentences.split("|"):
+        assert read(text) == [("merge", "server", "phone")], text
+
+
+@given(st.text("at5 =>-<.;:,|#/*`'’@()[]", min_size=1, max_size=12))
+def test_text_in_quotes_is_never_changed(name):
+    for form in (
+        'phone adds "{}"',
+        '1. phone.add("{}")',
+        "**phone**: add “{}”.  # a remark",
+        'Add "{}" to phone at 9:05',
+    ):
+        assert read(form.format(name)) == [("add", "phone", name)]
+    assert read(f'phone sets "{name}" to "{name}" at 5', GRAMMARS["lww_map"]) == [("set", "phone", name, name, 5)]
+
+
+@pytest.mark.parametrize(
+    ("family", "text", "own"),
+    [
+        ("tombstone_gc", "ana confirms to ben what it has received", "ack ana ben"),  # as version 0.2 prints it
+        ("tombstone_gc", "ack ana to ben\nana acks ben\nAck ana -> ben", "ack ana ben\n" * 3),
+        ("tombstone_gc", "purge on ana\nana was reset\nana.purge()", "purge ana\nreset ana\npurge ana"),
+        (
+            "mv_register",
+            "ana writes x=1\nana: set to a->b\nana wrote C#",
+            "write ana x=1\nwrite ana a->b\nwrite ana C#",
+        ),
+        ("or_set", "add: ana milk\nana: add: the milk\n[ana] add milk\nadd(ana, milk)", "add ana milk\n" * 4),
+        ("or_set", "1 adds milk\n1 -> 2 -> 3\n| 2 | add | 5 |", "add 1 milk\nmerge 1 2\nmerge 2 3\nadd 2 5"),
+        ("or_set", "mom's adds it's\nnext <-> on-prem", 'add "mom\'s" "it\'s"\nmerge next on-prem\nmerge on-prem next'),
+        ("or_set", "ana adds tea. ana -> ben. ben shows tea. ben -> eva.", "add ana tea\nmerge ana ben\nmerge ben eva"),
+        ("mv_register", "42 is written to ana", "write ana 42"),
+        ("or_set", "node 1 adds tea\nana;add;oat milk", "add 'node 1' tea\nadd ana 'oat milk'"),
+        ("or_set", "Add ana tea\nadd ana 'ben'\"'\"'s'", 'add ana tea\nadd ana "ben\'s"'),
+        ("or_set", "Add copy milk\ncopy: add Wait...", "add copy milk\nadd copy 'Wait...'"),
+        ("or_set", 'ana adds "a ""big"" one"\nana adds cafe\u0301', "add ana 'a \"big\" one'\nadd ana café"),
+        ("lww_map", "set the title to x on ana at 5\ntitle was changed to x by ana ts=5", "set ana title x 5\n" * 2),
+        ("lww_map", "ana: set title: x 5\nset title on ana to x at t=5", "set ana title x 5\n" * 2),
+    ],
+)
+def test_sentences_mean_what_our_own_format_says(family, text, own):
+    assert read(text, GRAMMARS[family]) == read(own, GRAMMARS[family])
+
+
+def test_the_events_of_a_new_data_type_have_forms_too():
+    counter = {"raise": ("replica", "number"), "merge": ("source", "destination")}
+    assert read("ana raises 2\nraise 2 on ana\nRaise ana 2", counter) == [("raise", "ana", 2)] * 3
+
+
 def test_a_sync_in_both_directions_is_two_merges():
     assert read("phone <-> tablet") == [("merge", "phone", "tablet"), ("merge", "tablet", "phone")]
 
@@ -337,3 +403,18 @@ def test_a_text_that_is_no_schedule_is_refused_soon():
         read("a -> " * 90_000)
     with pytest.raises(ScheduleError, match="1,000"):
         read("phone: add milk\n" * 30_000)
+    with pytest.raises(ScheduleError, match="headings.*1,000"):
+        read("Steps:\n" * 30_000)
+
+
+@pytest.mark.parametrize(
+    "piece", ["a. ", "a -> ", "1. ", "a: ", "-", "a=", "'a ", "“", "*a ", "merge(", "\u0301\u0316"]
+)
+def test_time_grows_in_proportion_to_the_length_of_a_line(piece):
+    def seconds(length):
+        began = process_time()
+        with suppress(ScheduleError):
+            read("phone adds " + piece * (length // len(piece)))
+        return process_time() - began
+
+    assert seconds(60_000) < 30 * seconds(6_000) + 0.1  # the square would be 100 times as much

@@ -8,9 +8,9 @@ from collections.abc import Callable, Mapping, Sequence
 from difflib import SequenceMatcher
 
 from ...base.errors import ScheduleError
-from ...base.words import series, short
+from ...base.words import isolate, series, short
 from ...schedules.events import REPLICA_ROLES, Event, with_common
-from ...schedules.formats import COMMENT, is_json, own_lines, parse, split_words, without_comment
+from ...schedules.formats import COMMENT, is_json, own_lines, parse_with_doubts, split_words, without_comment
 from ...schedules.reading import named_replicas, parse_text, read_schedule
 from ...schedules.writing import show_event
 from ...types import FAMILIES, Family
@@ -30,10 +30,11 @@ def as_json(events: Sequence) -> str:
 def tidied(text: str, family: Family) -> str:
     """Return a schedule that follows another format in our own; what is no event becomes a comment.
 
+    So does a line that may have been misread, next to its event.
     A text that is in our format already, or cannot be read as a schedule of this data type, comes back unchanged.
     """
     try:
-        events, _, numbers, _ = parse(text, family.events)
+        (events, _, numbers, _), doubts = parse_with_doubts(text, family.events)
         replicas = [*dict.fromkeys(name for event in events for name in named_replicas([event], family.events))]
         read_schedule(events, replicas or ["a"], family.events)
     except (ScheduleError, TypeError):
@@ -43,12 +44,22 @@ def tidied(text: str, family: Family) -> str:
     if own_lines(text, family.events):
         return text
     new: list[str] = []
+    doubtful = {doubt.line for doubt in doubts}
     for number, line in enumerate(text.splitlines(), 1):
         here = [show_event(event) for event, at in zip(events, numbers) if at == number]
-        rest = line[len(COMMENT.sub(r"\1", line)) :] if here else line
+        rest = line[len(COMMENT.sub(r"\1", line)) :] if here and number not in doubtful else line
         comment = re.sub(r"^\W*", "# ", rest) if re.search(r"\w", rest) else ""
         new += [*here[:-1], "  ".join(filter(None, [*here[-1:], comment]))]
     return "\n".join(new).strip("\n")
+
+
+def misread(text: str, replicas: Sequence[str], family: Family) -> str:
+    """Say which lines of a schedule with these replicas may have been misread, or return ""."""
+    try:
+        doubts = parse_with_doubts(text, family.events)[1]
+    except ScheduleError:  # `read` reports it
+        return ""
+    return "\n".join(f"⚠ {isolate(doubt.message)}." for doubt in doubts if doubt.replica not in replicas)
 
 
 def edit(text: str, change: Callable[[list], list]) -> str:

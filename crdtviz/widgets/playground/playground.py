@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from base64 import b64encode
 from collections.abc import Callable, Sequence
+from contextlib import suppress
 from functools import partial
 from itertools import islice
 from typing import Any
@@ -32,7 +33,7 @@ from ...types.roles import gone
 from ..break_it import play
 from ..panel import Panel, close, paragraphs
 from ..phones import Phones
-from .edits import CHANGES, as_json, read, rename, shifted, tidied, translate
+from .edits import CHANGES, as_json, misread, read, rename, shifted, tidied, translate
 from .fits import data_type_of, fits, judged
 from .history import History
 from .incidents import about, choices
@@ -142,7 +143,7 @@ class Playground(Panel):
                 own = self.story.value.strip() and self.story.value not in self.examples
                 self.did(self.other if own else self.example)
         else:
-            self.did(None if schedule else self.example)
+            self.did(partial(misread, schedule, replicas, find(self.kind.value)) if schedule else self.example)
         self.keeps = asked, self.past, self.examples
 
     def did(self, act: Callable[[], Any] | None, _: object = None) -> None:
@@ -241,7 +242,7 @@ class Playground(Panel):
         if self.story.value in self.examples:
             return self.example()
         self.story.value = translate(self.story.value, find(self.kind.value))
-        return None
+        return self.tidy()
 
     def regroup(self) -> None:
         """Rename replicas in the schedule as under "Who takes part". To add or remove a name changes no event."""
@@ -253,15 +254,23 @@ class Playground(Panel):
     def write(self) -> str:
         """Deselect the report, because the schedule was edited, and write it in our format.
 
-        If it names only unknown replicas, let them take part.
-        A single unknown name is left alone: it may be a typing mistake. Returns a warning about step numbers, or "".
+        If it names only unknown replicas, let them take part. A single unknown name is left alone: it may be a typing
+        mistake. Returns warnings about lines that may have been misread and about step numbers, or "".
         """
         self.report.value = ""
-        self.story.value = tidied(self.story.value, find(self.kind.value))
-        replicas = named_replicas(self.story.value, find(self.kind.value).events)
+        family, said = find(self.kind.value), [self.tidy()]
+        replicas = named_replicas(self.story.value, family.events)
         if len(replicas) > 1 and not set(replicas) & set(self.people()):
             self.names.value = in_line(replicas)
-        return shifted(self.drawn, self.told()[0], find(self.kind.value))
+        with suppress(ScheduleError):  # `show` reports it
+            said.append(shifted(self.drawn, self.told()[0], family))
+        return "\n".join(filter(None, said))
+
+    def tidy(self) -> str:
+        """Write the schedule in our format, and say which of its lines may have been misread."""
+        text, family = self.story.value, find(self.kind.value)
+        self.story.value = tidied(text, family)
+        return misread(text, self.people(), family)
 
     def load(self) -> None:
         """Load the schedule of the chosen report."""

@@ -1,0 +1,203 @@
+"""Find what may have been misread in a text, and say how it was read.
+
+A sentence can match a form by accident, as `phone sync fails` does. The rest of the text shows that: nothing else
+there treats "fails" as a replica.
+"""
+
+from __future__ import annotations
+
+import re
+from collections import Counter, defaultdict
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, field
+from typing import Any, NamedTuple
+
+from ..base.words import short
+from .events import COUNT_ROLES, REPLICA_ROLES, Grammar, keyed
+from .forms import WHOSE, Trust
+from .spelling import folded
+from .tables import KNOWN_COLUMNS
+
+# Pronouns, negations and auxiliary verbs. Unlike nouns, they are few, so they can be listed.
+VAGUE = WHOSE | {
+    *"he she we they him it them itself this that these those here there other others another same".split(),
+    *"all both each either neither none not never cannot again back twice too".split(),
+    *"is are was were be been being has have had got gets".split(),
+    *(start + end for start in ("every", "some", "any", "no") for end in ("one", "body", "thing", "where")),
+}
+PUNCTUATED = re.compile(r"""^[?!*~`_(\[{<"']|[?!*~`_)\]}>"'.:…]$|n't$""")
+FIRST_STEPS = ("add", "set", "write")  # what a replica can do before it has received anything
+
+
+class Step(NamedTuple):
+    """An event, and what is known about how it was written."""
+
+    event: list
+    trust: Sequence[Trust] = ()  # of each argument; empty if they were read as they stand
+    doubt: str = ""  # what the form of the line leaves open, and the remedy
+    unused: Mapping[str, Any] = {}  # the values of a record that may matter, but are not part of the event
+    where: str = ""  # its place, for messages
+    line: int = 0  # the number of its line, unless the text is JSON
+    text: str = ""  # as it was written
+
+    def with_trust(self, most: Trust) -> Step:
+        """Return the step with at most this trust in its first argument."""
+        return self._replace(trust=[*(min(trust, most) for trust in self.trust[:1]), *self.trust[1:]])
+
+
+@dataclass
+class Evidence:
+    """What was found while a text was read."""
+
+    steps: list[Step] = field(default_factory=list)
+    skipped: list[Step] = field(default_factory=list)  # in lines that were taken for a heading or for prose
+
+
+class Doubt(NamedTuple):
+    """A message that says how a line was read, and why that may be wrong."""
+
+    message: str
+    line: int
+    replica: str = ""  # if the user lists this replica, there is no doubt
+
+
+class Mention(NamedTuple):
+    """One argument of a step."""
+
+    name: str
+    role: str
+    trust: Trust
+    step: Step
+
+
+def doubts(evidence: Evidence, grammar: Grammar) -> list[Doubt]:
+    """Return the doubts about a text: at most one for each step, name and column."""
+    mentions = [[*mentions_of(step, grammar)] for step in evidence.steps]
+    names = Names([mention for of_step in mentions for mention in of_step], grammar)
+    found: list[Doubt] = []
+    reported: set[str] = set()
+    for step, of_step in zip(evidence.steps, mentions):
+        about_names = [(mention, why) for mention in of_step if (why := names.doubt(mention))]
+        for mention, why in about_names:
+            if mention.name not in reported:
+                reported.add(mention.name)
+                remedy = 'if it is meant as a name, put "…" around it, and otherwise correct the line'
+                replica = mention.name if mention.role in REPLICA_ROLES else ""
+                found.append(Doubt(f"{reading(step)}, but {short(mention.name)} {why}; {remedy}", step.line, replica))
+        if step.doubt:
+            found.append(Doubt(f"{reading(step)}, but {step.doubt}", step.line))
+    found += unused_columns(evidence.steps)
+    for step in evidence.skipped:
+        replicas = [mention.name for mention in mentions_of(step, grammar) if mention.role in REPLICA_ROLES]
+        if all(name in names.replicas for name in replicas):
+            remedy = "if it is a step, write it like the others, and otherwise put # before it"
+            what = f"{short(step.text)} was skipped as a heading or a remark"
+            found.append(Doubt(f"line {step.line}: {what}; {remedy}", step.line))
+    return [*dict.fromkeys(found)]
+
+
+def mentions_of(step: Step, grammar: Grammar) -> Iterator[Mention]:
+    """Yield the replicas, elements and values of a step."""
+    kind, *arguments = step.event
+    for place, (role, name) in enumerate(zip(grammar[kind], arguments)):
+        if role not in COUNT_ROLES and isinstance(name, str):
+            yield Mention(name, role, step.trust[place] if step.trust else Trust.LITERAL, step)
+
+
+def reading(step: Step) -> str:
+    """Say where a step stands and how it was read."""
+    kind, *arguments = step.event
+    event = " -> ".join(map(str, arguments)) if kind == "merge" else " ".join(map(str, step.event))
+    return f"{step.where}: {short(step.text) if step.text else 'this'} was read as {short(event)}"
+
+
+def unused_columns(steps: Sequence[Step]) -> Iterator[Doubt]:
+    """Yield a doubt for each column that may matter. It names a step with its rarest value, which matters most."""
+    columns: dict[str, list[Step]] = defaultdict(list)
+    for step in steps:
+        for name in step.unused:
+            columns[name].append(step)
+    for name, having in columns.items():
+        values = [short(step.unused[name]) for step in having]
+        counts = Counter(values)
+        value = min(reversed(counts), key=counts.__getitem__)
+        remedy = "remove or correct the steps whose meaning it changes, and then remove it"
+        step = having[values.index(value)]
+        ignored = f"it also has {short(name)}: {value}, which is ignored in all steps"
+        yield Doubt(f"{reading(step)}, but {ignored}; {remedy}", step.line)
+
+
+class Names:
+    """How the names of a text are used."""
+
+    def __init__(self, mentions: Sequence[Mention], grammar: Grammar):
+        self.grammar = grammar
+        self.replicas: dict[str, list[Mention]] = defaultdict(list)
+        self.first: dict[str, Mention] = {}  # the first mention of each name, except as the value of a key
+        self.spelling: dict[str, str] = {}  # of each element, as it was written first
+        self.added: set[str] = set()
+        for mention in mentions:
+            if mention.role in REPLICA_ROLES:
+                self.replicas[mention.name].append(mention)
+            elif mention.role.endswith("element"):
+                self.spelling.setdefault(folded(mention.name), mention.name)
+                if mention.step.event[0] != "rem":
+                    self.added.add(mention.name)
+            if not self.is_value_of_a_key(mention):
+                self.first.setdefault(mention.name, mention)
+        self.merges = any(mention.role == "destination" for mention in mentions)
+        self.confirmed = {name for name, uses in self.replicas.items() if confirm_each_other(uses)}
+
+    def is_value_of_a_key(self, mention: Mention) -> bool:
+        """Return whether a name is a value in a map. That can be anything, also the name of a replica."""
+        return mention.role == "value" and keyed(self.grammar[mention.step.event[0]])
+
+    def doubt(self, mention: Mention) -> str:
+        """Return why a word may not be meant as the name that it was read as, or ""."""
+        name = mention.name
+        if mention.trust == Trust.LITERAL:
+            return ""
+        if name.lower() in VAGUE:
+            return "does not look like a name"
+        if PUNCTUATED.search(name) or name.partition("=")[0] in KNOWN_COLUMNS - {name}:
+            return "contains marks that may not belong to the name"
+        if mention.role in REPLICA_ROLES:
+            return self.about_a_replica(mention)
+        return "" if self.is_value_of_a_key(mention) else self.about_an_item(mention)
+
+    def about_a_replica(self, mention: Mention) -> str:
+        """Return why a word may not be a replica, or ""."""
+        name, (kind, *arguments) = mention.name, mention.step.event
+        if self.first[name].role not in REPLICA_ROLES:
+            return "is also an element"
+        if " " in name and name.split()[-1] in self.replicas:
+            return f"may be the same replica as {short(name.split()[-1])}"
+        if mention.role == "destination" and arguments[0] == name:
+            return "sends to itself"
+        if name in self.confirmed:
+            return ""
+        if mention.trust == Trust.ACTOR and not self.merges and (kind in FIRST_STEPS or len(self.replicas) == 1):
+            return ""  # the start of a schedule
+        return "occurs nowhere else as a replica"
+
+    def about_an_item(self, mention: Mention) -> str:
+        """Return why a word may not be an element or a value, or ""."""
+        name = mention.name
+        if self.first[name].role in REPLICA_ROLES:
+            return "is also a replica"
+        if mention.role.endswith("element") and (first := self.spelling[folded(name)]) != name:
+            return f"is not the same element as {short(first)}"
+        if mention.step.event[0] == "rem" and name not in self.added:
+            return "is never added"
+        return ""
+
+
+def confirm_each_other(uses: Sequence[Mention]) -> bool:
+    """Return whether the mentions of a name show that it is a replica.
+
+    One clear mention is enough, or two others. The same guess twice, as in `phone sync fails`, counts once.
+    """
+    if any(use.trust >= Trust.CLEAR for use in uses):
+        return True
+    guesses = {use.role for use in uses if use.trust == Trust.GUESS}
+    return len(guesses) + sum(use.trust == Trust.ACTOR for use in uses) > 1

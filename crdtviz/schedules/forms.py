@@ -1,0 +1,248 @@
+"""The table of sentences that name an event, and the matching of tokens against it.
+
+In a form, `{0}` is the first argument of the event, `…` the arguments that the form does not name, `a|b` a choice and
+`[a]` optional. A word in capital letters stands for a group of words; VERB is any word for the kind of event. Verbs are
+compared by their stems, so that tense cannot change the meaning. `{1}!` marks a place where a word can only be a
+replica. A timestamp is not part of a form.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Mapping, Sequence
+from enum import IntEnum
+from typing import NamedTuple
+
+from .events import COUNT_ROLES, REPLICA_ROLES, keyed
+from .tokens import Token, joined
+from .writing import SAYS
+
+VERBS = {
+    "SEND": "send push upload",
+    "TAKE": "merge read pull fetch get receive load download",
+    "SYNC": "merge sync synchronize synchronise copy replicate rep transfer join",
+    "UPDATE": "set update edit change",
+}
+SYNONYMS = {
+    "rem": "remove delete del rm discard erase unset",
+    "add": "insert append put create",
+    "write": "set put assign update edit change save",
+    "set": "write put assign update edit change save",
+    "merge": f"{VERBS['SYNC']} {VERBS['SEND']}",
+    "ack": "acknowledge confirm",
+}
+IRREGULAR = {"sent": "send", "got": "get", "wrote": "write", "written": "write", "copies": "copy", "copied": "copy"}
+STATE = "copy|state|list|set|map|data|changes|updates|edits|notes"  # all that a replica has
+WHOSE = {*"the my your his her its our their".split()}  # these stand before a name
+NO_NAMES = WHOSE | {*"this that these those it them again also then now all both everything to from with and".split()}
+NO_NAMES |= {*"changes notes data files successfully completely automatically manually".split()}
+LINKS = {"to", "as", "="}  # in `set note to text`
+REPLICA = "replica device node actor who client user peer site machine host"
+LABEL = re.compile(r"[A-HJ-Z]|\d\d?")  # in `Device A` and `node 1`
+
+# Each table maps its forms to what is doubtful about them. The first form that matches counts.
+ONE_REPLICA = {
+    "VERB {0} …": "",
+    "{0} VERB …": "",
+    "VERB {1} on|at|in|to|from {0} …": "",
+    "{1} [is|was] VERB on|at|in|to|from|by {0} …": "",
+}
+ONE_VALUE = {"{0} UPDATE to|as {1}": "", "{0} VERB = {1}": "", "VERB {0} = {1}": "", **ONE_REPLICA}
+NO_ITEM = {"VERB [on|at] {0}": "", "{0} [is|was] VERB": ""}
+WHICH_IS_THE_KEY = "it does not say which word is the key; write it as in: phone sets title to draft"
+KEY_AND_VALUE = {
+    "VERB {0} {1} [to|as|=|:] {2}": "",
+    "{0} VERB {1} =|: {2}": "",
+    "{0} UPDATE {1} to|as {2}": "",
+    "{0} set|put {1} {2}": "",
+    "{0} VERB {1} [to|as] {2}": WHICH_IS_THE_KEY,
+    f"{{0}} VERB {{1}} [to|as|=] {'|'.join(sorted(WHOSE))} {{2}}": 'a word is left out; put "…" around the whole value',
+    "UPDATE {1} to|as|= {2} on|at|in {0}": "",
+    "VERB {1} on|at|in {0} [to|as|=] {2}": "",
+    "{1} [is|was] VERB on|at|in {0} [to|as|=] {2}": "",
+    "{1} [is|was] UPDATE to {2} on|at|in|by {0}": "",
+}
+TWO_REPLICAS = {
+    "VERB {0} {1} …": "",
+    "VERB [from] {0} to|-> {1}! …": "",
+    "{0} VERB [to] {1} …": "",
+    "{0} VERB to {1}! what it has received": "",
+}
+WHO_SENDS = "it does not say who sends to whom; write an arrow, as in phone -> tablet"
+NO_DIRECTION = "it is not clear who sends to whom; write {0} -> {1}, or {0} <-> {1} for both directions"  # an error
+MERGE = {
+    "VERB {0} {1}": "",
+    f"VERB [from] {{0}} ['s] [{STATE}] to|into|onto {{1}}!": "",
+    "TAKE from {0} to|into|onto {1}!": "",
+    "SYNC {1} from {0}": "",
+    f"{{0}} [is|was] VERB [its] [{STATE}] to|into|onto {{1}}!": "",
+    f"{{1}} TAKE|VERB [{STATE}] from {{0}}": "",
+    f"{{1}}! SYNC|TAKE {{0}} 's [{STATE}]": "",
+    "{1} SYNC|TAKE {0} 's ANY": "a merge takes all that a replica has, not one part; if that is meant, write an arrow",
+    "{1} TAKE {0}": "",
+    "{0} SEND {1}": "",
+    "{0} SYNC {1}": WHO_SENDS,
+    "VERB {0} with|and {1}": NO_DIRECTION,
+    "{0} VERB with {1}": NO_DIRECTION,
+    "{0} and {1} VERB": NO_DIRECTION,
+}
+LATE = {"deliver {0} {1} {2}": ""}  # in other words, it would be a guess who sends, and whether the number is a step
+
+
+class Trust(IntEnum):
+    """How certain it is that a word was meant as a name."""
+
+    GUESS = 0  # any word could stand in its place: `phone syncs later`
+    ACTOR = 1  # it stands where the one who acts does
+    CLEAR = 2  # only a replica can stand there, as next to an arrow
+    LITERAL = 3  # it is in quotes, or was read as it stands
+
+
+class Name(NamedTuple):
+    """An argument of an event, as it was written."""
+
+    text: str
+    trust: Trust
+
+
+class Form(NamedTuple):
+    """A form for one kind of event."""
+
+    kind: str
+    roles: Sequence[str]  # without the timestamp
+    parts: Sequence[str]
+    doubt: str = ""
+
+
+def stems(word: str) -> list[str]:
+    """Return the verbs that a word can be a form of."""
+    word = word.lower().strip(":")
+    return [IRREGULAR.get(word, word), *(word.removesuffix(end) for end in ("s", "es", "d", "ed"))]
+
+
+def forms_of(kind: str, roles: Sequence[str]) -> Iterator[Form]:
+    """Yield the forms of one kind of event. The last is the sentence that we write for it ourselves."""
+    roles = roles[:-1] if roles[-1:] == ("timestamp",) else roles
+    table: Mapping[str, str]
+    if "step sent" in roles:
+        table = LATE
+    elif kind == "merge" and len(roles) == 2:
+        table = MERGE
+    elif "destination" in roles:
+        table = TWO_REPLICAS
+    elif keyed(roles) and len(roles) == 3:
+        table = KEY_AND_VALUE
+    elif kind == "write":
+        table = ONE_VALUE
+    else:
+        table = NO_ITEM if len(roles) == 1 else ONE_REPLICA
+    if kind in SAYS:
+        table = {**table, SAYS[kind].replace("'s", " 's").replace(",", ""): ""}
+    places = [f"{{{place}}}" for place in range(len(roles))]
+    for form, doubt in table.items():
+        whole = form.replace("…", " ".join(place for place in places if place not in form))
+        if sorted(re.findall(r"\{\d+\}", whole)) == sorted(places):  # a user's event may have other arguments
+            yield Form(kind, roles, whole.replace("VERB ", "VERB [:] ").split(), doubt)
+
+
+class Sentence:
+    """Tokens that can be matched against forms.
+
+    kinds: for each token, the kind of event that it can name, or None.
+    """
+
+    def __init__(self, tokens: Sequence[Token], kinds: Sequence[str | None]):
+        self.tokens, self.kinds = [*tokens], kinds
+        self.keywords = [token.keyword for token in tokens]
+
+    def match(self, form: Form, part: int = 0, at: int = 0) -> dict[int, Name] | None:
+        """Return the arguments by their place, if the tokens from `at` on match the form from `part` on; or None."""
+        if part == len(form.parts):
+            return {} if at == len(self.tokens) else None
+        wanted = form.parts[part]
+        if wanted.startswith("{"):
+            place = int(wanted.strip("{}!"))
+            for name, after in self.names(form, part, form.roles[place], at):
+                if (rest := self.match(form, part + 1, after)) is not None:
+                    return {place: name, **rest}
+            return None
+        if at < len(self.tokens) and any(self.fits(at, word, form.kind) for word in wanted.strip("[]").split("|")):
+            if (rest := self.match(form, part + 1, at + 1)) is not None:
+                return rest
+        return self.match(form, part + 1, at) if wanted.startswith("[") else None
+
+    def fits(self, at: int, word: str, kind: str) -> bool:
+        """Return whether a token is a word of a form."""
+        if word == "VERB":
+            return self.kinds[at] == kind
+        if word in VERBS:
+            return any(stem in VERBS[word].split() for stem in stems(self.keywords[at]))
+        return word in ("ANY", self.keywords[at])
+
+    def names(self, form: Form, part: int, role: str, at: int) -> Iterator[tuple[Name, int]]:
+        """Yield each name that can begin at a token, with the place of the token after it."""
+        if role in REPLICA_ROLES or role == "outsider":
+            trust = Trust.CLEAR if form.parts[part].endswith("!") else Trust.GUESS if part else Trust.ACTOR
+            yield from self.replicas(at, trust)
+            if part == 0 and ":" in self.keywords[:8]:
+                yield from self.before_colon(trust)
+        elif role in COUNT_ROLES:
+            yield from self.items(at, ())
+        elif part == 0 and self.keywords[:1] in (["is"], ["was"]):
+            return  # the number in `5 was added on phone` is its element, not its place in a list
+        elif not keyed(form.roles):
+            yield from self.items(at, ())
+            yield from self.items(at + 1, ()) if self.is_article(at) else ()
+        else:
+            yield from self.items(at, LINKS if role == "value" else LINKS | WHOSE)
+            yield from self.items(at + 1, LINKS) if role != "value" and self.is_article(at) else ()
+
+    def is_article(self, at: int) -> bool:
+        """Return whether a token is a word such as `the`. With a capital letter, it may be the start of a title."""
+        return at < len(self.tokens) and self.tokens[at][:2] in {(word, "word") for word in WHOSE}
+
+    def replicas(self, at: int, trust: Trust) -> Iterator[tuple[Name, int]]:
+        """Yield the replicas that can begin at a token: `phone`, `my phone`, `"old phone"`, `Device A`, `ana's`."""
+        if at < len(self.tokens) and self.keywords[at] in WHOSE:
+            at += 1
+        if at >= len(self.tokens) or self.tokens[at].sort == "mark" or self.keywords[at] in NO_NAMES:
+            return
+        token, following = self.tokens[at], self.keywords[at + 1 : at + 3]
+        if trust == Trust.GUESS and token.keyword in ("on", "at", "in", "by"):
+            return
+        name = Name(token.text, Trust.LITERAL if token.sort == "quoted" else trust)
+        yield name, at + 1
+        if following[:1] == ["'s"]:
+            yield name._replace(text=f"{token.text}'s"), at + 2
+            if trust == Trust.CLEAR and following[-1] in STATE.split("|"):  # to ana's list
+                yield name, at + 3
+        if following and token.keyword in REPLICA.split() and LABEL.fullmatch(self.tokens[at + 1].text):
+            yield Name(joined(self.tokens[at : at + 2]), Trust.CLEAR), at + 2
+
+    def before_colon(self, trust: Trust) -> Iterator[tuple[Name, int]]:
+        """Yield the replica that stands before a colon. It can have several words, as in `my old phone: add milk`."""
+        colon = self.keywords.index(":")
+        words = self.tokens[self.keywords[0] == "the" : colon]
+        if len(words) == 1:
+            yield from ((name, colon + 1) for name, after in self.replicas(0, trust) if after == colon)
+        elif words and all(token.sort != "quoted" for token in words):
+            yield Name(joined(words), trust), colon + 1
+
+    def items(self, at: int, excluded: Sequence[str] | set[str]) -> Iterator[tuple[Name, int]]:
+        """Yield the elements or values that can begin at a token. Without quotes, one can contain marks: `x=1`."""
+        if at >= len(self.tokens) or self.tokens[at].sort == "mark" or self.keywords[at] in excluded:
+            return
+        if self.tokens[at].sort == "quoted":
+            yield Name(self.tokens[at].text, Trust.LITERAL), at + 1
+            return
+        end = at + 1
+        while end < len(self.tokens) and self.continues_a_name(end):
+            end += 1
+        if end > at + 1 and self.keywords[at + 1] == "=":  # the key in `title=draft`
+            yield Name(self.tokens[at].text, Trust.GUESS), at + 1
+        yield Name(joined(self.tokens[at:end]), Trust.GUESS), end
+
+    def continues_a_name(self, at: int) -> bool:
+        """Return whether a token is part of the name before it."""
+        token = self.tokens[at]
+        return token.start == self.tokens[at - 1].end and token.sort != "quoted" and token.text not in (":", ";")

@@ -1,0 +1,78 @@
+"""Find the columns of a table, or the keys of a JSON object, that hold the parts of an event."""
+
+from __future__ import annotations
+
+import csv
+import re
+from collections.abc import Sequence
+from typing import Any
+
+from .forms import REPLICA
+
+SEPARATORS = ",;\t|"
+# The names that columns and JSON keys have elsewhere. Where an event needs several, the first that is there counts.
+EVENT = "event kind action operation op type method command"
+ITEM = "element item key name thing object note title field record document file row task entry what value"
+COLUMNS = {
+    "replica": f"{REPLICA} source from",
+    "leaver": f"leaver {REPLICA}",
+    "device": REPLICA,
+    "source": f"source from src sender {REPLICA}",
+    "outsider": f"outsider source from {REPLICA}",
+    "destination": f"destination to dst dest target receiver {REPLICA} {ITEM}",
+    "element": ITEM,
+    "value": f"value text content body new {ITEM}",
+    "timestamp": "timestamp time ts at when date clock updated modified created",
+    "number": "number n change",
+    "sent": "sent",
+}
+KNOWN_COLUMNS = {*" ".join((EVENT, *COLUMNS.values())).split()}
+NO_DIRECTION = {*REPLICA.split(), *ITEM.split()}  # these do not say whether a replica sends or receives
+HARMLESS = {*COLUMNS["timestamp"].split(), *REPLICA.split(), *"# n no nr number step seq index line comment".split()}
+IDENTIFIER = re.compile(r"(?i:(?:^|[^a-z])(?:uu)?id)$|[a-z]I[dD]$")  # id, request_id, requestId
+ALL_IS_WELL = {*"ok success succeeded done completed info debug".split()}
+
+
+def column(name: Any) -> str:
+    """Return the name of a column or a JSON key as in `COLUMNS`, for example `note` for `noteId`."""
+    plain = re.sub(r"[^a-z]", "", str(name).lower())
+    forms = (plain, *(plain.removesuffix(end) for end in ("id", "name", "at")))
+    return next((form for form in forms if form in KNOWN_COLUMNS), str(name).strip())
+
+
+def may_matter(name: str, value: Any) -> bool:
+    """Return whether a value that an event does not use may change its meaning, as `status: failed` does."""
+    if column(name).lower().rstrip(".") in HARMLESS or str(value).lower() in ALL_IS_WELL:
+        return False
+    return column(name) in KNOWN_COLUMNS or not IDENTIFIER.search(name)
+
+
+def columns(line: str, separator: str) -> list[str]:
+    """Split a row of a table into its cells."""
+    line = line.strip("|") if separator == "|" else line
+    try:
+        row = next(csv.reader([line], delimiter=separator, skipinitialspace=True), [])
+    except csv.Error:  # such a long line is no row
+        return []
+    return [cell.strip() for cell in row]
+
+
+def header(codes: Sequence[str]) -> tuple[int, list[str], str]:
+    """Find the header of a table: the place of the first row, the names of the columns, and what separates them."""
+    for place, code in enumerate(codes, 1):
+        for separator in (mark for mark in SEPARATORS if mark in code):
+            names = [column(name) for name in columns(code, separator)]
+            if {*names} & {*EVENT.split()} and {*names} & {*COLUMNS["source"].split()}:
+                return place, names, separator
+    return 0, [], ","
+
+
+def labelled(names: Sequence[str], cells: Sequence[str]) -> dict[str, str]:
+    """Return the cells of a row by the names of their columns. A column without a name of its own gets its number."""
+    row: dict[str, str] = {}
+    for number, cell in enumerate(cells, 1):
+        name = names[number - 1] if number <= len(names) else f"column {number}"
+        if not name:
+            name = "#" if number == 1 else f"column {number}"  # programs number their rows in a first column
+        row[f"column {number}" if name in row else name] = cell
+    return row

@@ -1,0 +1,108 @@
+"""Split a line of a schedule: first remove what stands around its event, then split the rest into tokens.
+
+Text in quotes is one token, and nothing in it is changed. All of this takes time in proportion to the line's length.
+"""
+
+from __future__ import annotations
+
+import re
+from typing import Literal, NamedTuple
+
+from .dates import CLOCK, MOMENT
+
+IN_FRONT = re.compile(rf"\[?({MOMENT}|{CLOCK}|\d{{9,}}(?:\.\d+)?)\]?[,:]?\s+", re.IGNORECASE)
+NO_ARROW = r"(?=\s)(?!\s*-+>)"  # after a word that is no mark in `1 -> 2`
+MARK = re.compile(  # what can stand before an event: a bullet, a number, a word of a log
+    rf"(?:[>|*•●○◦▪–—]+|[+$-]+(?!\d)|\[[ xX✓]?\]|\(?\d+[.):](?!\d)|step\s+\d+[.:)]?|\d+{NO_ARROW}"
+    rf"|(?:then|next|finally|on),?{NO_ARROW}|\[\s*\d+\.\d+\]"
+    rf"|\[?(?:debug|info|notice|(?P<trouble>warn(?:ing)?|error))(?:\]:?|:|{NO_ARROW}))\s*",
+    re.IGNORECASE,
+)
+EMPHASIS = re.compile(r"""("[^"]*"|`[^`]*`|(?<!\w)'[^']*')|(?<![\w*])(\*\*?)([^\s*](?:[^*]*[^\s*])?)\2(?![\w*])""")
+WRAPPED = re.compile(r"""`+([^`]*)`+|"([^"]*)"|\(([^()]*)\)|\[([^\[\]]*)\]""")  # a whole line
+TAGGED = re.compile(r"[\[<]([^\[\]<>]+)[\]>]:?\s+")  # [phone] add milk
+CALL = re.compile(r"(?:([^\s.()]+)\.)?(\w+)\s*\((.*)\);?")
+
+ARROWS = {"<->": r"<[-=]{1,9}>|[↔⇔⟷]", "->": r"[-=]{1,9}>|[→⇒⟶➜]", "<-": r"<[-=]{1,9}|[←⇐⟵]"}
+PUNCTUATION = "|".join([*ARROWS.values(), "[=;]", r"(?:[:.]|(?<=[^\s=,])'s)(?!\S)"])
+TOKEN = re.compile(
+    rf"""(?P<mark>{PUNCTUATION}|@(?=\s*\d))
+    |(?P<quoted>"(?:[^"]|"")*"|'[^']*'(?!\w)|`[^`]*`)
+    |(?P<word>(?-x:{MOMENT}|{CLOCK})(?=[\s,;|]|\.?$|\.\s)|(?:(?!{PUNCTUATION})[^\s,|])+)""",
+    re.IGNORECASE | re.VERBOSE,
+)
+
+
+class Token(NamedTuple):
+    """A word, text in quotes (without them), or a mark such as an arrow or a colon; and its place in the line."""
+
+    text: str
+    sort: Literal["word", "quoted", "mark"] = "word"
+    start: int = 0
+    end: int = -1  # without a place, a token touches no other
+
+    @property
+    def keyword(self) -> str:
+        """The token as the table of forms writes it. Text in quotes is never a keyword."""
+        if self.sort == "word":
+            return self.text.lower()
+        if self.sort == "quoted":
+            return ""
+        return next((arrow for arrow, ways in ARROWS.items() if re.fullmatch(ways, self.text)), self.text.lower())
+
+
+class Line(NamedTuple):
+    """A line without its bullets, numbers and other decoration."""
+
+    text: str
+    time: str = ""  # the time that stood in front of it
+    trouble: str = ""  # a word in front of it, such as ERROR, which suggests that the step failed
+    maybe_name: str = ""  # the last marks before the text, if they can be a name after all, as in `1 adds milk`
+
+
+def undecorated(line: str) -> Line:
+    """Remove emphasis, what stands before the event, the full stop after it, and brackets or quotes around it."""
+    line = EMPHASIS.sub(lambda found: found[1] or found[3], line).strip()
+    start, name_start, time, trouble = 0, len(line), "", ""
+    while found := IN_FRONT.match(line, start) or MARK.match(line, start):
+        if found.re is IN_FRONT:
+            time = found[1]
+        else:
+            trouble = found["trouble"] or trouble
+        if found[0][0].isalnum() or not found[0][-1].isspace():  # a bullet is no name
+            name_start = start
+        start = found.end()
+    text = line[start:]
+    if not text.endswith(".."):
+        text = text.removesuffix(".")
+    if found := WRAPPED.fullmatch(text):
+        text = "".join(filter(None, found.groups()))
+    return Line(text.strip(), time, trouble, line[name_start:start])
+
+
+def as_sentence(text: str) -> str:
+    """Rewrite `phone.add("milk")` and `[phone] add milk` as `phone: add …`. Any other text stays as it is."""
+    if call := CALL.fullmatch(text):
+        receiver, method, arguments = call.groups()
+        return f"{receiver}: {method} {arguments}" if receiver else f"{method} {arguments}"
+    if tag := TAGGED.match(text):
+        return f"{tag[1]}: {text[tag.end() :]}"
+    return text
+
+
+def tokens_of(text: str) -> list[Token]:
+    """Split a text into tokens. Spaces, commas and bars only separate them."""
+    tokens = []
+    for found in TOKEN.finditer(text):
+        if found["quoted"]:
+            inside = found[0][1:-1].replace('""', '"') if found[0].startswith('"') else found[0][1:-1]
+            tokens.append(Token(inside, "quoted", *found.span()))
+        else:
+            tokens.append(Token(found[0], "mark" if found["mark"] else "word", *found.span()))
+    return tokens
+
+
+def joined(tokens: list[Token]) -> str:
+    """Return the text of some tokens, with a space between those that do not touch."""
+    gaps = ["" if one.end == other.start else " " for one, other in zip(tokens, tokens[1:])]
+    return "".join(gap + token.text for gap, token in zip(["", *gaps], tokens))

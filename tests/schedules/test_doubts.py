@@ -1,0 +1,169 @@
+"""No line is misread silently: it is read correctly, or a message names it. Clear forms get no message."""
+
+import json
+import warnings
+from pathlib import Path
+
+import pytest
+
+from crdtviz import FAMILIES, Player, ScheduleError, ScheduleWarning, read_schedule
+from crdtviz.cli import main
+from crdtviz.schedules.reading import named_replicas
+from crdtviz.widgets.playground.playground import Playground
+from tests import says
+from tests.schedules.test_formats import FORMS, OWN
+
+MISREAD, TYPED = (
+    json.loads(Path(__file__).with_name(name).read_text("utf-8")) for name in ("misread.json", "typed.json")
+)
+START = "add phone milk\nmerge phone server\n"
+
+
+def read(text, family="or_set", replicas=None):
+    """The events of a text, or None, and all messages. By default, the replicas are those that occur in it."""
+    grammar = FAMILIES[family].events
+    with warnings.catch_warnings(record=True) as caught:
+        warnings.simplefilter("always", ScheduleWarning)
+        try:
+            events, _ = read_schedule(text, replicas or named_replicas(text, grammar) or ["a"], grammar)
+        except ScheduleError as error:
+            return None, [str(error)]
+    return [[*event] for event in events], [str(warning.message) for warning in caught]
+
+
+@pytest.mark.parametrize("case", MISREAD, ids=lambda case: case["kind"])
+def test_what_was_misread_is_read_correctly_or_named(case):
+    events, messages = read(case["text"], case["family"])
+    if case["expect"] == "message":
+        assert messages and all(message.startswith("event ") for message in messages)
+    else:
+        assert (events, messages) == (case["expect"], [])
+
+
+@pytest.mark.parametrize("case", TYPED, ids=lambda case: case["name"])
+def test_what_people_type_is_read_quietly_or_rejected(case):
+    events, messages = read(case["text"], case["family"])
+    if "same_as" in case:
+        assert events and (events, messages) == (read(case["same_as"], case["family"])[0], [])
+    else:
+        assert events is None and all(name in messages[0] for name in case["message_names"])
+
+
+@pytest.mark.parametrize(
+    ("line", "said"),
+    [
+        ("phone pushes later", 'phone -> later … "later" … nowhere else'),
+        ("phone pushes later\nphone pushes later", '"later" … nowhere else'),
+        ("Add oat milk\nRemove oat milk", '"oat" … nowhere else'),
+        ("user deletes milk", 'rem user milk … "user" … nowhere else'),
+        ("9:05 add milk", '"9:05" … nowhere else'),
+        ("milk -> server", '"milk" … element'),
+        ("phone adds server", '"server" … replica'),
+        ("my phone: add tea\nmy phone: add eggs", '"my phone" … "phone"'),
+        ("my phone -> your phone", '"phone" … itself'),
+        ("nobody merges phone's copy", '"nobody" … name'),
+        ("phone adds something", '"something" … name'),
+        ("phone -> server?", '"server?" … marks'),
+        ("phone add item=tea", '"item=tea" … marks'),
+        ("phone adds Milk", '"Milk" … "milk"'),
+        ("phone deletes tea", '"tea" … never added'),
+        ("phone syncs server", "phone -> server … who sends"),
+        ("server gets phone's removal", "phone -> server … not one part"),
+        ("ERROR phone -> server", "phone -> server … ERROR"),
+        ("phone deletes milk:", "phone deletes milk … skipped"),
+    ],
+)
+def test_a_doubt_says_how_the_line_was_read_and_why_that_may_be_wrong(line, said):
+    events, [message] = read(START + line)
+    assert events and says(message, f"line 3 … {said}")
+
+
+@pytest.mark.parametrize(
+    ("family", "text", "said"),
+    [
+        ("or_set", "phone adds milk\nuser deletes milk", 'line 2 … "user"'),
+        ("lww_map", "phone edits shopping list at 5", "line 1 … set phone shopping list 5 … key"),
+        ("lww_map", "phone saves draft as title at 5", "line 1 … key"),
+        ("lww_map", "phone sets title to the end at 5", "line 1 … set phone title end 5 … left out"),
+        ("or_set", '["phone adds milk", "phone deletes it"]', 'event 2 … "phone deletes it"'),
+        ("or_set", "phone -> server\n```\nphone adds milk\nmerge server phone\n```", "line 1 … skipped"),
+        ("or_set", "add phone tea\nop,device,item\nadd,phone,milk", "line 1 … skipped"),
+        ("or_set", "device,op,item\nphone,sync,server", 'line 2 … phone -> server … "from" and "to"'),
+        ("or_set", '{"op": "sync", "device": "a", "peer": "b"}', 'event 1 … a -> b … "from" and "to"'),
+        ("or_set", "op,from,to,direction\nsync,a,b,up\nsync,a,b,down\nsync,a,b,up", 'line 3 … "direction": "down"'),
+        ("or_set", "op,from,to,success\nsync,a,b,true\nsync,a,b,false", 'line 3 … "success": "false"'),
+        ("or_set", "op,from,to,item\nsync,a,b,milk", 'line 2 … "item": "milk"'),
+        ("or_set", "op,device,item\nadd,phone,milk,eggs", 'line 2 … "column 4": "eggs"'),
+        ("or_set", "op,device,item,\nadd,phone,milk,failed", 'line 2 … "column 4": "failed"'),
+        ("or_set", "op,device,item,item\nadd,phone,milk,eggs", 'line 2 … "column 4": "eggs"'),
+        ("or_set", '{"op": "add", "device": "a", "item": "x", "valid": false}', '"valid": False'),
+    ],
+)
+def test_what_is_ignored_or_left_open_is_named(family, text, said):
+    events, [message] = read(text, family)
+    assert events and says(message, said)
+
+
+@pytest.mark.parametrize(
+    ("family", "text"),
+    [
+        ("or_set", "add oat milk\nmerge milk fails\nrem it Milk"),  # our own format
+        ("or_set", "phone: add milk"),
+        ("or_set", "phone adds milk\ntablet adds eggs"),
+        ("or_set", "phone adds milk\nphone deletes milk\nserver -> tablet"),
+        ("tombstone_gc", "phone purges"),
+        ("or_set", f'{START}phone pushes "later"\n"user" deletes "it"'),
+        ("or_set", f"{START}phone syncs to tablet\nlaptop merges phone's copy\nphone -> watch\nrem phone tea"),
+        ("or_set", "Add phone milk\nSync phone tablet\nSync tablet phone"),
+        ("or_set", f"Sync test steps:\n{START}phone -> server"),
+        ("lww_map", "ana sets owner to ben at 5\nana -> ben\nana sets name to owner at 6\nana: set a 1 7"),
+        ("mv_register", "ana writes draft\nana writes Draft"),
+        ("or_set", ",id,requestId,No.,time,user,op,device,item,status\n0,a7,b8,1,5,ana,add,phone,milk,OK"),
+        ("or_set", "device,op,item\nphone,push,server"),
+        ("or_set", "device,op,to\nphone,sync,server"),
+    ],
+)
+def test_clear_forms_are_quiet(family, text):
+    events, messages = read(text, family)
+    assert events and not messages
+
+
+@pytest.mark.parametrize("form", FORMS)
+def test_every_documented_form_is_quiet(form):
+    assert read(FORMS[form](OWN, FAMILIES["or_set"].events)) == ([[*event] for event in OWN], [])
+
+
+def test_a_listed_replica_is_not_in_doubt_but_an_element_still_is():
+    _, [message] = read(f"{START}phone pushes backup\nphone deletes it", replicas=["phone", "server", "backup"])
+    assert says(message, 'line 4 … "it"')
+
+
+def test_a_python_warning_points_to_the_line_of_the_caller():
+    with pytest.warns(ScheduleWarning, match="line 3") as caught:
+        Player("or_set", f"{START}phone adds something", ["phone", "server"])
+    assert {warning.filename for warning in caught} == {__file__}
+
+
+def test_the_command_line_warns_on_standard_error_and_keeps_its_output_clean(tmp_path, capsys):
+    (file := tmp_path / "report.txt").write_text(f"{START}phone pushes later", encoding="utf-8")
+    assert main(["run", "or_set", "fixed", str(file), "--json"]) == 0
+    output, errors = capsys.readouterr()
+    assert json.loads(output)["schedule"][-1] == ["merge", "phone", "later"]
+    assert says(errors, 'warning … line 3 … "later"') and len(errors.splitlines()) == 1
+    assert main(["run", "or_set", "fixed", str(file), "--replicas", "phone,server,later"]) == 0
+    assert capsys.readouterr().err == ""
+
+
+def test_the_playground_warns_and_keeps_the_doubtful_line_as_a_comment():
+    playground = Playground("or_set", "add ana tea")
+    playground.story.value = f"{START}phone sync fails"
+    assert says(playground.says.value, "line 3 … phone -&gt; fails")
+    assert says(playground.story.value, "merge phone fails … # phone sync fails")
+    assert says(Playground("or_set", "ana adds <b>").says.value, "line 1 … &lt;b&gt; … marks")
+
+
+def test_the_playground_warns_when_only_another_data_type_can_read_the_text():
+    playground = Playground("mv_register", "write ana tea")
+    playground.story.value = "ana adds something"
+    playground.kind.value = "or_set"
+    assert says(playground.says.value, "line 1 … something")
