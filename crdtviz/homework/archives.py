@@ -1,0 +1,149 @@
+"""Unpack zip and tar archives that anybody may have made: within limits, without links, and only into one folder."""
+
+from __future__ import annotations
+
+import lzma
+import re
+import shutil
+import stat
+import tarfile
+import zipfile
+import zlib
+from collections.abc import Callable, Iterator
+from contextlib import suppress
+from dataclasses import dataclass
+from functools import partial
+from pathlib import Path, PurePosixPath
+from typing import Any, Literal, NamedTuple
+
+from ..base.errors import ScheduleError
+
+ARCHIVE = re.compile(r"\.(zip|tar|tgz|tar\.(gz|bz2|xz)|7z|rar)$", re.IGNORECASE)  # the last two only to say so
+DEPTH = 3  # archives inside each other
+LEVELS = 50  # folders inside each other
+TOOL_FOLDERS = {".git", "__MACOSX", "__pycache__", "node_modules", "site-packages"}  # they can be larger than the limit
+BY_A_TOOL = "it is hidden, or was made by a tool"
+ENCRYPTED, UTF_8 = 0x1, 0x800  # flags of a file in a zip archive
+DAMAGE = zipfile.BadZipFile, tarfile.TarError, zlib.error, lzma.LZMAError, EOFError, NotImplementedError, ValueError
+BY_HAND = "unpack it by hand"
+
+
+@dataclass
+class Allowance:
+    """How much some archives may hold together, and how much of that is taken."""
+
+    megabytes: int
+    files: int
+    bytes_taken: int = 0
+    files_taken: int = 0
+
+    def take(self, size: int) -> None:
+        """Count a file of `size` bytes. Raises ScheduleError if there is no room for it."""
+        if self.bytes_taken + size > self.megabytes * 10**6 or self.files_taken == self.files:
+            limit = f"{self.megabytes:,} MB or {self.files:,} files"
+            raise ScheduleError(f"it goes over the limit of {limit}; unpack by hand what is needed")
+        self.bytes_taken += size
+        self.files_taken += 1
+
+
+class Member(NamedTuple):
+    """Something in an archive. `open` gives at most `size` bytes."""
+
+    name: str
+    kind: Literal["file", "folder", "link"]
+    size: int
+    open: Callable[[], Any]
+
+
+def is_archive(path: Path) -> bool:
+    """Return whether a path is a file with the name of an archive."""
+    return bool(ARCHIVE.search(path.name)) and path.is_file()
+
+
+def unpack(archive: Path, to: Path, allowance: Allowance) -> dict[str, str]:
+    """Unpack an archive into an empty folder. Return what was left out, as {name: reason}.
+
+    Raises ScheduleError, with the cause and the remedy, if the archive cannot be used.
+    """
+    left_out = {}
+    try:
+        for member in members(archive):
+            path = PurePosixPath(member.name.replace("\\", "/"))  # some programs on Windows write backslashes
+            tool_folders = [folder for folder in (path, *path.parents) if folder.name in TOOL_FOLDERS]
+            if tool_folders:
+                left_out[str(tool_folders[-1])] = BY_A_TOOL
+                continue
+            allowance.take(member.size)
+            if reason := write(member, path, to):
+                left_out[str(path)] = reason
+    except ScheduleError:
+        raise
+    except DAMAGE:
+        raise ScheduleError(f"it is damaged, or neither a zip nor a tar archive; get it again, or {BY_HAND}") from None
+    except OSError as error:
+        raise ScheduleError(f"it cannot be unpacked ({error.strerror or error}); {BY_HAND}") from None
+    return left_out
+
+
+def write(member: Member, path: PurePosixPath, to: Path) -> str:
+    """Write a member of an archive to its path in a folder. Return why that was not done, or ""."""
+    target = to / path
+    if path.is_absolute() or ".." in path.parts or not target.is_relative_to(to):  # the last is for "C:" on Windows
+        return "its name leads out of the archive"
+    if len(path.parts) > LEVELS:
+        return f"it is inside more than {LEVELS} folders"
+    try:
+        if member.kind == "folder":
+            target.mkdir(parents=True, exist_ok=True)
+            return ""
+        target.parent.mkdir(parents=True, exist_ok=True)
+        if member.kind == "link":
+            return "it is a link or a device in an archive"
+        file = target.open("xb")
+    except OSError as error:
+        return f"its name cannot be used ({error.strerror})"
+    with file, member.open() as content:
+        shutil.copyfileobj(content, file)
+    return ""
+
+
+def members(archive: Path) -> Iterator[Member]:
+    """Yield what is in an archive. Its content says of which kind it is, because people rename archives."""
+    if tarfile.is_tarfile(archive):  # first, because a tar archive with a zip archive at its end passes for both
+        return tar_members(archive)
+    return zip_members(archive)
+
+
+def tar_members(archive: Path) -> Iterator[Member]:
+    """Yield what is in a tar archive."""
+    with tarfile.open(archive) as opened:
+        for info in opened:
+            content = partial(opened.extractfile, info)
+            if info.isfile():
+                yield Member(info.name, "file", info.size, content)
+            else:
+                yield Member(info.name, "folder" if info.isdir() else "link", 0, content)
+
+
+def zip_members(archive: Path) -> Iterator[Member]:
+    """Yield what is in a zip archive."""
+    with zipfile.ZipFile(archive) as opened:
+        for info in opened.infolist():
+            if info.flag_bits & ENCRYPTED:
+                raise ScheduleError(f"it needs a password; {BY_HAND}")
+            # with the other methods, Python would fill the memory before it notices that a size is untrue
+            if info.compress_type not in (zipfile.ZIP_STORED, zipfile.ZIP_DEFLATED):
+                raise ScheduleError(f"it is compressed in an unusual way; {BY_HAND}")
+            name, content = zip_name(info), partial(opened.open, info)
+            if stat.S_ISLNK(info.external_attr >> 16):
+                yield Member(name, "link", 0, content)
+            else:
+                yield Member(name, "folder" if name.endswith(("/", "\\")) else "file", info.file_size, content)
+
+
+def zip_name(info: zipfile.ZipInfo) -> str:
+    """Return the name of a file in a zip archive. Without a flag it is in code page 437, but macOS writes UTF-8."""
+    if not info.flag_bits & UTF_8:
+        with suppress(UnicodeError):
+            return info.filename.encode("cp437").decode("utf-8")
+    return info.filename
