@@ -1,0 +1,211 @@
+"""Work out who handed in what: in a download from Canvas, Moodle or Gradescope, or in a plain folder."""
+
+from __future__ import annotations
+
+import os
+import re
+import shutil
+from collections.abc import Sequence
+from dataclasses import dataclass, field
+from pathlib import Path
+from tempfile import mkdtemp
+
+from ..base.errors import ScheduleError
+from .archives import ARCHIVE, BY_A_TOOL, DEPTH, Allowance, is_archive, unpack
+from .files import CODE_ENDING, Upload, contents, is_clutter
+from .systems import (
+    GRADESCOPE_FOLDER,
+    GRADESCOPE_LIST,
+    Student,
+    from_canvas,
+    from_moodle,
+    gradescope_students,
+    name_before_canvas,
+)
+
+MEGABYTES, FILES = 4000, 200_000  # in the archives that hold the whole class
+NO_STUDENT = "it is no program, and its name does not say whose it is"
+REPLACED = "it was handed in again later"
+
+
+@dataclass
+class Submission:
+    """All that a student handed in, or a group of students together."""
+
+    students: list[Student]
+    uploads: list[Upload] = field(default_factory=list)
+
+
+def single(path: Path) -> Submission:
+    """Return a file or folder as the submission of a student who is called like it."""
+    return Submission([Student(bare_name(path))], [Upload(path, path.name, path.name)])
+
+
+class Download:
+    """The submissions in a folder or an archive, or a single file. Raises ScheduleError if there are none.
+
+    scratch: an empty folder for what is unpacked, which has to stay while the submissions are used.
+    out: the folder for the marks, which may be inside the other.
+
+    submissions: in alphabetical order. No student is in two of them.
+    unused: what belongs to no submission, as {path in the download: reason}.
+    """
+
+    def __init__(self, source: Path, scratch: Path, out: Path):
+        self.scratch, self.out = scratch, out.resolve()
+        self.allowance = Allowance(MEGABYTES, FILES)
+        self.found: dict[tuple[str, ...], Submission] = {}
+        self.unused: dict[str, str] = {}
+        if is_archive(source):
+            self.read_archive(source)
+        elif source.is_file():
+            self.found["plain", "", source.name] = single(source)
+        elif source.is_dir():
+            self.read(source, "", 0)
+        else:
+            raise ScheduleError(f"{source} is no folder; name the folder or the archive with the submissions")
+        self.keep_latest_on_gradescope()
+        self.submissions = sorted(self.found.values(), key=lambda each: each.uploads[0].place.casefold())
+        if not self.submissions:
+            raise ScheduleError(f"{source} has no submissions: put .py files, notebooks, folders or archives there")
+
+    def read_archive(self, archive: Path) -> None:
+        """Find the submissions in the archive that the teacher has named."""
+        folder = Path(mkdtemp(dir=self.scratch))
+        try:
+            self.unused |= unpack(archive, folder, self.allowance)
+        except ScheduleError as error:
+            raise ScheduleError(f"{archive} cannot be read: {error}") from None
+        self.read(folder, "", 1, wrapped=True)
+
+    def read(self, folder: Path, above: str, depth: int, wrapped: bool = False) -> None:
+        """Find the submissions in a folder.
+
+        above: the path of the folder in the download, with "/" at its end, or "".
+        depth: how many archives it is in.
+        wrapped: whether a folder or archive that is alone in it holds the whole class, and not one student's work.
+        """
+        paths = contents(folder)
+        if (folder / GRADESCOPE_LIST).is_file():
+            paths = self.read_gradescope(folder, above)
+        paths = self.read_moodle(paths, above)
+        paths = self.read_canvas(paths, above)
+        # the marks may be among the submissions
+        paths = [path for path in paths if not self.out.is_relative_to(os.path.realpath(path)) or has_code(path)]
+        reasons = {path: why_no_submission(path) for path in paths}
+        work = [path for path in paths if not reasons[path]]
+        alone = wrapped and len(work) == 1 and not self.found
+        for path in work:
+            if not self.read_inner_download(path, above + path.name, depth, alone):
+                name = bare_name(path)
+                self.add(("plain", above, name), [Student(name)], Upload(path, above + path.name, path.name))
+        for path, reason in reasons.items():
+            if reason == NO_STUDENT and ("plain", above, path.stem) in self.found:  # ana.pdf next to ana.py
+                self.found["plain", above, path.stem].uploads.append(Upload(path, above + path.name, path.name))
+            elif reason:
+                self.unused[above + path.name] = reason
+
+    def read_inner_download(self, path: Path, place: str, depth: int, alone: bool) -> bool:
+        """Find the submissions in a folder or archive if it holds those of a class. Return whether it does."""
+        if path.is_dir():
+            if not (alone or is_download(path)):
+                return False
+            self.read(path, f"{place}/", depth)
+            return True
+        if not is_archive(path) or depth == DEPTH:
+            return False
+        folder = Path(mkdtemp(dir=self.scratch))
+        try:
+            left_out = unpack(path, folder, self.allowance)
+        except ScheduleError:  # it gets a row, with the reason
+            shutil.rmtree(folder)
+            return False
+        if not (alone or is_download(folder)):
+            shutil.rmtree(folder)
+            return False
+        self.unused |= {f"{place}/{name}": reason for name, reason in left_out.items()}
+        self.read(folder, f"{place}/", depth + 1, wrapped=True)
+        return True
+
+    def add(self, key: tuple[str, ...], students: Sequence[Student], upload: Upload) -> None:
+        """Add an upload to the submission with a key."""
+        self.found.setdefault(key, Submission([*students])).uploads.append(upload)
+
+    def read_moodle(self, paths: Sequence[Path], above: str) -> list[Path]:
+        """Add the paths that Moodle has named, and return the others."""
+        matches = from_moodle(paths)
+        for path, match in matches.items():
+            student = Student(match["student"], match["id"] or "")
+            self.add(("Moodle", *student), [student], Upload(path, above + path.name, match["file"] or path.name))
+        return [path for path in paths if path not in matches]
+
+    def read_canvas(self, paths: Sequence[Path], above: str) -> list[Path]:
+        """Add the paths that Canvas has named, the latest first, and return the others."""
+        matches = from_canvas(paths)
+        seen = set()
+        for path, match in sorted(matches.items(), key=lambda item: -int(item[1]["number"] or 0)):
+            student = Student(match["student"] or "", match["id"])
+            name = name_before_canvas(match["file"] or path.name)
+            self.add(("Canvas", *student), [student], Upload(path, above + path.name, name, (student, name) in seen))
+            seen.add((student, name))
+        return [path for path in paths if path not in matches]
+
+    def read_gradescope(self, folder: Path, above: str) -> list[Path]:
+        """Add the submissions in Gradescope's list, also those whose files are missing. Return the other paths."""
+        listed = gradescope_students(folder / GRADESCOPE_LIST, above + GRADESCOPE_LIST)
+        for name, students in listed.items():
+            if Path(name).name == name and name != "..":  # not a path to another folder
+                self.add(("Gradescope", name), students or [Student(name)], Upload(folder / name, above + name, name))
+        return [path for path in contents(folder) if path.name not in listed and path.name != GRADESCOPE_LIST]
+
+    def keep_latest_on_gradescope(self) -> None:
+        """Leave each student only in the submission with the highest number."""
+        keys = [key for key in self.found if key[0] == "Gradescope"]
+        seen: set[Student] = set()
+        for key in sorted(keys, key=lambda key: int(re.sub(r"\D", "", key[1]) or 0), reverse=True):
+            submission = self.found[key]
+            submission.students = [student for student in submission.students if student not in seen]
+            seen.update(student for student in submission.students if student.id)  # a name alone may be that of two
+            if not submission.students:
+                self.unused |= {upload.place: REPLACED for upload in submission.uploads}
+                del self.found[key]
+
+
+def is_download(folder: Path) -> bool:
+    """Return whether a folder holds what a system hands out for a class, perhaps inside another folder."""
+    try:
+        paths = contents(folder)
+    except PermissionError:  # it gets a row, with the reason
+        return False
+    if GRADESCOPE_FOLDER.fullmatch(folder.name) or (folder / GRADESCOPE_LIST).is_file() or from_moodle(paths):
+        return True
+    work = [path for path in paths if not why_no_submission(path)]
+    canvas = from_canvas(work)
+    if len(canvas) == len(work) and len({match["id"] for match in canvas.values()}) > 1:
+        return True
+    return len(work) == 1 and work[0].is_dir() and not work[0].is_symlink() and is_download(work[0])
+
+
+def why_no_submission(path: Path) -> str:
+    """Return why a file or folder is not a student's work, or "" if it may be."""
+    if is_clutter(path) or path.name == "__init__.py":
+        return BY_A_TOOL
+    if path.is_dir():
+        has_marks = os.path.isfile(path / "marks.csv") and os.path.isdir(path / "feedback")
+        return "it holds the marks of an earlier run" if has_marks and not has_code(path) else ""
+    if is_archive(path):
+        unpacked = path.with_name(bare_name(path))
+        return f"the folder {unpacked.name} next to it is used" if has_code(unpacked) else ""
+    return "" if CODE_ENDING.search(path.name) else NO_STUDENT
+
+
+def has_code(folder: Path) -> bool:
+    """Return whether a program or an archive is anywhere in a folder."""
+    return any(CODE_ENDING.search(path.name) or is_archive(path) for path in folder.rglob("*"))
+
+
+def bare_name(path: Path) -> str:
+    """Return the name of a folder, or that of a program or an archive without its ending."""
+    if path.is_dir():
+        return path.name
+    return CODE_ENDING.sub("", ARCHIVE.sub("", path.name))
