@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from itertools import islice
 from random import Random
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 from ..records.cases import RECORDS, SOLVES, fixtures
 from ..runs.trace import Trace
@@ -98,3 +98,8 @@ def points(tests: Sequence[Test], results: Mapping[int, float], right: bool = Fa
         own = [result for number, result in results.items() if tests[number].part == part]
         earned[part] = int(most * sum(own) / len(own)) if own else 0
     return earned
+
+
+def not_marked(tests: Sequence[Test], reason: str) -> dict[str, Any]:
+    """Return the result for a submission that could not be tested. Its points are never shown."""
+    return {"parts": points(tests, {}), "remarks": [f"Not marked: {reason}"], "unmarked": True}

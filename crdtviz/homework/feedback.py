@@ -32,7 +32,7 @@ from .exam import ELEMENTS, NAMES, PARTS, Test
 
 TEMPLATES = PAGES.overlay(loader=FileSystemLoader(Path(__file__).parent))
 FOR_ENGINEERS = "intended", "package", "other-type"  # advice for those who test a package or choose a data type
-MADE = '<meta name="generator" content="crdtviz marks">'  # in pages that the next run may delete
+MADE = '<meta name="generator" content="crdtviz marks">'  # in pages that the next run moves out of the way
 
 
 def explain(
@@ -109,7 +109,7 @@ def example(family: Family, version: type, schedule: Sequence[Any], replicas: Se
 
 def write_page(to: Path, most: dict[str, int], result: dict[str, Any], **shown: Any) -> None:
     """Write the feedback page for the `result` of a submission. `most` has the most points that each part can earn."""
-    parts, file = result["parts"], Path(result["file"]).name
+    parts, file = result["parts"], result.get("own_name") or Path(result["file"]).name
     shown |= result | {"total": sum(parts.values()), "made": Markup(MADE)}
     shown["task"] = task(find(shown["family"]).fixed) if find(shown["family"]).bounded else ""
     shown["table"] = [(PARTS[part][1], parts[part], most[part]) for part in parts]

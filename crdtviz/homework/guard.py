@@ -18,7 +18,7 @@ from types import FunctionType
 from typing import Any, NoReturn
 
 from ..base.copies import Freezer
-from ..base.tracebacks import users_line
+from ..base.tracebacks import describe, users_line
 from ..runs.world import views
 
 LINES = 20_000  # that one call may run; usually there are fewer than a hundred
@@ -50,6 +50,8 @@ class Guard:
     ended: what ended earlier processes, as {what was running: sentence}.
     changed: whether a merge has changed its source. That affects nothing else while `copies` is true.
     counts: whether the lines that a method runs are limited.
+    lacking: the names that are not defined because an import failed, each with that error.
+    needed: the error of a failed import that a method has needed, or "".
     """
 
     def __init__(self, folder: Path, ended: dict[str, str]):
@@ -57,6 +59,8 @@ class Guard:
         self.ended, self.freezer = ended, Freezer()
         self.copies, self.changed, self.counts = True, False, True
         self.defaults: dict[FunctionType, list[Any]] = {}
+        self.lacking: dict[str, str] = {}
+        self.needed = ""
         if hasattr(os, "fork"):
             os.fork = refuse
         if sys.platform == "linux":  # elsewhere, there is no reliable limit
@@ -75,6 +79,14 @@ class Guard:
             raise Stopped(self.ended[what])
         self.running.seek(0)
         self.running.write(what.encode(errors="replace").ljust(200))
+
+    def import_behind(self, error: BaseException) -> str:
+        """Return the error of the failed import that has caused an error, or "" if it has another cause."""
+        if isinstance(error, ImportError):
+            return describe(error)
+        if isinstance(error, NameError):
+            return self.lacking.get(error.name or "") or self.lacking.get("*", "")
+        return ""
 
     def limit(self, version: type, names: list[str]) -> None:
         """Put the limits on some methods of a class, and remember the data that it shares between all replicas."""
@@ -118,6 +130,9 @@ class Guard:
             sys.settrace(count)
             try:
                 result = method(replica, *given)
+            except (ImportError, NameError) as error:
+                self.needed = self.needed or self.import_behind(error)
+                raise
             except MemoryError as error:  # to try this again would take long
                 self.ended[name] = f"{name} needs too much memory, in {users_line(error)}"
                 raise

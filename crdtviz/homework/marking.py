@@ -1,207 +1,194 @@
-"""Mark a folder of homework: each submission in a process of its own, then a table, and a page for each student."""
+"""Mark a download of homework: each submission on a copy of its files, then a table, and a page for each student."""
 
 from __future__ import annotations
 
-import csv
-import json
-import os
-import re
-import shutil
-import signal
-import subprocess
-import sys
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor, as_completed
-from contextlib import suppress
-from itertools import count
 from pathlib import Path
 from tempfile import TemporaryDirectory
 from threading import Event
-from time import monotonic
 from typing import Any
 
 from ..base.errors import ScheduleError
-from ..base.words import amount, printable, series
-from ..search.user_classes import calls
-from ..types import find
-from .exam import Test, exam, points, shares
-from .feedback import MADE, write_page
+from ..base.words import amount, series
+from .archives import is_archive
+from .downloads import NO_STUDENT, REPLACED, Download, Submission, single, why_no_submission
+from .exam import Test, exam, not_marked, shares
+from .feedback import write_page
+from .files import CODE, IGNORED, Files, contents
+from .process import ATTEMPTS, SECONDS, SETTINGS, ending, mark_file, run
+from .programs import candidates, fit
+from .results import REMARK, EarlierRun, kept, page_names, text, write_table, write_unused
 
-CODE = ".py", ".ipynb"
-IGNORED = re.compile(r"[.~]|__(pycache__|MACOSX|init__\.py)$")
-SECONDS = 120  # for one process; usually it takes a few
-REMARK = 1000  # characters in the table; the page has all
-ATTEMPTS = 5  # each leaves out what ended those before
-SETTINGS = {"PYTHONHASHSEED": "0", "PYTHONSAFEPATH": "1", "MPLBACKEND": "agg", "OPENBLAS_NUM_THREADS": "1"}
+__all__ = ["mark", "mark_folder"]
+# what earlier releases had in this module
+__all__ += ["ATTEMPTS", "CODE", "IGNORED", "REMARK", "SECONDS", "SETTINGS", "ending", "fit", "kept", "page_names"]
+__all__ += ["run", "submissions", "text", "write_table"]
+
+TRIED = 5  # files of one submission, if nothing says which is the program
+NAMED = 10  # students or files in a sentence; the tables have all
 
 
 def mark_folder(
     family: str, folder: Path, out: Path, wanted: str, jobs: int, progress: Callable[[int, int], object]
 ) -> str:
-    """Mark all submissions in a folder, write marks.csv and the feedback pages to `out`, and return a summary.
+    """Mark all submissions in a folder, write the tables and the feedback pages to `out`, and return a summary.
 
+    folder: it can also be an archive, or the file of one student.
     wanted: the name of the class.
     jobs: how many processes run at once.
     progress: called with the numbers of submissions that are marked, and of all.
 
     After Ctrl+C, the table has the submissions that were marked until then.
     """
-    found, tests, marked, stop = submissions(folder), exam(family), {}, Event()
-    pages, most = page_names(found), shares(tests)
     if out.resolve() == folder.resolve():
         raise ScheduleError("the marks need a folder of their own; name another one with --out")
-    (out / "feedback").mkdir(parents=True, exist_ok=True)
-    for old in (out / "feedback").glob("*.html"):
-        if MADE in old.read_text(encoding="utf-8", errors="replace"):
-            old.unlink()
-    before = kept(out / "marks.csv")
-    write_table(out, [], tests)  # fails now, and not after all the work, if a spreadsheet has locked the file
-    with ThreadPoolExecutor(jobs) as pool:
-        running = {pool.submit(mark, each, family, wanted, tests, stop): each for each in found}
+    tests, stop = exam(family), Event()
+    results: dict[int, dict[str, Any]] = {}
+    with TemporaryDirectory(prefix="crdtviz", ignore_cleanup_errors=True) as scratch, ThreadPoolExecutor(jobs) as pool:
+        download = Download(folder, Path(scratch), out)
+        found, unused = download.submissions, download.unused
+        pages = page_names([upload.path for each in found for upload in each.uploads])
+        (out / "feedback").mkdir(parents=True, exist_ok=True)
+        earlier = EarlierRun(out, pages.values())
+        write_table(out, [], tests)  # fails now, and not after all the work, if the file cannot be written
+        running = {pool.submit(mark, each, family, wanted, tests, stop): number for number, each in enumerate(found)}
         try:
             for future in as_completed(running):
-                each, marked[each] = running[future], future.result()
-                write_page(out / "feedback" / pages[each], most, marked[each], name=each.name, family=family)
-                progress(len(marked), len(found))
+                number, result = running[future], future.result()
+                result["page"] = pages[result["upload"]]
+                names = series([student.name or student.id for student in found[number].students])
+                write_page(out / "feedback" / result["page"], shares(tests), result, name=names, family=family)
+                results[number] = result
+                unused |= result["unused"]
+                progress(len(results), len(found))
         except KeyboardInterrupt as error:
-            saved = f"{len(marked)} of {amount(len(found), 'submission')} marked in {out / 'marks.csv'}"
+            saved = f"{len(results)} of {amount(len(found), 'submission')} marked in {out / 'marks.csv'}"
+            if earlier.places():
+                saved += f"; the earlier marks are in {series(earlier.places())}"
             raise KeyboardInterrupt(saved) from error
         finally:
             stop.set()
             pool.shutdown(cancel_futures=True)
-            rows = [marked[each] | {"page": pages[each]} for each in found if each in marked]
+            rows = [results[number] | each._asdict() for number in sorted(results) for each in found[number].students]
             write_table(out, rows, tests)
-    if before and before.read_bytes() == (out / "marks.csv").read_bytes():
-        before.unlink()
-    if folder.is_file():
-        return f"{sum(marked[folder]['parts'].values())} of 100 points: see {out / 'feedback' / pages[folder]}"
-    return f"{amount(len(found), 'submission')} marked: see {out / 'marks.csv'} and the pages in {out / 'feedback'}"
+            write_unused(out, unused)
+    earlier.drop_if_repeated()
+    if folder.is_file() and not is_archive(folder):
+        lines = [summary_of_one(rows[0], out)]
+    else:
+        lines = summary(rows, unused, out)
+    if earlier.places():
+        lines.append(f"The earlier marks are in {series(earlier.places())}")
+    return "\n".join(lines)
 
 
-def kept(table: Path) -> Path | None:
-    """Rename an earlier table, because somebody may have written into it. Return its new place, or None."""
-    if not table.exists():
-        return None
-    new = next(new for number in count(1) if not (new := table.with_name(f"marks-{number}.csv")).exists())
-    return table.rename(new)
+def summary_of_one(row: dict[str, Any], out: Path) -> str:
+    """Return what is said about a single file."""
+    page = out / "feedback" / row["page"]
+    if row.get("unmarked"):
+        return f"{row['remarks'][0]}\nSee {page}"
+    return f"{total(row)} of 100 points: see {page}"
+
+
+def summary(rows: Sequence[dict[str, Any]], unused: Mapping[str, str], out: Path) -> list[str]:
+    """Return the lines that are said about a class."""
+    unmarked = [row["name"] or row["id"] for row in rows if row.get("unmarked")]
+    strays = [place for place, reason in unused.items() if reason == NO_STUDENT]
+    counts = f"{len(rows) - len(unmarked)} of {amount(len(rows), 'student')} marked"
+    lines = [f"{counts}: see {out / 'marks.csv'} and the pages in {out / 'feedback'}"]
+    if unmarked:
+        lines.append(f"{len(unmarked)} not marked, with the reason in the table: {some(unmarked)}")
+    if unused:
+        lines.append(f"The files that were not used are listed in {out / 'unused.csv'}")
+    if strays:
+        lines.append(f"No student was found for {some(strays)}")
+    return lines
+
+
+def some(names: Sequence[str]) -> str:
+    """Return the first names of a list, and how many more there are."""
+    more = [f"{len(names) - NAMED} more"] if len(names) > NAMED else []
+    return series([*names[:NAMED], *more])
+
+
+def total(result: dict[str, Any]) -> int:
+    """Return the points of all parts together."""
+    return int(sum(result["parts"].values()))
+
+
+def mark(submission: Submission | Path, family: str, wanted: str, tests: Sequence[Test], stop: Event) -> dict[str, Any]:
+    """Return the result for a submission: the points of each part, remarks, and what its page shows.
+
+    It also has the `file` that was marked, the `upload` with that file in it, and the files that are `unused`.
+    """
+    if isinstance(submission, Path):
+        submission = single(submission)
+    with TemporaryDirectory(prefix="crdtviz", ignore_cleanup_errors=True) as place:
+        folder = Path(place).resolve()
+        files = Files(submission.uploads, folder / "files")  # a copy, because students' code may write there
+        programs = candidates(files, family, wanted)[:TRIED]
+        if not programs:
+            return without_program(submission, files, tests)
+        code = {file: file.read_bytes() for file in programs}
+        results = {}
+        for file in programs:
+            results[file] = mark_file(folder, file, family, wanted, tests, stop)
+            if total(results[file]) == 100:
+                break
+    best = max(results, key=lambda file: (total(results[file]), not results[file].get("unmarked")))
+    result, used = results[best], {best, *map(Path, results[best].pop("imported", []))}
+    problems = unreadable(files)
+    if problems and total(result) == 0 and not result.get("unmarked"):  # the real program may be what was left out
+        result = not_marked(tests, problems.pop(0))
+    result["remarks"] += problems
+    for file in programs:
+        if file not in used and code[file] != code[best]:
+            result["remarks"].append(other_program(files.places[file], results.get(file, {}), files.places[best]))
+    origin = {"file": files.places[best], "own_name": best.name, "upload": files.uploads[best].path}
+    return result | origin | {"unused": unused_files(files, used)}
+
+
+def other_program(place: str, result: dict[str, Any], best: str) -> str:
+    """Return the remark about a file that may also be the program. Its `result` is empty if it was not tried."""
+    if result.get("unmarked"):
+        return f"{best} counts, and {place} could not be run. {result['remarks'][0].removeprefix('Not marked: ')}"
+    return f"{best} counts, because {place} would not earn more."
+
+
+def without_program(submission: Submission, files: Files, tests: Sequence[Test]) -> dict[str, Any]:
+    """Return the result for a submission without a Python file or a notebook."""
+    only = f", only {some([file.name for file in files.places])}" if files.places else ""
+    reason = " ".join(unreadable(files)) or f"there is no .py file and no notebook{only}."
+    first = submission.uploads[0]
+    return not_marked(tests, reason) | {"file": first.place, "upload": first.path, "unused": unused_files(files, ())}
+
+
+def unreadable(files: Files) -> list[str]:
+    """Return a sentence for each file that could not be read, and may have the program in it."""
+    return [f"{place} was left out: {reason}." for place, reason in files.unreadable.items()]
+
+
+def unused_files(files: Files, used: Collection[Path]) -> dict[str, str]:
+    """Return the files of a submission that played no part in its mark, as {path in the download: reason}."""
+    unused = dict(files.left_out)
+    for file, place in files.places.items():
+        if file in used:
+            continue
+        if files.uploads[file].replaced:
+            unused[place] = REPLACED
+        elif file.suffix in CODE:
+            unused[place] = "another file counts, which does not import it"
+        else:
+            unused[place] = "it is neither a .py file nor a notebook"
+    return unused
 
 
 def submissions(folder: Path) -> list[Path]:
-    """Return the submissions in a folder, sorted: Python files, notebooks, and folders with the files of a student.
-
-    Instead of a folder, it can be one of them.
-    """
+    """Return the programs, folders and archives in a folder, or a single file. `Download` also knows whose they are."""
     if folder.is_file():
         return [folder]
-    if not folder.is_dir():
-        raise ScheduleError(f"{folder} is no folder; name the one with the submissions")
-    seen = [each for each in folder.iterdir() if not IGNORED.match(each.name) and not (each / "marks.csv").exists()]
-    found = [each for each in seen if each.is_dir() or each.suffix.lower() in CODE]
+    found = [path for path in contents(folder) if not why_no_submission(path)] if folder.is_dir() else []
     if not found:
-        raise ScheduleError(f"{folder} has no submissions: put .py files, notebooks or folders there")
-    return sorted(found, key=lambda each: (each.name.casefold(), each.name))
-
-
-def page_names(found: Sequence[Path]) -> dict[Path, str]:
-    """Return a file name for the page of each submission, different also where capital letters do not count."""
-    names: dict[Path, str] = {}
-    taken: set[str] = set()
-    for each in found:
-        stem = re.sub(r"[^\w .()-]", "_", each.stem if each.is_file() else each.name)[:80].strip(" .")
-        name, again = stem, 1
-        while name.casefold() in taken:
-            again += 1
-            name = f"{stem} {again}"
-        taken.add(name.casefold())
-        names[each] = f"{name}.html"
-    return names
-
-
-def mark(submission: Path, family: str, wanted: str, tests: Sequence[Test], stop: Event) -> dict[str, Any]:
-    """Return the result for a submission: its file, the points of each part, remarks, and what its page shows."""
-    result: dict[str, Any] = {"file": submission.name, "parts": points(tests, {})}
-    with TemporaryDirectory(prefix="crdtviz", ignore_cleanup_errors=True) as place:
-        folder, files = Path(place), Path(place) / "files"  # a copy, because students' code may write there
-        try:
-            if submission.is_dir():
-                shutil.copytree(submission, files, ignore=lambda _, names: [*filter(IGNORED.match, names)])
-            else:
-                files.mkdir()
-                shutil.copy(submission, files)
-        except OSError as error:
-            return result | {"remarks": [f"Not marked: the files cannot be read: {error}"]}
-        code = sorted(file for file in files.rglob("*") if file.suffix.lower() in CODE)
-        if not code:
-            return result | {"remarks": ["Not marked: there is no .py file and no notebook."]}
-        file = max(code, key=lambda file: fit(file, family, wanted))
-        if submission.is_dir():
-            result["file"] = f"{submission.name}/{file.relative_to(files).as_posix()}"
-        ended: dict[str, str] = {}
-        while len(ended) < ATTEMPTS and not stop.is_set():
-            job = {"family": family, "class": wanted, "file": str(file), "tests": tests, "ended": ended}
-            (folder / "job.json").write_text(json.dumps(job), encoding="utf-8")
-            run(folder, stop)
-            if (folder / "result.json").exists():
-                result.update(json.loads((folder / "result.json").read_text(encoding="utf-8")))
-                return result
-            what, why = ending(folder)
-            if what in ended:
-                break
-            ended[what] = why
-    return result | {"remarks": [f"Not marked: {series([*ended.values()])}"]}
-
-
-def fit(file: Path, family: str, wanted: str) -> tuple[bool, int]:
-    """Return whether a file defines the class to mark, and how many of its methods: the largest is the best."""
-    text = file.read_bytes().decode("latin-1")
-    methods = sum(bool(re.search(rf"\bdef {name}\b", text)) for name in calls(find(family)))
-    return bool(re.search(rf"\bclass {re.escape(wanted)}\b", text)), methods
-
-
-def run(folder: Path, stop: Event) -> None:
-    """Run the process that marks the submission in a folder, until it ends, takes too long, or has to stop."""
-    path = os.pathsep.join(filter(None, [str(Path(__file__).parents[2]), os.environ.get("PYTHONPATH")]))
-    process = subprocess.Popen(
-        [sys.executable, "-m", "crdtviz.homework.submission", str(folder)],
-        cwd=folder / "files",
-        env=os.environ | SETTINGS | {"PYTHONPATH": path},
-        stdin=subprocess.DEVNULL,
-        stdout=subprocess.DEVNULL,
-        stderr=subprocess.DEVNULL,
-        start_new_session=True,  # a group of its own, with all processes that the student's code starts
-    )
-    end = monotonic() + SECONDS
-    while process.poll() is None and monotonic() < end and not stop.wait(0.02):
-        pass
-    with suppress(ProcessLookupError):
-        if hasattr(os, "killpg"):
-            os.killpg(process.pid, signal.SIGKILL)
-    process.kill()
-    process.wait()
-
-
-def ending(folder: Path) -> tuple[str, str]:
-    """Return what a process was running when it ended too early, and a sentence about it."""
-    file = folder / "running"
-    what = file.read_text(encoding="utf-8").strip() if file.exists() else ""
-    trace = (folder / "trace").read_text(encoding="utf-8", errors="replace") if what else ""
-    line = re.search(rf'File "{re.escape(str(folder / "files"))}.(.*)", line (\d+)', trace)
-    where = f", in line {line[2]} of {line[1]}" if line and "line" not in what else ""
-    return what, f"{what or 'Python'} {'did not end' if trace else 'ended Python'}{where}"
-
-
-def write_table(out: Path, rows: Sequence[dict[str, Any]], tests: Sequence[Test]) -> None:
-    """Write marks.csv, so that spreadsheets show it correctly after a double click."""
-    with (out / "marks.csv").open("w", encoding="utf-8-sig", errors="backslashreplace", newline="") as file:
-        table = csv.writer(file)
-        table.writerow(["submission", "total", *points(tests, {}), "page", "remark"])
-        for row in rows:
-            remark = " | ".join(row["remarks"])
-            remark = remark if len(remark) <= REMARK else f"{remark[:REMARK]}…"
-            parts = row["parts"].values()
-            table.writerow([text(row["file"], "./"), sum(parts), *parts, text(row["page"], "./"), text(remark, "'")])
-
-
-def text(value: str, front: str) -> str:
-    """Return a text for a cell, with something in front if a spreadsheet would take it for a formula."""
-    return (front if value.startswith(("=", "+", "-", "@", "\t", "\r")) else "") + printable(value)
+        raise ScheduleError(f"{folder} has no submissions: put .py files, notebooks, folders or archives there")
+    return found

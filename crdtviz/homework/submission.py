@@ -1,4 +1,4 @@
-"""Mark one submission. `marking.py` runs this file as a process of its own."""
+"""Mark one submission. `process.py` runs this file as a process of its own."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ from ..search.advice import other_semantics
 from ..search.random_runs import until_wrong
 from ..search.user_classes import calls, lacking
 from ..types import Family, find
-from .exam import CHANGED, Test, points
+from .exam import CHANGED, Test, not_marked, points
 from .feedback import explain
 from .guard import Guard
 from .score import growth
@@ -50,13 +50,14 @@ def sources(file: Path) -> Iterator[Path]:
 def run(file: Path, guard: Guard) -> tuple[dict[str, Any], str]:
     """Run a student's file. Return its names, and the first error or "".
 
-    Statements run one by one, so that an error costs only what depends on it; but a failed import ends the run. Of a
-    notebook, only imports, assignments, functions and classes are run.
+    Statements run one by one, so that an error costs only what depends on it. Of a notebook, only imports,
+    assignments, functions and classes are run. Failed imports are returned only if there is no other error.
     """
     name = "homework" if file.stem in sys.modules else file.stem
-    module, first = ModuleType(name), ""
+    module, first, failed_import = ModuleType(name), "", ""
     sys.modules[name] = module
     sys.path.insert(0, str(file.parent))
+    sys.path += [str(folder) for folder in file.parents[1:] if folder.is_relative_to(Path.cwd())]  # for `import src.a`
     try:
         for source in sources(file):
             try:
@@ -71,13 +72,26 @@ def run(file: Path, guard: Guard) -> tuple[dict[str, Any], str]:
                 try:
                     guard.enter(f"line {statement.lineno} of {source.name}")
                     exec(compile(ast.Module([statement], []), source, "exec", UNEVALUATED), vars(module))
-                except ImportError:
-                    raise
                 except (Exception, SystemExit) as error:
-                    first = first or describe(error)
-    except Exception as error:  # no text, no notebook, or a missing package
+                    if cause := guard.import_behind(error):
+                        guard.lacking |= dict.fromkeys(defined_by(statement), cause)
+                        failed_import = cause
+                    else:
+                        first = first or describe(error)
+    except Exception as error:  # no text, or no notebook
         return vars(module), describe(error)
-    return vars(module), first
+    return vars(module), first or failed_import
+
+
+def defined_by(statement: ast.stmt) -> Iterator[str]:
+    """Yield the names that a statement may define, and "*" if it imports all names of a module."""
+    for node in ast.walk(statement):
+        if isinstance(node, ast.alias):
+            yield node.asname or node.name.partition(".")[0]
+        elif isinstance(node, (ast.ClassDef, ast.FunctionDef)):
+            yield node.name
+        elif isinstance(node, ast.Name) and isinstance(node.ctx, ast.Store):
+            yield node.id
 
 
 def choose(names: dict[str, Any], family: Family, wanted: str) -> type:
@@ -126,9 +140,11 @@ def mark(job: dict[str, Any], guard: Guard) -> dict[str, Any]:
     try:
         version = choose(names, family, job["class"])
     except ScheduleError as none:
-        return {"parts": points(tests, {}), "remarks": [f"Not marked: {error or none}"]}
+        return not_marked(tests, error or str(none))
     guard.limit(version, ["__init__", *calls(family)])
     earned, failed = take(tests, family, version, guard)
+    if failed and guard.needed:
+        return not_marked(tests, guard.needed)
     guard.copies = False  # from here on, the class runs as it does for the student
     guard.counts = bool(failed)  # the full search has long runs, which need more lines, and time limits of its own
     guard.within(90)
@@ -173,6 +189,12 @@ def no_solution(tests: Sequence[Test], family: Family, version: type, guard: Gua
     return f"it is right for the rule of another year, {min(others)}"
 
 
+def imported(folder: Path) -> list[str]:
+    """Return the files in a folder that have been imported."""
+    files = [getattr(module, "__dict__", {}).get("__file__") for module in [*sys.modules.values()]]
+    return [file for file in files if isinstance(file, str) and Path(file).is_relative_to(folder)]
+
+
 def main() -> None:
     """Mark the submission that job.json describes, in the folder that the command line names."""
     folder = Path(sys.argv[1])
@@ -181,6 +203,7 @@ def main() -> None:
     time.sleep = lambda *given: sleep(min(*given, 0.0001))  # a class that waits loses nothing, but takes no time
     with captured():
         result = mark(job, Guard(folder, job["ended"]))
+    result["imported"] = imported(folder)
     (folder / "result.json").write_text(json.dumps(result), encoding="utf-8")
     os._exit(0)  # threads that the student's code left behind would go on
 

@@ -4,13 +4,14 @@ import csv
 import json
 import shutil
 from pathlib import Path
+from threading import Event
 
 import pytest
 
 from crdtviz import FAMILIES, ScheduleError
 from crdtviz.cli.entry import main
 from crdtviz.homework.exam import exam, points, shares
-from crdtviz.homework.marking import mark_folder
+from crdtviz.homework.marking import kept, mark, mark_folder, page_names, submissions, write_table
 from tests import says
 
 HERE = Path(__file__).parent / "submissions"
@@ -33,7 +34,11 @@ BUILT = {
     "=1+1.py": RIGHT.replace("\n", "\r\n").replace("    ", "\t"),
     "Zoë 李 (1).py": f"\ufeff{RIGHT}",
     "empty.py": "",
-    "no_package.py": f"import sortedsets\n{RIGHT}",
+    "no_package.py": "import sortedsets\n" + RIGHT.replace("set()", "sortedsets.Set()"),
+    "imports_late.py": starts("merge(self, source)", "import sortedsets"),
+    "imports_all.py": "from sortedsets import *\nSet = SortedSet\n" + RIGHT.replace("set()", "Set()"),
+    "colab.py": f"from google.colab import files\n{RIGHT}\nfiles.download('colab.py')\n",
+    "colab_typo.py": "from google.colab import files\n" + starts("rem(self, element)", "undefined"),
     "no_colon.py": RIGHT.replace("source):", "source)"),
     "copies.py": "from right_tags import MySet\n",
     "catches_all.py": starts("rem(self, element)", ENDLESS),
@@ -75,6 +80,7 @@ def total(marked, name):
 def test_a_right_class_earns_all_points_however_it_is_written_and_saved(marked):
     right = [name for name in marked[1] if name.startswith("right")]
     right += ["00123.py", "./=1+1.py", "Zoë 李 (1).py", "latin.py", "menu.py", "leaves.py", "notebook.ipynb"]
+    right += ["colab.py"]
     assert {name: total(marked, name) for name in [*right, f"{ANA}/homework.py"]} == dict.fromkeys(
         [*right, f"{ANA}/homework.py"], 100
     )
@@ -99,6 +105,7 @@ def test_marks_rank_mistakes_as_a_teacher_would(marked):
         ("memory.py", "merge … memory … line 21"),
         ("ends_python.py", "merge ended Python"),
         ("no_merge.py", "merge"),
+        ("colab_typo.py", "undefined"),
     ],
 )
 def test_a_method_that_fails_costs_what_depends_on_it(marked, name, said):
@@ -109,22 +116,39 @@ def test_a_method_that_fails_costs_what_depends_on_it(marked, name, said):
     ("name", "said"),
     [
         ("no_package.py", "sortedsets … line 1"),
+        ("imports_late.py", "sortedsets … line 21"),
+        ("imports_all.py", "sortedsets … line 1"),
         ("no_colon.py", "line 20"),
         ("copies.py", "right_tags"),
         ("empty.py", "add(element) … view()"),
     ],
 )
 def test_what_cannot_be_marked_says_what_is_missing(marked, name, said):
-    assert total(marked, name) == 0 and says(marked[1][name]["remark"], said)
+    assert says(marked[1][name]["remark"], said)
+
+
+def test_what_cannot_be_marked_does_not_look_like_an_earned_zero(marked):
+    place, rows = marked
+    unmarked, zero = rows["no_colon.py"], rows["outline.py"]
+    assert {unmarked[column] for column in ["total", *shares(exam("or_set"))]} == {""} and zero["total"] == "0"
+    assert (unmarked["status"], zero["status"]) == ("not marked", "marked")
+    assert "0 of" not in (place / "feedback" / unmarked["page"]).read_text(encoding="utf-8")
+    assert "0 of" in (place / "feedback" / zero["page"]).read_text(encoding="utf-8")
+
+
+def test_the_columns_of_earlier_releases_keep_their_names_and_places(marked):
+    columns = "submission total alone together published long hunt page remark".split()
+    assert [*marked[1]["outline.py"]][: len(columns)] == columns
 
 
 def test_the_table_is_safe_in_spreadsheets_and_sorted(marked):
     place, rows = marked
     assert (place / "marks.csv").read_bytes().startswith(b"\xef\xbb\xbf")
     assert not [cell for row in rows.values() for cell in row.values() if cell.startswith(("=", "+", "-", "@"))]
-    assert len(rows) == len([*HERE.glob("*.py")]) + 17
+    assert len(rows) == len([*HERE.glob("*.py")]) + 21
     parts = shares(exam("or_set"))
-    assert all(int(row["total"]) == sum(int(row[part]) for part in parts) for row in rows.values())
+    scored = [row for row in rows.values() if row["status"] == "marked"]
+    assert all(int(row["total"]) == sum(int(row[part]) for part in parts) for row in scored)
 
 
 def test_every_student_gets_a_page_without_script(marked):
@@ -142,28 +166,58 @@ def test_the_parts_that_exist_share_all_points(family):
     assert sum(points(tests, dict.fromkeys(range(len(tests)), 1), right=True).values()) == 100
 
 
-def test_a_second_run_gives_the_same_and_loses_nothing(tmp_path):
-    (tmp_path / "work").mkdir()
-    for name in ("tags_collide.py", "right_random.py"):
-        shutil.copy(HERE / name, tmp_path / "work")
-    arguments = ["marks", "or_set", str(tmp_path / "work"), "--out", str(tmp_path / "marks"), "--jobs", "1"]
+def written(folder):
+    return {file.relative_to(folder).as_posix(): file.read_bytes() for file in folder.rglob("*") if file.is_file()}
+
+
+def test_a_second_run_gives_the_same_and_loses_nothing(tmp_path, capsys):
+    work = tmp_path / "work"
+    out = work / "marks"
+    work.mkdir()
+    for name in ("tags_collide.py", "no_merge.py", "two_phase.py"):
+        shutil.copy(HERE / name, work)
+    (work / "notes.txt").touch()
+    arguments = ["marks", "or_set", str(work), "--out", str(out)]
     main(arguments)
-    first = {file.name: file.read_bytes() for file in tmp_path.glob("marks/**/*.*")}
-    (tmp_path / "marks" / "feedback" / "mine.html").write_text("<p>Mine", encoding="utf-8")
-    (tmp_path / "work" / "right_random.py").unlink()
+    first = written(out)
     main(arguments)
-    second = {file.name: file.read_bytes() for file in tmp_path.glob("marks/**/*.*")}
-    assert {*second} == {"marks.csv", "marks-1.csv", "tags_collide.html", "mine.html"}
-    assert second["marks-1.csv"] == first["marks.csv"], "somebody may have written into it"
+    assert written(out) == first and not (out / "feedback-1").exists(), "nothing has changed, so nothing is kept"
+    assert "marks-1.csv" not in capsys.readouterr().out
+
+    (out / "feedback" / "mine.html").write_bytes(b"<p>Mine")
+    (out / "feedback" / "tags_collide.html").write_bytes(first["feedback/tags_collide.html"] + b"<p>Come and see me")
+    (out / "feedback" / "two_phase.html").write_bytes(b"<p>Saved by an editor that drops the head")
+    edited = written(out)
+    (work / "no_merge.py").unlink()
+    (work / "notes.txt").unlink()
     main(arguments)
-    assert not (tmp_path / "marks" / "marks-2.csv").exists(), "nothing has changed"
-    assert second["tags_collide.html"] == first["tags_collide.html"]
-    assert second["marks.csv"].splitlines() == first["marks.csv"].splitlines()[:1] + first["marks.csv"].splitlines()[2:]
+    second = written(out)
+    assert says(capsys.readouterr().out, "marks-1.csv … unused-1.csv … feedback-1")
+    assert second.pop("feedback/mine.html") == edited.pop("feedback/mine.html")
+    for name, content in edited.items():
+        assert second.pop(name.replace("feedback/", "feedback-1/").replace(".csv", "-1.csv")) == content
+    assert {*second} == {"marks.csv", "feedback/tags_collide.html", "feedback/two_phase.html"}
+    assert second["feedback/tags_collide.html"] == first["feedback/tags_collide.html"]
+    assert second["marks.csv"].splitlines() == [
+        row for row in first["marks.csv"].splitlines() if b"no_merge" not in row
+    ]
 
 
 def test_a_student_can_mark_a_single_file(tmp_path, capsys):
     assert main(["marks", "or_set", str(HERE / "two_phase.py"), "--out", str(tmp_path / "marks")]) == 0
     assert says(capsys.readouterr().out, "of 100 points … two_phase.html")
+    (tmp_path / "mine.py").write_text(BUILT["no_colon.py"], encoding="utf-8")
+    assert main(["marks", "or_set", str(tmp_path / "mine.py"), "--out", str(tmp_path / "marks")]) == 0
+    said = capsys.readouterr().out
+    assert says(said, "line 20 … mine.html … feedback-1") and "of 100" not in said
+
+
+def test_the_helpers_of_earlier_releases_still_take_paths(tmp_path):
+    tests, file = exam("or_set"), HERE / "two_phase.py"
+    assert submissions(HERE) == sorted(HERE.glob("*.py")) and page_names([file]) == {file: "two_phase.html"}
+    result = mark(file, "or_set", "MySet", tests, Event())
+    write_table(tmp_path, [{key: result[key] for key in ("file", "parts", "remarks")} | {"page": "a.html"}], tests)
+    assert f"two_phase.py,{sum(result['parts'].values())}," in kept(tmp_path / "marks.csv").read_text(encoding="utf-8")
 
 
 def test_in_a_project_a_known_program_or_the_rule_of_another_year_earns_at_most_half(tmp_path):
@@ -186,6 +240,8 @@ def test_an_interrupt_keeps_what_is_done(tmp_path):
     with pytest.raises(KeyboardInterrupt):
         mark_folder("or_set", HERE, tmp_path / "marks", "MySet", 1, interrupt)
     assert len((tmp_path / "marks" / "marks.csv").read_text(encoding="utf-8").splitlines()) == 2
+    with pytest.raises(KeyboardInterrupt, match="marks-1.csv"):
+        mark_folder("or_set", HERE, tmp_path / "marks", "MySet", 1, interrupt)
 
 
 def test_a_folder_without_submissions_is_named(tmp_path):

@@ -1,0 +1,73 @@
+"""Run `submission` on one file in a process of its own, and again if the student's code ends that process."""
+
+from __future__ import annotations
+
+import json
+import os
+import re
+import signal
+import subprocess
+import sys
+from collections.abc import Sequence
+from contextlib import suppress
+from pathlib import Path
+from threading import Event
+from time import monotonic
+from typing import Any
+
+from ..base.words import series
+from .exam import Test, not_marked
+
+SECONDS = 120  # for one process; usually it takes a few
+ATTEMPTS = 5  # each leaves out what ended those before
+SETTINGS = {"PYTHONHASHSEED": "0", "PYTHONSAFEPATH": "1", "MPLBACKEND": "agg", "OPENBLAS_NUM_THREADS": "1"}
+
+
+def mark_file(folder: Path, file: Path, family: str, wanted: str, tests: Sequence[Test], stop: Event) -> dict[str, Any]:
+    """Return the result for one of the student's files, which are in the folder "files" inside `folder`."""
+    for name in ("result.json", "running"):  # of another file
+        (folder / name).unlink(missing_ok=True)
+    ended: dict[str, str] = {}
+    while len(ended) < ATTEMPTS and not stop.is_set():
+        job = {"family": family, "class": wanted, "file": str(file), "tests": tests, "ended": ended}
+        (folder / "job.json").write_text(json.dumps(job), encoding="utf-8")
+        run(folder, stop)
+        if (folder / "result.json").exists():
+            return dict(json.loads((folder / "result.json").read_text(encoding="utf-8")))
+        what, why = ending(folder)
+        if what in ended:
+            break
+        ended[what] = why
+    return not_marked(tests, series([*ended.values()] or ["the run was stopped"]))
+
+
+def run(folder: Path, stop: Event) -> None:
+    """Run the process that marks the submission in a folder, until it ends, takes too long, or has to stop."""
+    path = os.pathsep.join(filter(None, [str(Path(__file__).parents[2]), os.environ.get("PYTHONPATH")]))
+    process = subprocess.Popen(
+        [sys.executable, "-m", "crdtviz.homework.submission", str(folder)],
+        cwd=folder / "files",
+        env=os.environ | SETTINGS | {"PYTHONPATH": path},
+        stdin=subprocess.DEVNULL,
+        stdout=subprocess.DEVNULL,
+        stderr=subprocess.DEVNULL,
+        start_new_session=True,  # a group of its own, with all processes that the student's code starts
+    )
+    end = monotonic() + SECONDS
+    while process.poll() is None and monotonic() < end and not stop.wait(0.02):
+        pass
+    with suppress(ProcessLookupError):
+        if hasattr(os, "killpg"):
+            os.killpg(process.pid, signal.SIGKILL)
+    process.kill()
+    process.wait()
+
+
+def ending(folder: Path) -> tuple[str, str]:
+    """Return what a process was running when it ended too early, and a sentence about it."""
+    file = folder / "running"
+    what = file.read_text(encoding="utf-8").strip() if file.exists() else ""
+    trace = (folder / "trace").read_text(encoding="utf-8", errors="replace") if what else ""
+    line = re.search(rf'File "{re.escape(str(folder / "files"))}.(.*)", line (\d+)', trace)
+    where = f", in line {line[2]} of {line[1]}" if line and "line" not in what else ""
+    return what, f"{what or 'Python'} {'did not end' if trace else 'ended Python'}{where}"

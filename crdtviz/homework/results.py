@@ -1,0 +1,131 @@
+"""The folder with the marks: its tables, the names of its pages, and what an earlier run has left there."""
+
+from __future__ import annotations
+
+import csv
+import re
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from itertools import count
+from pathlib import Path
+from typing import Any
+
+from ..base.words import printable
+from .exam import Test, points
+from .feedback import MADE
+from .systems import MOODLE
+
+REMARK = 1000  # characters in the table; the page has all
+UNSAFE = r"[^\w .()-]"  # in the name of a file
+OUTPUTS = "marks.csv", "unused.csv", "feedback"
+
+
+def page_names(found: Sequence[Path]) -> dict[Path, str]:
+    """Return a file name for the page of each submission, different also where capital letters do not count."""
+    names: dict[Path, str] = {}
+    taken: set[str] = set()
+    for each in found:
+        stem = page_stem(each.stem if each.is_file() else each.name)
+        name, again = stem, 1
+        while name.casefold() in taken:
+            again += 1
+            name = f"{stem} {again}"
+        taken.add(name.casefold())
+        names[each] = f"{name}.html"
+    return names
+
+
+def page_stem(name: str) -> str:
+    """Return the name of a page without its ending, in characters that every file system takes."""
+    moodle = MOODLE.fullmatch(name)
+    if not moodle or not moodle["id"]:
+        return re.sub(UNSAFE, "_", name)[:80].strip(" .")
+    # Moodle's import (mod/assign/feedback/file/importziplib.php) splits a name at "_", and skips hidden files
+    student = re.sub(f"_|{UNSAFE}", " ", moodle["student"])[:40].lstrip(" .")
+    file = re.sub(UNSAFE, "_", moodle["file"] or "feedback")[:20]
+    return f"{student}_{moodle['id']}_assignsubmission_{moodle['kind']}_{file}"
+
+
+def write_table(out: Path, rows: Sequence[dict[str, Any]], tests: Sequence[Test]) -> None:
+    """Write marks.csv. What could not be marked has empty cells in place of points."""
+    lines: list[list[Any]] = [["submission", "total", *points(tests, {}), "page", "remark", "id", "name", "status"]]
+    for row in rows:
+        remark = " | ".join(row["remarks"])
+        remark = remark if len(remark) <= REMARK else f"{remark[:REMARK]}…"
+        numbers, status = [sum(row["parts"].values()), *row["parts"].values()], "marked"
+        if row.get("unmarked"):
+            numbers, status = [""] * len(numbers), "not marked"
+        words = [text(cell, "'") for cell in (remark, row.get("id", ""), row.get("name", ""))]
+        lines.append([text(row["file"], "./"), *numbers, text(row["page"], "./"), *words, status])
+    write_csv(out / "marks.csv", lines)
+
+
+def write_unused(out: Path, unused: Mapping[str, str]) -> None:
+    """Write unused.csv, if there is anything to list."""
+    if unused:
+        lines = [[text(place, "./"), text(reason, "'")] for place, reason in sorted(unused.items())]
+        write_csv(out / "unused.csv", [["file", "reason"], *lines])
+
+
+def write_csv(to: Path, lines: Iterable[Sequence[Any]]) -> None:
+    """Write a table, so that spreadsheets show it correctly after a double click."""
+    with to.open("w", encoding="utf-8-sig", errors="backslashreplace", newline="") as file:
+        csv.writer(file).writerows(lines)
+
+
+def text(value: str, front: str) -> str:
+    """Return a text for a cell, with something in front if a spreadsheet would take it for a formula."""
+    return (front if value.startswith(("=", "+", "-", "@", "\t", "\r")) else "") + printable(value)
+
+
+def numbered(path: Path, number: int) -> Path:
+    """Return where an output of an earlier run is kept: marks-1.csv, feedback-1."""
+    return path.with_stem(f"{path.stem}-{number}")
+
+
+def free_number(out: Path) -> int:
+    """Return the lowest number under which nothing of an earlier run is kept."""
+    return next(number for number in count(1) if not any(numbered(out / name, number).exists() for name in OUTPUTS))
+
+
+def kept(table: Path, *, number: int = 0) -> Path | None:
+    """Rename an earlier table, because somebody may have written into it. Return its new place, or None."""
+    if not table.exists():
+        return None
+    return table.rename(numbered(table, number or free_number(table.parent)))
+
+
+class EarlierRun:
+    """Moves the tables and pages of an earlier run out of the way, all under one number. Other files stay.
+
+    pages: the names that new pages may get. A page of such a name is moved even if an editor has rewritten all of it.
+    """
+
+    def __init__(self, out: Path, pages: Collection[str]):
+        number, needed = free_number(out), {page.casefold() for page in pages}
+        self.folder = numbered(out / "feedback", number)
+        self.moved: dict[Path, Path] = {}
+        for table in (out / "marks.csv", out / "unused.csv"):  # first, because a spreadsheet may have locked them
+            if new := kept(table, number=number):
+                self.moved[table] = new
+        for page in sorted((out / "feedback").glob("*")):
+            if page.name.casefold() in needed or is_ours(page):
+                self.folder.mkdir(exist_ok=True)
+                self.moved[page] = page.rename(self.folder / page.name)
+
+    def drop_if_repeated(self) -> None:
+        """Delete the earlier files if each of them has been written again, byte for byte."""
+        if all(new.is_file() and new.read_bytes() == old.read_bytes() for new, old in self.moved.items()):
+            for old in self.moved.values():
+                old.unlink()
+            if self.folder.exists():
+                self.folder.rmdir()
+            self.moved = {}
+
+    def places(self) -> list[str]:
+        """Return the tables and the folder that hold the earlier run."""
+        return [*dict.fromkeys(str(old.parent if old.parent == self.folder else old) for old in self.moved.values())]
+
+
+def is_ours(page: Path) -> bool:
+    """Return whether a file is a page that `crdtviz marks` has written."""
+    return page.suffix == ".html" and page.is_file() and MADE.encode() in page.read_bytes()
