@@ -26,6 +26,7 @@ VAGUE = WHOSE | {
     *(start + end for start in ("every", "some", "any", "no") for end in ("one", "body", "thing", "where")),
 }
 PUNCTUATED = re.compile(r"""^[?!*~`_(\[{<"']|[?!*~`_)\]}>"'.:…]$|n't$""")
+OUTCOME = re.compile(r"[a-z]{3,}ed|fails?|failure|error|timeout|lost|pending|ok|done", re.IGNORECASE)  # write failed
 FIRST_STEPS = ("add", "set", "write")  # what a replica can do before it has received anything
 
 
@@ -35,6 +36,7 @@ class Step(NamedTuple):
     event: list
     trust: Sequence[Trust] = ()  # of each argument; empty if they were read as they stand
     doubt: str = ""  # what the form of the line leaves open, and the remedy
+    own: bool = False  # whether it has the words and the order of our own format
     unused: Mapping[str, Any] = {}  # the values of a record that may matter, but are not part of the event
     where: str = ""  # its place, for messages
     line: int = 0  # the number of its line, unless the text is JSON
@@ -146,6 +148,7 @@ class Names:
             if not self.is_value_of_a_key(mention):
                 self.first.setdefault(mention.name, mention)
         self.merges = any(mention.role == "destination" for mention in mentions)
+        self.own_steps = {mention.step.where for mention in mentions if mention.step.own}
         self.confirmed = {name for name, uses in self.replicas.items() if confirm_each_other(uses)}
 
     def is_value_of_a_key(self, mention: Mention) -> bool:
@@ -176,6 +179,8 @@ class Names:
             return "sends to itself"
         if name in self.confirmed:
             return ""
+        if mention.step.own and kind in FIRST_STEPS and len(self.own_steps) > 1:
+            return ""  # its writer knows our own format
         if mention.trust == Trust.ACTOR and not self.merges and (kind in FIRST_STEPS or len(self.replicas) == 1):
             return ""  # the start of a schedule
         return "occurs nowhere else as a replica"
@@ -185,6 +190,8 @@ class Names:
         name = mention.name
         if self.first[name].role in REPLICA_ROLES:
             return "is also a replica"
+        if OUTCOME.fullmatch(name) and self.first[name].trust != Trust.LITERAL:
+            return "may say how the step ended"
         if mention.role.endswith("element") and (first := self.spelling[folded(name)]) != name:
             return f"is not the same element as {short(first)}"
         if mention.step.event[0] == "rem" and name not in self.added:

@@ -250,7 +250,7 @@ def as_step(event: list, names: Sequence[Name], form: Form, tokens: Sequence[Tok
         return Step(event, tuple(name.trust for name in names), form.doubt)
     replica = Trust.CLEAR if "destination" in form.roles else Trust.ACTOR
     least = [replica if role in REPLICA_ROLES else Trust.LITERAL for role in form.roles]
-    return Step(event, tuple(max(name.trust, trust) for name, trust in zip(names, least)))
+    return Step(event, tuple(max(name.trust, trust) for name, trust in zip(names, least)), own=True)
 
 
 def split(tokens: Sequence[Token], marks: Sequence[str] | Mapping[str, str]) -> Iterator[Sequence[Token]]:

@@ -10,7 +10,10 @@ from typing import Literal, NamedTuple
 
 from .dates import CLOCK, MOMENT
 
-IN_FRONT = re.compile(rf"\[?({MOMENT}|{CLOCK}|\d{{9,}}(?:\.\d+)?)\]?[,:]?\s+", re.IGNORECASE)
+IN_FRONT = re.compile(  # a time before an event; a small number is one only after a word that says so
+    rf"\[?(?:at )?(?:t=|@|time )?({MOMENT}|{CLOCK}|\d{{9,}}(?:\.\d+)?|(?:(?<=[=@])|(?<=at )|(?<=time ))\d+)\]?[,:]?\s+",
+    re.IGNORECASE,
+)
 NO_ARROW = r"(?=\s)(?!\s*-+>)"  # after a word that is no mark in `1 -> 2`
 MARK = re.compile(  # what can stand before an event: a bullet, a number, a word of a log
     rf"(?:[>|*•●○◦▪–—]+|[+$-]+(?!\d)|\[[ xX✓]?\]|\(?\d+[.):](?!\d)|step\s+\d+[.:)]?|\d+{NO_ARROW}"

@@ -18,6 +18,7 @@ SAYS = {  # an event that is not here is described by its name: ana adds milk
     "reset": "{0} loses its data and starts again",
     "observe": "{0} reports to {1}, but has no list",
 }
+KEYWORDS = "to", "as", "=", "at"  # without quotes, they would be read as in `set note to text at 5`
 
 
 def show_event(event: Event) -> str:
@@ -28,7 +29,7 @@ def show_event(event: Event) -> str:
 def quoted(name: str) -> str:
     """Write a name as in the text of a schedule, with quotes where needed."""
     safe = name if name.isalnum() else shlex.quote(name)
-    return f"'{name}'" if safe == name and name.endswith((",", ";", ".")) else safe
+    return f"'{name}'" if safe == name and (name.endswith((",", ";", ".")) or name in KEYWORDS) else safe
 
 
 def show_schedule(schedule: str | Sequence[Event]) -> str:

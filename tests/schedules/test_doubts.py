@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from crdtviz import FAMILIES, Player, ScheduleError, ScheduleWarning, read_schedule
+from crdtviz import FAMILIES, Player, ScheduleError, ScheduleWarning, read_schedule, show_schedule
 from crdtviz.cli import main
 from crdtviz.schedules.reading import named_replicas
 from crdtviz.widgets.playground.playground import Playground
@@ -65,6 +65,7 @@ def test_what_people_type_is_read_quietly_or_rejected(case):
         ("phone adds something", '"something" … name'),
         ("phone -> server?", '"server?" … marks'),
         ("phone add item=tea", '"item=tea" … marks'),
+        ("phone: add queued", '"queued" … ended'),
         ("phone adds Milk", '"Milk" … "milk"'),
         ("phone deletes tea", '"tea" … never added'),
         ("phone syncs server", "phone -> server … who sends"),
@@ -83,6 +84,8 @@ def test_a_doubt_says_how_the_line_was_read_and_why_that_may_be_wrong(line, said
     [
         ("or_set", "phone adds milk\nuser deletes milk", 'line 2 … "user"'),
         ("lww_map", "phone edits shopping list at 5", "line 1 … set phone shopping list 5 … key"),
+        ("lww_map", "merge phone server\nset title final at 4", 'line 2 … "at" … "title"'),
+        ("or_set", "phone adds tea\nphone -> server\nadd oat milk", 'line 3 … "oat"'),
         ("lww_map", "phone saves draft as title at 5", "line 1 … key"),
         ("lww_map", "phone sets title to the end at 5", "line 1 … set phone title end 5 … left out"),
         ("or_set", '["phone adds milk", "phone deletes it"]', 'event 2 … "phone deletes it"'),
@@ -109,6 +112,8 @@ def test_what_is_ignored_or_left_open_is_named(family, text, said):
     [
         ("or_set", "add oat milk\nmerge milk fails\nrem it Milk"),  # our own format
         ("or_set", "phone: add milk"),
+        ("or_set", f"{START}add laptop eggs\nserver deletes milk"),
+        ("lww_map", show_schedule([("set", "a", word, word, 5) for word in ("to", "as", "=", "at")])),
         ("or_set", "phone adds milk\ntablet adds eggs"),
         ("or_set", "phone adds milk\nphone deletes milk\nserver -> tablet"),
         ("tombstone_gc", "phone purges"),
@@ -117,7 +122,7 @@ def test_what_is_ignored_or_left_open_is_named(family, text, said):
         ("or_set", "Add phone milk\nSync phone tablet\nSync tablet phone"),
         ("or_set", f"Sync test steps:\n{START}phone -> server"),
         ("lww_map", "ana sets owner to ben at 5\nana -> ben\nana sets name to owner at 6\nana: set a 1 7"),
-        ("mv_register", "ana writes draft\nana writes Draft"),
+        ("mv_register", "ana writes red\nana writes Red\nwrite ana closed\nana writes closed"),
         ("or_set", ",id,requestId,No.,time,user,op,device,item,status\n0,a7,b8,1,5,ana,add,phone,milk,OK"),
         ("or_set", "device,op,item\nphone,push,server"),
         ("or_set", "device,op,to\nphone,sync,server"),

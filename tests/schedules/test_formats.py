@@ -319,6 +319,8 @@ def test_a_sync_in_both_directions_is_two_merges():
             [1781878680, 1781878740],
         ),
         ("4.3. 18:00 add phone milk\n5.3. 9:00 rem phone milk", [68580000, 68634000]),
+        ("t=5 phone adds milk\nAt time 6, phone removes milk", [5, 6]),
+        ("[@5] phone adds milk\nat 6: phone removes milk", [5, 6]),
         ("add phone milk at time 5\nrem phone milk @6", [5, 6]),
         ("add,phone,milk,5.0\nrem,phone,milk,6.0", [5, 6]),
         ('[{"op": "add", "node": "phone", "item": "milk", "ts": "5"}, ["rem", "phone", "milk", "6"]]', [5, 6]),

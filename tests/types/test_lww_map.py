@@ -7,7 +7,7 @@ import pytest
 from crdtviz import hunt
 from crdtviz.pictures.player.screens import storage
 from crdtviz.runs.trace import Trace
-from crdtviz.types import FAMILIES
+from crdtviz.types import FAMILIES, lww_map
 from crdtviz.types.lww_map import LwwMap
 from crdtviz.widgets.break_it import BreakIt
 from crdtviz.widgets.playground.edits import translate
@@ -77,6 +77,13 @@ def test_on_a_tie_the_larger_value_can_win():
     trace = Trace("lww_map:larger-value", "fixed", "set ana note z 1\nset ana note a 1", NAMES)
     assert trace.view(2, "ana") == ["note: z"] and not trace.fails("own")
     assert says(trace.surprises(2)[0], "note: z … note: a … larger value")
+
+
+def test_on_a_tie_the_larger_name_can_win_and_the_reason_says_so():
+    trace = Trace("lww_map:larger-name", "fixed", "set ben note b 1\nmerge ben ana\nset ana note a 1", NAMES)
+    assert trace.view(3, "ana") == ["note: b"] and says(trace.surprises(3)[0], "note: b … note: a … larger name")
+    old, new = (1, "ana", 1, "old"), (1, "ana", 2, "new")
+    assert says(lww_map.tie("note", new, old, trace.worlds[0]["ana"]), "note: new … note: old … replaced")
 
 
 def test_a_value_may_contain_what_separates_it_from_its_key():

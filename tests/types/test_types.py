@@ -241,3 +241,9 @@ def test_a_picture_as_version_0_1_had_it_gets_the_replicas_before_and_after():
 def test_an_unknown_version_is_named():
     with pytest.raises(ScheduleError, match='"brokn".*"broken", "attempt", "fixed"'):
         FAMILIES["or_set"].version("brokn")
+
+
+def test_a_tag_that_is_not_unique_has_the_number_of_its_add_once_that_is_hard_to_count():
+    schedule = [("add", name, f"item-{number}") for name in ("ana", "ben") for number in range(10)]
+    *_, [(_, ninth)], [(_, tenth)] = Trace("or_set", "broken", schedule, ["ana", "ben"]).violations
+    assert "number" not in ninth and "number 10" in tenth
