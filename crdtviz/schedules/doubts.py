@@ -36,7 +36,7 @@ class Step(NamedTuple):
     event: list
     trust: Sequence[Trust] = ()  # of each argument; empty if they were read as they stand
     doubt: str = ""  # what the form of the line leaves open, and the remedy
-    own: bool = False  # whether it has the words and the order of our own format
+    own: bool = False  # whether its line is in our own format
     unused: Mapping[str, Any] = {}  # the values of a record that may matter, but are not part of the event
     where: str = ""  # its place, for messages
     line: int = 0  # the number of its line, unless the text is JSON

@@ -245,10 +245,11 @@ def row_steps(row: Mapping[str, str], reader: Reader) -> list[Step]:
 
 def line_steps(code: str, reader: Reader) -> list[Step]:
     """Return the steps in a line. Our own format has more ways to use quotes than the forms, so it is tried too."""
-    if steps := reader.steps(code):
-        return steps
-    own = own_lines(code, reader.grammar) if "'\"" in code else None
-    return [*map(Step, own.events)] if own else []
+    own = own_lines(code, reader.grammar)
+    steps = reader.steps(code)
+    if not steps and own and "'\"" in code:
+        steps = [*map(Step, own.events)]
+    return [step._replace(own=bool(own)) for step in steps]
 
 
 def malformed(code: str, row: Mapping[str, str], reader: Reader, where: str) -> list:

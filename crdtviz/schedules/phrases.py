@@ -111,9 +111,8 @@ class Reader:
             as_we_write_it = order.index(kind_column) < order.index(used[0]) and used[1] in tables.ITEM.split()
             if not as_we_write_it and not {*stems(verb)} & {*VERBS["SEND"].split()}:
                 doubt = 'its columns do not say who sends to whom; name them "from" and "to"'
-        return Step(
-            words, doubt=doubt, unused={key: held for key, held in unused.items() if tables.may_matter(key, held)}
-        )
+        important = {key: held for key, held in unused.items() if tables.may_matter(key, held)}
+        return Step(words, doubt=doubt, unused=important)
 
     def events(self, line: str) -> list[list]:
         """Return the events that a line describes; none if it cannot be understood.
@@ -128,6 +127,19 @@ class Reader:
 
     def steps(self, line: str) -> list[Step]:
         """Return the events of a line as `events` does, each with what is known about how it was written."""
+        if steps := self.statement(line):
+            return steps
+        ends = [token.start for token in tokens_of(line) if token.keyword == ";"]
+        for before, after in pairwise([-1, *ends, len(line)]) if ends else ():
+            part = line[before + 1 : after].strip()
+            found = self.statement(part)
+            if part and not found:
+                return []
+            steps += found
+        return steps
+
+    def statement(self, line: str) -> list[Step]:
+        """Read a line, or a part of one between semicolons, with the decoration around it."""
         text, time, trouble, maybe_name = undecorated(line)
         steps = self.row_or_sentences(text, time)
         if not steps and maybe_name:
@@ -250,7 +262,7 @@ def as_step(event: list, names: Sequence[Name], form: Form, tokens: Sequence[Tok
         return Step(event, tuple(name.trust for name in names), form.doubt)
     replica = Trust.CLEAR if "destination" in form.roles else Trust.ACTOR
     least = [replica if role in REPLICA_ROLES else Trust.LITERAL for role in form.roles]
-    return Step(event, tuple(max(name.trust, trust) for name, trust in zip(names, least)), own=True)
+    return Step(event, tuple(max(name.trust, trust) for name, trust in zip(names, least)))
 
 
 def split(tokens: Sequence[Token], marks: Sequence[str] | Mapping[str, str]) -> Iterator[Sequence[Token]]:

@@ -55,6 +55,7 @@ def test_what_people_type_is_read_quietly_or_rejected(case):
         ("phone pushes later", 'phone -> later … "later" … nowhere else'),
         ("phone pushes later\nphone pushes later", '"later" … nowhere else'),
         ("Add oat milk\nRemove oat milk", '"oat" … nowhere else'),
+        ("add bread, eggs", '"bread" … nowhere else'),
         ("user deletes milk", 'rem user milk … "user" … nowhere else'),
         ("9:05 add milk", '"9:05" … nowhere else'),
         ("milk -> server", '"milk" … element'),

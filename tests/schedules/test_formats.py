@@ -151,6 +151,7 @@ def test_every_form_reads_back(form):
         "phone: add milk\nphone -> tablet\ntablet: remove milk",
         "phone: add milk  # first\ntablet <- phone // then\n\ntablet: remove milk",
         "phone.add('milk');\ntablet.merge(phone);\ntablet.remove('milk');",
+        "1. phone.add(milk); 2. then phone -> tablet; 9:05 tablet.remove(milk);",
         "add(phone, milk)\nmerge(phone, tablet)\nremove(tablet, milk)",
         "1. phone adds milk. phone shows milk.\n2. tablet merges phone's copy. tablet shows milk.\n"
         "3. tablet removes milk. broken: tablet shows milk. Should be: nothing. Because …",

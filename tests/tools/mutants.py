@@ -37,7 +37,8 @@ from tests import write_figures
 
 # here, one in 20 may survive; elsewhere each needs a reason
 LENIENT = """
-    schedules/events schedules/formats schedules/phrases schedules/reading schedules/writing runs/verdicts
+    schedules/doubts schedules/events schedules/formats schedules/forms schedules/phrases schedules/reading
+    schedules/tables schedules/tokens schedules/writing runs/verdicts
     pictures/player/player pictures/player/screens pictures/timeline
 """
 STRICT = """

@@ -15,7 +15,7 @@ from crdtviz.search.adapters import adapter
 from crdtviz.search.random_runs import fails, stories
 from crdtviz.types import KNOWN, find
 from crdtviz.types.or_set import OrFixed
-from crdtviz.types.playlist import RULES
+from crdtviz.types.playlist import RULES, task
 from tests import REPOSITORY, says
 
 NAMES = ["ana", "ben", "cleo"]
@@ -42,6 +42,22 @@ def test_each_rule_shows_what_its_text_says(schedule, shows):
     last = {"ana": 0, "ben": 1}[schedule.split()[-1] if "merge" in schedule.splitlines()[-1] else schedule.split()[-2]]
     seen = [Trace(f"playlist:{number}", "fixed", schedule, NAMES) for number in NUMBERS]
     assert [" ".join("yes" if trace.views(len(trace))[last] else "no" for trace in seen)] == [shows]
+
+
+def test_a_removal_is_about_one_song():
+    for number in NUMBERS:
+        trace = Trace(f"playlist:{number}", "fixed", f"{TWO}add ana tango\nrem ana tango", NAMES)
+        assert trace.view(len(trace), "ana") == ["waltz"]
+
+
+def test_the_wrong_versions_never_remove_a_song_or_remove_it_forever():
+    schedule = "add ana waltz\nrem ana waltz\nadd ana waltz"
+    broken, attempt = (Trace("playlist:1", version, schedule, NAMES) for version in ("broken", "attempt"))
+    assert (broken.view(2, "ana"), attempt.view(3, "ana")) == (["waltz"], [])
+
+
+def test_the_task_says_how_many_guests_have_to_want_a_song():
+    assert ["two guests" in task(rule) for rule in RULES] == [False, True, False, True, True]
 
 
 @pytest.mark.parametrize(("one", "other"), [*permutations(NUMBERS, 2)])
