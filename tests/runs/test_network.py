@@ -6,6 +6,7 @@ import pytest
 
 from crdtviz import FAMILIES, Player, ScheduleError, Trace, read_schedule, show_schedule, shrink
 from crdtviz.runs.verdicts import verdict
+from crdtviz.runs.world import play
 from tests import says
 from tests.meaning import History, possible
 
@@ -77,6 +78,30 @@ def test_such_a_state_is_not_ticked_as_right_even_if_it_does_no_harm():
     trace = Trace("tombstone_gc", "fixed", f"{before_purge}; deliver b a 2; purge a", ["a", "b"])
     assert [verdict(trace, k).status for k in (6, 7, 8)] == ["good", "soon", "soon"]
     assert not Trace("tombstone_gc", "fixed", f"{PURGED}; deliver b a 4", ["a", "b"]).unsafe
+
+
+@pytest.mark.parametrize(
+    ("between", "unsafe"),
+    [("add a y; ack a b", True), ("add b y; ack a b", False), ("purge a; ack a b", False), ("add a y; ack b a", False)],
+)
+def test_a_late_state_is_unsafe_only_if_its_sender_changed_and_then_acknowledged(between, unsafe):
+    trace = Trace("tombstone_gc", "fixed", f"add a x; {between}; deliver a b 1", ["a", "b"])
+    assert bool(trace.unsafe) == unsafe
+
+
+def test_a_state_from_before_a_reset_does_not_hide_the_changes_after_it():
+    trace = Trace("tombstone_gc", "fixed", "add a x; reset a; add a y; deliver a b 1; merge a b", ["a", "b"])
+    assert trace.view(5, "b") == ["x", "y"]
+
+
+def test_a_single_step_can_be_a_reset_but_no_late_state():
+    family = FAMILIES["tombstone_gc"]
+    world = {name: family.fixed(name, NAMES) for name in NAMES}
+    play(world, ("add", "a", "x"), family)
+    play(world, ("reset", "a"), family, ["a′"])
+    assert world["a"].view() == []
+    with pytest.raises(ScheduleError, match="Trace"):
+        play(world, ("deliver", "a", "b", 1), family)
 
 
 def test_shrinking_renumbers_a_late_state():

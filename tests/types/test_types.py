@@ -3,6 +3,7 @@
 import pickle
 import random
 from dataclasses import replace
+from types import SimpleNamespace
 
 import pytest
 
@@ -12,9 +13,11 @@ from crdtviz.pictures.player.screens import storage
 from crdtviz.records.cases import RECORDS, fixtures, solve
 from crdtviz.runs.possible import following
 from crdtviz.runs.trace import Trace
-from crdtviz.runs.world import play
+from crdtviz.runs.world import play, view_of
 from crdtviz.types import FAMILIES, find
 from crdtviz.types.family import joined
+from crdtviz.types.roles import OUTSIDER
+from crdtviz.types.tombstone_gc import confirmed_removals
 from tests.meaning import EVENTS, History, possible
 from tests.runs.test_runs import NAMES, at_random
 
@@ -247,3 +250,21 @@ def test_a_tag_that_is_not_unique_has_the_number_of_its_add_once_that_is_hard_to
     schedule = [("add", name, f"item-{number}") for name in ("ana", "ben") for number in range(10)]
     *_, [(_, ninth)], [(_, tenth)] = Trace("or_set", "broken", schedule, ["ana", "ben"]).violations
     assert "number" not in ninth and "number 10" in tenth
+
+
+def test_purges_are_tried_with_each_kind_of_remover_with_an_outsider_and_after_a_leave():
+    schedules = [*confirmed_removals(["a", "b"], "x")]
+    kinds = [[event[0] for event in schedule] for schedule in schedules]
+    plain = [schedule for schedule in schedules if schedule[0][0] == "add"]
+    assert {event[1] for schedule in plain for event in schedule if event[0] == "rem"} == {"a", "b"}
+    assert {("observe", "add"), ("depart", "add"), ("ack", "depart")} <= {(*each[:2],) for each in kinds}
+    for replicas in (["a", "b"], ["a"], ["a", OUTSIDER]):
+        for schedule in confirmed_removals(replicas, "x"):
+            trace = Trace("tombstone_gc", "fixed", schedule, replicas)
+            assert not trace.worlds[-1][schedule[-1][1]].tombstones
+
+
+def test_the_view_of_a_map_can_be_a_dictionary_but_only_of_visible_values():
+    assert view_of(SimpleNamespace(view=lambda: {"title": "b", "note": "a"})) == ["note: a", "title: b"]
+    with pytest.raises(TypeError, match="visible value"):
+        view_of(SimpleNamespace(view=lambda: {"title": "b", "note": ("a", 5)}))
