@@ -39,7 +39,9 @@ class Firefox:
         (profile / "user.js").write_text("".join(lines))
         command = [FIREFOX, "--headless", "--no-remote", "--profile", profile, "--remote-debugging-port", "0"]
         log = profile / "log"  # a pipe that nobody reads would fill up, and stop Firefox
-        self.process = subprocess.Popen([*map(str, command)], stdout=log.open("w"), stderr=subprocess.STDOUT)
+        # As root, Firefox refuses a home folder that belongs to somebody else, as in a container of GitHub Actions.
+        environment = os.environ | {"HOME": str(profile)}
+        self.process = subprocess.Popen(command, env=environment, stdout=log.open("w"), stderr=subprocess.STDOUT)
         end = time.monotonic() + 60
         while not (found := re.search(r"ws://\S+(?=\n)", log.read_text())):
             assert time.monotonic() < end and self.process.poll() is None, f"Firefox did not start:\n{log.read_text()}"
