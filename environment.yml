@@ -18,6 +18,7 @@ dependencies:
       - networkx==3.6.1
       - axe-playwright-python==0.1.8
       - codespell==2.4.3
+      - crdt-merge==0.11.0
       - hypothesis==6.170.17
       - import-linter==2.18
       - jupyter-repo2docker==2026.4.0

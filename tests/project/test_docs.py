@@ -3,7 +3,6 @@
 import doctest
 import re
 import shlex
-import site
 import sys
 import tomllib
 from importlib import import_module
@@ -29,10 +28,9 @@ class Checker(doctest.OutputChecker):
 
 @pytest.fixture
 def reader(tmp_path, monkeypatch):
-    """A reader in an empty folder, who has installed the published packages that the examples name."""
+    """A reader in an empty folder."""
     monkeypatch.chdir(tmp_path)
     monkeypatch.setattr(sys, "path", [str(tmp_path), *sys.path])
-    site.addsitedir(str(Path(sys.prefix, "published")))  # `make` puts them there
     yield
     for name in [path.stem for path in tmp_path.glob("*.py")]:
         sys.modules.pop(name, None)

@@ -27,7 +27,7 @@ from tests.tools import benchmark, faults, mutants, visits
 PROJECT = tomllib.loads((REPOSITORY / "pyproject.toml").read_text())["project"]
 RUNTIME, TEST = (PROJECT["optional-dependencies"][extra] for extra in ("pinned", "test"))
 SITE = PROJECT["optional-dependencies"]["site"]
-PUBLISHED = {"crdt_merge", "nexus", "xotl"}  # the tests find them, where make has put them
+PUBLISHED = {"nexus", "xotl"}  # the tests find them, where make has put them
 BROWSER = {"pyodide", "pyodide_js"}  # Python in a browser has them
 TOP_LEVEL = {
     "notebooks", "crdtviz", "tests", "binder", "environment.yml", "pyproject.toml", "Makefile",
