@@ -13,7 +13,7 @@ from ..base.tracebacks import describe
 from ..base.words import printable
 from ..schedules.writing import plot
 from ..search.stopping import Tally
-from .lab import open_lab
+from .lab import join_values, open_lab
 from .options import parser
 from .terminal import complain, drop_output
 
@@ -24,7 +24,8 @@ def main(arguments: list[str] | None = None) -> int:
         if hasattr(stream, "reconfigure"):
             stream.reconfigure(errors="backslashreplace")  # for terminals that cannot print ✓
     try:
-        options, more = parser().parse_known_args(arguments)
+        words = sys.argv[1:] if arguments is None else [*arguments]
+        options, more = parser().parse_known_args(join_values(words) if words[:1] == ["lab"] else words)
         if options.act is open_lab:
             open_lab(options.folder, more)
             return 0

@@ -31,18 +31,40 @@ def lay_out(folder: Path) -> None:
             trust(copy)
 
 
+def join_values(words: list[str]) -> list[str]:
+    """Join JupyterLab's options with their values, as in `--port=8899`, so that no value is taken for the folder."""
+    from jupyterlab.labapp import LabApp
+
+    def takes_value(word: str) -> bool:
+        name = word.removeprefix("--")
+        if name == word or "=" in name or name in LabApp.flags:
+            return False
+        return name in LabApp.aliases or "." in name  # the long form is --ServerApp.port
+
+    joined: list[str] = []
+    for word in words:
+        if joined and takes_value(joined[-1]) and not word.startswith("--"):
+            joined[-1] += f"={word}"
+        else:
+            joined.append(word)
+    return joined
+
+
 def open_lab(folder: str, more: list[str]) -> None:
     """Run JupyterLab with the first lesson of `folder` open, until the user stops it.
 
     `more` are further arguments for JupyterLab.
     """
+    import zmq
     from jupyterlab.labapp import main
 
     lay_out(Path(folder))
     root = ["--allow-root"] if getattr(os, "geteuid", lambda: 1)() == 0 else []
+    # Some builds of ZeroMQ cannot encrypt what is sent to a kernel. If asked to, they start no kernel.
+    encrypt = ["--KernelManager.transport_encryption=auto"] if zmq.has("curve") else []
     # JupyterLab opens this address, and with --no-browser prints it: both lead to the first lesson.
     first = "--LabApp.default_url=/lab/tree/00_start_here.ipynb"
     # JupyterLab merges labconfig/default_setting_overrides.json of each folder on this path with the site's settings.
     path = os.environ.get("JUPYTER_CONFIG_PATH")
     os.environ["JUPYTER_CONFIG_PATH"] = f"{path}{os.pathsep}{SETTINGS}" if path else str(SETTINGS)
-    main([f"--ServerApp.root_dir={folder}", first, "--KernelManager.transport_encryption=auto", *root, *more])
+    main([f"--ServerApp.root_dir={folder}", first, *encrypt, *root, *more])

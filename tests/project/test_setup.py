@@ -29,6 +29,7 @@ RUNTIME, TEST = (PROJECT["optional-dependencies"][extra] for extra in ("pinned",
 SITE = PROJECT["optional-dependencies"]["site"]
 PUBLISHED = {"nexus", "xotl"}  # the tests find them, where make has put them
 BROWSER = {"pyodide", "pyodide_js"}  # Python in a browser has them
+JUPYTER = {"zmq"}  # JupyterLab chooses its version, and `crdtviz lab` only asks what it can do
 TOP_LEVEL = {
     "notebooks", "crdtviz", "tests", "binder", "environment.yml", "pyproject.toml", "Makefile",
     "README.md", "CONTRIBUTING.md", "LICENSE", "CHANGELOG.md", ".ci",
@@ -115,7 +116,7 @@ def test_every_import_is_a_direct_dependency(folder, allowed):
     missing = {
         name: str(path)
         for name, path in imported(folder).items()
-        if name not in sys.stdlib_module_names | {"binder", "crdtviz", "tests"} | PUBLISHED | BROWSER
+        if name not in sys.stdlib_module_names | {"binder", "crdtviz", "tests"} | PUBLISHED | BROWSER | JUPYTER
         and not known & {distribution(provider) for provider in providers.get(name, [])}
     }
     assert missing == {}, f"{folder} imports what pyproject.toml does not pin"
