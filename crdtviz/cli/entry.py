@@ -5,6 +5,9 @@ Exit status: 0; 1 if `check` finds a mistake; 2 for invalid input, with one line
 
 from __future__ import annotations
 
+import argparse
+import codecs
+import json
 import sys
 
 from ..base.errors import ScheduleError
@@ -16,6 +19,17 @@ from ..search.stopping import Tally
 from .lab import join_values, open_lab
 from .options import parser
 from .terminal import complain, drop_output
+
+
+def print_answer(answer: str, options: argparse.Namespace) -> None:
+    """Print the output of a command. JSON and Python stay valid, whatever the encoding of the terminal is."""
+    if getattr(options, "as_test", False) and hasattr(sys.stdout, "reconfigure"):
+        sys.stdout.reconfigure(encoding="utf-8", errors="backslashreplace")  # in which Python reads a file
+    if getattr(options, "json", False):
+        encoding = codecs.lookup(sys.stdout.encoding or "utf-8").name
+        if encoding != "utf-8" or printable(answer) != answer:
+            answer = json.dumps(json.loads(answer))  # in ASCII, with the escapes of JSON instead of those of Python
+    print("\n".join(map(printable, answer.split("\n"))), flush=True)
 
 
 def main(arguments: list[str] | None = None) -> int:
@@ -35,7 +49,7 @@ def main(arguments: list[str] | None = None) -> int:
         with captured():
             answer, status = options.act(options)
         if answer and sys.stdout is not None:
-            print("\n".join(map(printable, answer.split("\n"))), flush=True)
+            print_answer(answer, options)
         return int(status)
     except BrokenPipeError:
         drop_output()  # the reading program has ended

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+import sys
 from collections.abc import Iterator
 from keyword import iskeyword
 from pathlib import Path
@@ -10,11 +11,12 @@ from shlex import quote
 from textwrap import fill
 
 from ..base.errors import ScheduleError
-from ..base.words import short
+from ..base.words import printable, short
 from ..runs.possible import first_schedule
 from ..runs.trace import Trace
 from ..types import Family, find
 from ..types.playlist import task
+from .regression import in_triple_quotes
 from .user_classes import signatures
 
 HEAD = """\
@@ -96,12 +98,25 @@ def adapter(family: str, file: str) -> tuple[str, str]:
     words = re.split(r"[\W_]+", Path(file).stem)
     name = "".join(word[:1].upper() + word[1:] for word in words)
     name = name if name.isidentifier() and not iskeyword(name) else "Theirs"
-    hunt = f"python -m crdtviz hunt {family} {quote(f'{file}:{name}')}"
+    hunt = f"python -m crdtviz hunt {family} {quoted(f'{file}:{name}')}"
     if find(family).bounded:
-        marks = f"python -m crdtviz marks {family} {quote(file)} --class {name}"
-        return PROJECT.format(name=name, task=fill(task(find(family).fixed), 120), hunt=hunt, marks=marks), hunt
-    head = HEAD.format(family=family, name=name, hunt=hunt, todo=todo("__init__"))
+        return project(family, Path(file).name, name), hunt
+    head = HEAD.format(family=family, name=name, hunt=printable(hunt), todo=todo("__init__"))
     return "\n".join([head, *methods(find(family), name)]) + TAIL, hunt
+
+
+def project(family: str, file: str, name: str) -> str:
+    """Return the starter file of a project. Students keep it in folders of their own, so `file` is only its name."""
+    hunt = in_triple_quotes(f"python -m crdtviz hunt {family} {quoted(f'{file}:{name}')}")
+    marks = in_triple_quotes(f"python -m crdtviz marks {family} {quoted(file)} --class {name}")
+    return PROJECT.format(name=name, task=fill(task(find(family).fixed), 120), hunt=hunt, marks=marks)
+
+
+def quoted(word: str) -> str:
+    """Return a word for this computer's command line. That of Windows does not know single quotes."""
+    if sys.platform == "win32" and quote(word) != word:
+        return f'"{word}"'
+    return quote(word)
 
 
 def todo(method: str) -> str:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
-from ..base.words import amount, series, steps
+from ..base.words import amount, printable, series, steps
 from ..runs.clocks import wrong_clock
 from ..runs.storage import STORAGE_LAWS
 from ..runs.trace import Trace
@@ -79,7 +79,7 @@ class Found(NamedTuple):
         no counterexample was found, the text is only a comment.
         """
         if self.schedule is None:
-            return f"# {self}\n"
+            return "".join(f"# {printable(line)}\n" for line in str(self).splitlines())
         happened = self.steps or [f"{k}. {sentence(event)}." for k, event in enumerate(self.schedule, 1)]
         story = [*happened, self.result or self.error]
         case = self.schedule, self.replicas

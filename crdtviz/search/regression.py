@@ -47,6 +47,11 @@ def written(names: str | Sequence[str]) -> str:
     return printable(json.dumps(names, ensure_ascii=False))
 
 
+def in_triple_quotes(text: str) -> str:
+    """Escape a text, so that it can stand between triple quotes in Python code."""
+    return text.replace("\\", r"\\").replace('"""', r"\"\"\"")  # backslashes first, because the rest adds some
+
+
 def regression_test(
     family: str,
     version: str,
@@ -70,8 +75,7 @@ def regression_test(
         imports.append(import_line("__main__" if "<locals>" in name else place, called.split(".")[0]))
     if not family:
         imports.append("from my_module import FAMILY  # replace my_module by the module that defines your data type")
-    # backslashes first, because what follows adds some
-    text = show_schedule(schedule).replace("\\", r"\\").replace('"""', r"\"\"\"")
+    text = in_triple_quotes(show_schedule(schedule))
     options = f", clocks={json.dumps(clocks, ensure_ascii=False)}" if clocks else ""
     if limited:
         options += ", seconds=10"

@@ -288,6 +288,21 @@ def test_a_reader_that_leaves_a_full_disk_and_a_terminal_without_the_marks():
     assert process("check", "or_set", "fixed", "--variant", "1", encoding="ascii").stdout.startswith(b"\\u2713 8 of 8")
 
 
+@pytest.mark.parametrize("encoding", ["utf-8", "cp1252", "ascii"])
+@pytest.mark.parametrize("element", ["é 🥛", "a\x7f\x85\u2028"])
+def test_json_is_valid_in_any_encoding_of_the_terminal(encoding, element):
+    schedule = [["add", "a", element]]
+    done = process("run", "or_set", "fixed", "-", "--json", data=json.dumps(schedule).encode(), encoding=encoding)
+    assert json.loads(done.stdout)["schedule"] == json.loads(done.stdout.decode(encoding))["schedule"] == schedule
+
+
+def test_a_regression_test_is_the_same_file_in_any_encoding_of_the_terminal():
+    command = "hunt", "lww_element_set", "broken", "--as-test"
+    written = process(*command, encoding="cp1252").stdout
+    assert not written.isascii() and written == process(*command).stdout
+    compile(written, "test_pasted.py", "exec")
+
+
 @pytest.mark.parametrize(("ending", "head"), [("svg", b"<?xml "), ("png", b"\x89PNG"), ("pdf", b"%PDF")])
 def test_draw_writes_a_picture(cli, ending, head):
     for more in (["broken", "--graph"], ["--graph"], ["fixed"], []):

@@ -1,6 +1,7 @@
 """Adapters that `crdtviz new` writes: they fit every data type, and the code that they suggest is right."""
 
 import re
+import runpy
 from dataclasses import replace
 from pathlib import Path
 
@@ -88,6 +89,26 @@ def test_a_method_that_is_not_filled_in_is_named_when_it_is_needed(capsys):
 def test_the_class_is_named_after_its_file(file, name):
     assert write_adapter("or_set", file).endswith((f"{file}:{name}", f"'{file}:{name}'"))
     assert load(f"{file}:{name}")
+
+
+@pytest.mark.parametrize("family", ["or_set", "playlist:2"])
+@pytest.mark.parametrize("file", [r"C:\Users\ana\new.py", 'a"""b.py', "it's.py", "two\nlines.py"])
+def test_any_file_name_gives_valid_python(family, file):
+    write_adapter(family, file)
+    (defined,) = [item for item in runpy.run_path(file).values() if isinstance(item, type)]
+    assert not lacking(defined, find(family))
+
+
+def test_a_starter_file_does_not_name_the_folder_of_the_teacher():
+    Path("spring").mkdir()
+    assert "spring/party.py:Party" in write_adapter("playlist:2", "spring/party.py")
+    text = Path("spring/party.py").read_text(encoding="utf-8")
+    assert " party.py:Party" in text and "spring" not in text
+
+
+def test_a_command_for_windows_has_double_quotes(monkeypatch):
+    monkeypatch.setattr("sys.platform", "win32")
+    assert write_adapter("or_set", "my set.py").endswith(' "my set.py:MySet"')
 
 
 @pytest.mark.parametrize(

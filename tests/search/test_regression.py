@@ -109,6 +109,11 @@ def test_nothing_found_is_only_a_comment(tmp_path):
     exec(text)
 
 
+def test_an_error_of_several_lines_stays_a_comment():
+    stopped = hunt("or_set", "fixed", max_events=1)._replace(error="ValueError: two\nlines")
+    assert [line[0] for line in stopped.as_test().splitlines()] == ["#", "#"]
+
+
 def test_a_class_that_no_other_file_can_import_leaves_a_line_to_complete():
     class Local(FAMILIES["or_set"].versions["broken"]):
         pass
