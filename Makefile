@@ -44,6 +44,9 @@ else
 ARGS_ALL := $(ARGS)
 endif
 
+# One word for the shell, in which the & of an address would end the command. What has quotes already stays as it is.
+quoted = $(if $(filter-out '%' "%",$(1)),'$(subst ','\'',$(strip $(1)))',$(1))
+
 help: ## Show this list
 	@echo "make lab     needs only Python 3.11 or newer with venv; so does make test."
 	@echo
@@ -69,14 +72,14 @@ site: $(SITE) ## Write the whole course as a web site into build/site; needs npm
 handouts: $(STAMP) ## Write only its pages, into build/handouts
 	@$(BIN) -m binder.site.handouts build/handouts
 
-slides: $(STAMP) ## Write slides and notes for two classes; ARGS=https://… is where students open the lessons
-	@$(BIN) -m binder.slides.build build/slides $(ARGS)
+slides: $(STAMP) ## Write slides and notes for two classes; ARGS='https://…' is where students open the lessons
+	@$(BIN) -m binder.slides.build build/slides $(call quoted,$(ARGS))
 
 worksheets: $(STAMP) ## Write a sheet to print for each lesson, and the answers; ARGS=letter for US paper
-	@$(BIN) -m binder.worksheets.build build/worksheets $(ARGS)
+	@$(BIN) -m binder.worksheets.build build/worksheets $(call quoted,$(ARGS))
 
 links: ## Print the links that open the lessons on Binder; with ARGS=https://…, on that JupyterHub too
-	@$(PYTHON) -m binder.shared.links $(ARGS_ALL)
+	@$(PYTHON) -m binder.shared.links $(call quoted,$(ARGS_ALL))
 
 notebooks: $(STAMP) ## Execute every notebook again, in place
 	@$(BIN) -m tests.notebooks.execute $(ARGS_ALL)

@@ -7,6 +7,7 @@ python -m binder.shared.links https://hub.example.edu  # on a JupyterHub with nb
 from __future__ import annotations
 
 import re
+import shutil
 import subprocess
 import sys
 from pathlib import Path
@@ -17,10 +18,16 @@ LESSONS = sorted(path.stem for path in (ROOT / "notebooks").glob("*.ipynb"))
 REMOTE = re.compile(r"(?:\w+://)?(?:[^@/]*@)?([\w-]+(?:\.[\w-]+)+)(?::\d+)?[:/](.+?)(?:\.git)?/?\n?")
 
 
+def origin(folder: Path) -> str:
+    """Return a clone's `origin` as git has it, or "" if it has none or git is not installed."""
+    if not shutil.which("git"):
+        return ""
+    return subprocess.run(["git", "remote", "get-url", "origin"], cwd=folder, capture_output=True, text=True).stdout
+
+
 def remote(folder: Path = ROOT) -> str:
     """Return the https address of a clone's `origin`, or "" if it has none or a local one."""
-    asked = subprocess.run(["git", "remote", "get-url", "origin"], cwd=folder, capture_output=True, text=True)
-    found = REMOTE.fullmatch(asked.stdout)
+    found = REMOTE.fullmatch(origin(folder))
     return f"https://{found[1]}/{found[2]}" if found else ""
 
 
@@ -52,8 +59,7 @@ def main(hub: str = "") -> str:
     """Return all links as text; exit with a message if `origin` has no public address."""
     address = remote()
     if not address:
-        known = subprocess.run(["git", "remote", "get-url", "origin"], cwd=ROOT, capture_output=True).returncode == 0
-        how = "set-url" if known else "add"
+        how = "set-url" if origin(ROOT) else "add"
         sys.exit(f"links: git knows no public address of this clone; name one: git remote {how} origin https://…")
     site = on_pages(address)
     pages = [site, *(f"{site}live/notebooks/index.html?path={lesson}.ipynb" for lesson in LESSONS)]

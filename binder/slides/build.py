@@ -188,7 +188,7 @@ def main(folder: Path, address: str = "") -> None:
     (folder / "index.html").write_text(index, encoding="utf-8")
     print(f"The slides of {len(classes)} classes are in {folder}: open index.html")
     if not address:
-        print("They do not say where students open the lessons: make slides ARGS=https://… writes the address on them.")
+        print("They do not say where students open the lessons. To add that: make slides ARGS='https://…'")
 
 
 if __name__ == "__main__":

@@ -19,7 +19,7 @@ import yaml
 from nbformat.sign import NotebookNotary
 
 import crdtviz
-from binder.shared.links import on_pages
+from binder.shared.links import on_pages, remote
 from crdtviz.cli.lab import lay_out
 from tests import FIGURES, README, REPOSITORY, mark
 from tests.tools import benchmark, faults, mutants, visits
@@ -162,6 +162,19 @@ def test_arguments_reach_jupyterlab(arguments):
     assert line.split()[-2:] == ["--no-browser", "--port=9"] and line.count("--port") == 1
 
 
+@pytest.mark.parametrize("goal", ["slides", "links"])
+@pytest.mark.parametrize(
+    ("given", "address"),
+    [
+        ("https://hub.edu/?repo=a%2Fb&path=it's;(1)#2", "https://hub.edu/?repo=a%2Fb&path=it's;(1)#2"),
+        ("'https://hub.edu/?a&b'", "https://hub.edu/?a&b"),
+    ],
+)
+def test_an_address_arrives_whole(goal, given, address):
+    command = make("-n", goal, f"ARGS={given}").splitlines()[-1]
+    assert subprocess.getoutput(f"echo {command}").split()[-1] == address
+
+
 def test_lessons_are_copied_once_and_never_over_what_somebody_wrote(tmp_path, monkeypatch):
     monkeypatch.setenv("JUPYTER_DATA_DIR", str(tmp_path / "signatures"))
     mine, gone = (tmp_path / "mine" / f"{name}.ipynb" for name in ("01_lww_element_set", "02_or_set"))
@@ -210,6 +223,11 @@ def test_links_follow_the_remote(tmp_path, origin, address, where):
     asked = parse_qs(urlsplit(pulls).query)
     assert asked["repo"] == [address]
     assert asked["urlpath"] == [f"lab/tree/{address.split('/')[-1]}/notebooks/00_start_here.ipynb"]
+
+
+def test_a_copy_without_git_has_no_public_address(monkeypatch):
+    monkeypatch.setenv("PATH", "")
+    assert remote() == ""
 
 
 @pytest.mark.parametrize(
