@@ -2,13 +2,25 @@
 
 from __future__ import annotations
 
+import re
+import warnings
 from io import BytesIO
+from typing import Any
 
 from matplotlib import rc_context
 from matplotlib.axes import Axes
 from matplotlib.figure import Figure
+from matplotlib.font_manager import FontProperties
+from matplotlib.textpath import text_to_path
+
+from ..base.words import short
 
 DATES = {".svg": {"Date": None}, ".pdf": {"CreationDate": None}, ".png": None}  # metadata that leaves out the date
+NO_GLYPH = r"Glyph (\d+) .*missing"  # matplotlib's warning, for each use of a character that the font lacks
+
+
+class MissingCharacters(UserWarning):
+    """Warns that a picture has boxes in place of characters that its font lacks."""
 
 
 def canvas(ax: Axes | None, right: float, bottom: float, per_inch: int) -> tuple[Axes, float]:
@@ -25,8 +37,34 @@ def canvas(ax: Axes | None, right: float, bottom: float, per_inch: int) -> tuple
     return ax, ax.get_window_extent().height / ax.figure.dpi * 72 / bottom
 
 
+def text_width(text: str, font: FontProperties) -> float:
+    """Return the width of a line of text, in points."""
+    with warnings.catch_warnings():
+        warnings.filterwarnings("ignore", NO_GLYPH)  # `image` warns once for the whole picture
+        return text_to_path.get_text_width_height_descent(text, font, False)[0]
+
+
 def image(figure: Figure, ending: str = ".png", *, dpi: int = 200) -> bytes:
     """Return a figure as the content of an image file; equal figures give equal bytes."""
-    with rc_context({"svg.hashsalt": "crdtviz", "svg.fonttype": "path", "pdf.fonttype": 42}):
+    settings: Any = {"svg.hashsalt": "crdtviz", "svg.fonttype": "path", "pdf.fonttype": 42}
+    with rc_context(settings), warnings.catch_warnings(record=True) as caught:
+        warnings.filterwarnings("always", NO_GLYPH)
         figure.savefig(file := BytesIO(), format=ending[1:], dpi=dpi, metadata=DATES[ending])
+    pass_on(caught)
     return file.getvalue()
+
+
+def pass_on(caught: list[warnings.WarningMessage]) -> None:
+    """Repeat matplotlib's warnings, with a single one for all characters that the font lacks."""
+    missing = set()
+    for warning in caught:
+        if found := re.match(NO_GLYPH, str(warning.message)):
+            missing.add(chr(int(found[1])))
+        else:
+            warnings.warn_explicit(warning.message, warning.category, warning.filename, warning.lineno)
+    if missing:
+        message = (
+            f"the picture shows boxes in place of {short(''.join(sorted(missing)))}, which its font lacks; "
+            "use other names, write an .html page instead, or add a font to matplotlib's setting font.family"
+        )
+        warnings.warn(message, MissingCharacters, stacklevel=4)  # at the call of `save`

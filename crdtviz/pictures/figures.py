@@ -83,6 +83,8 @@ def save(picture: Axes | Figure, file: str | Path) -> None:
     picture: what `timeline` or `draw_merge_graph` returned, or any matplotlib Axes or Figure. Of an Axes, the whole
         figure is written.
     file: the name or path of the file. It must end in .svg, .pdf or .png; otherwise, ScheduleError is raised.
+
+    Characters that the font lacks, such as Chinese ones and most emoji, are drawn as boxes; a UserWarning names them.
     """
     ending = Path(file).suffix.lower()
     if ending not in DATES:

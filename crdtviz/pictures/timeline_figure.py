@@ -10,11 +10,10 @@ from typing import Any, NamedTuple
 
 from matplotlib.axes import Axes
 from matplotlib.font_manager import FontProperties
-from matplotlib.textpath import text_to_path
 
 from ..base.words import isolate, shown
 from ..runs.trace import Trace
-from .canvas import canvas
+from .canvas import canvas, text_width
 from .colours import WRONG
 from .graphs.painter import dark
 from .graphs.shapes import Point
@@ -45,7 +44,7 @@ def wrapped(text: str) -> list[str]:
 def width(lines: list[str]) -> float:
     """Return the width of the longest line in bold, with a margin for glyphs that are rounded up to whole pixels."""
     font = FontProperties(size=SIZE, weight="bold")
-    return max((1.08 * text_to_path.get_text_width_height_descent(line, font, False)[0] for line in lines), default=0)
+    return max((1.08 * text_width(line, font) for line in lines), default=0)
 
 
 def boxes_of(traces: list[Trace]) -> Iterator[Box]:

@@ -2,18 +2,22 @@
 
 import subprocess
 import sys
+import warnings
 from dataclasses import replace
 from itertools import combinations, cycle
 
 import pytest
+from matplotlib import rc_context
 from matplotlib.figure import Figure
 
 from crdtviz.base.errors import ScheduleError
+from crdtviz.pictures.canvas import MissingCharacters
 from crdtviz.pictures.figures import draw_merge_graph, save, timeline
 from crdtviz.pictures.graphs.export import merge_graph
 from crdtviz.pictures.player import Player
 from crdtviz.runs.trace import Trace
 from crdtviz.types import FAMILIES
+from tests import says
 from tests.runs.test_runs import at_random
 
 STORY = "add ana milk 1\nmerge ana ben\nrem ben milk 2\nmerge ben ana"
@@ -88,6 +92,26 @@ def test_a_picture_shows_one_schedule():
     for traces in [], [MILK[0], Trace("lww_element_set", "fixed", "add ana milk 1", ["ana", "ben"])]:
         with pytest.raises(ScheduleError, match="one schedule"):
             timeline(traces)
+
+
+@pytest.mark.parametrize("draw", [timeline, draw_merge_graph])
+@pytest.mark.parametrize("ending", ["png", "svg", "pdf"])
+def test_one_warning_names_the_characters_that_the_font_lacks(draw, ending, tmp_path):
+    trace = Trace("or_set", "fixed", "add a 牛奶\nadd b é🥛\nadd b שלום", ["a", "b"])
+    for _ in range(2):  # matplotlib remembers the layout of a text
+        with pytest.warns(UserWarning) as caught:
+            save(draw(trace), tmp_path / f"milk.{ending}")
+        (warning,) = caught
+        assert warning.category is MissingCharacters and says(str(warning.message), '"奶牛🥛" … .html … font.family')
+        assert warning.filename == __file__
+
+
+def test_a_second_font_supplies_what_the_first_lacks(tmp_path):
+    trace = Trace("or_set", "fixed", "add a Ⓐ", ["a"])
+    with pytest.warns(MissingCharacters):
+        save(timeline(trace), tmp_path / "a.png")
+    with rc_context({"font.family": ["DejaVu Sans", "STIXGeneral"]}), warnings.catch_warnings(action="error"):
+        save(timeline(trace), tmp_path / "a.png")
 
 
 def test_files_are_the_same_in_every_run_and_a_notebook_shows_a_figure(tmp_path):

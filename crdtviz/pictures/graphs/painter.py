@@ -9,9 +9,9 @@ from matplotlib.axes import Axes
 from matplotlib.colors import to_rgb
 from matplotlib.font_manager import FontProperties
 from matplotlib.patches import FancyBboxPatch, Polygon
-from matplotlib.textpath import text_to_path
 
 from ...base.words import isolate
+from ..canvas import text_width
 from ..colours import WRONG
 from .shapes import FONT, Arrow, Rect, Shape, Text
 
@@ -47,7 +47,7 @@ def paint_text(ax: Axes, shape: Text, scale: float) -> None:
     """Draw a line of text, smaller if the font is wider than the layout expects."""
     weight: Any = "bold" if "bold" in shape.style else "normal"
     text, font = isolate(shape.text), FontProperties(size=FONT, weight=weight)
-    natural = text_to_path.get_text_width_height_descent(text, font, False)[0]
+    natural = text_width(text, font)
     size = FONT * scale * min(0.87, shape.width / max(natural, 1))
     ink = INKS.get(shape.style.removeprefix("bold").strip(), INK)
     ax.text(shape.x, shape.baseline, text, size=size, weight=weight, color=ink, parse_math=False, usetex=False)
