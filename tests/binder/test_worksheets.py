@@ -2,6 +2,7 @@
 
 import os
 import re
+import shutil
 import subprocess
 import sys
 from html import unescape
@@ -10,6 +11,7 @@ import nbformat
 import pytest
 from markupsafe import Markup
 
+from binder.worksheets.pdfs import find_browser, usual_places
 from crdtviz import Player
 from crdtviz.pictures.player.quiz import questions
 from tests.notebooks.execute import NOTEBOOKS
@@ -122,6 +124,27 @@ def test_nothing_on_a_sheet_needs_a_screen(pages):
 def test_without_a_browser_it_says_how_to_get_pdfs(built):
     folder, done = built
     assert done.returncode == 0 and "CHROMIUM" in done.stdout and not [*folder.glob("*.pdf")]
+
+
+@pytest.mark.parametrize(
+    "place",
+    [
+        "bin/chromium-headless-shell",
+        "Applications/Google Chrome.app/Contents/MacOS/Google Chrome",
+        "Program Files/Google/Chrome/Application/chrome.exe",
+        "Program Files (x86)/Microsoft/Edge/Application/msedge.exe",
+    ],
+)
+def test_a_browser_is_found_where_each_system_keeps_it(place, tmp_path, monkeypatch):
+    monkeypatch.delenv("CHROMIUM", raising=False)
+    folders = {"PATH": "bin", "HOME": "", "PROGRAMFILES": "Program Files", "PROGRAMFILES(X86)": "Program Files (x86)"}
+    for variable, folder in folders.items():
+        monkeypatch.setenv(variable, str(tmp_path / folder))
+    program = tmp_path / place
+    program.parent.mkdir(parents=True)
+    program.touch(0o755)
+    assert str(program) in map(shutil.which, usual_places())
+    assert find_browser()
 
 
 def test_an_unknown_paper_size_gets_a_sentence(tmp_path):

@@ -1,6 +1,5 @@
 """The worksheets on paper: a lesson fits on few pages, on A4 and on US Letter."""
 
-import os
 import re
 import subprocess
 import sys
@@ -8,7 +7,6 @@ import sys
 import pytest
 
 from tests.binder.test_worksheets import LESSONS, TOOL
-from tests.browser.conftest import CHROMIUM
 
 pytestmark = pytest.mark.slow
 
@@ -17,7 +15,7 @@ pytestmark = pytest.mark.slow
 def folder(chromium, tmp_path_factory, request):
     folder = tmp_path_factory.mktemp(request.param)
     command = [sys.executable, "-m", TOOL, str(folder), request.param]
-    subprocess.run(command, check=True, env=os.environ | {"CHROMIUM": str(CHROMIUM)})
+    subprocess.run(command, check=True)
     return folder
 
 
