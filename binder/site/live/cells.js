@@ -1,4 +1,4 @@
-// The cells: a ▶ for each, no keys that delete one, and links that lead to the right place.
+// The cells: a ▶ for each, and links that lead to the right place.
 import { HERE, app, bar, context, notebook, open, pause, session, until } from "./lesson.js";
 
 const buttons = new Map(); // by cell
@@ -21,6 +21,7 @@ context.model.cells.changed.connect(() => setTimeout(addButtons));
 const asked = new Set(); // cells that run once there is a Python: JupyterLab would forget them
 
 async function run(cell) {
+  if (asked.has(cell)) return;
   asked.add(cell);
   await until(() => session.isReady && session.session?.kernel);
   asked.delete(cell);
@@ -42,19 +43,6 @@ export function running() {
   }
   return count;
 }
-
-// Outside of an editor, Jupyter takes letters as commands: x deletes a cell. Only Ctrl+S and Ctrl+Z stay.
-const WRITES = "[contenteditable=true], textarea, input:not([type=radio], [type=checkbox])";
-
-addEventListener(
-  "keydown",
-  event => {
-    const { ctrlKey, metaKey, key, target } = event;
-    const stays = (ctrlKey || metaKey) && /^[sz]$/.test(key);
-    if (!target.closest?.(WRITES) && /^[a-z0-9]$/i.test(key) && !stays) event.stopImmediatePropagation();
-  },
-  true,
-);
 
 // Links between lessons stay in this tab.
 notebook.node.addEventListener(

@@ -1,4 +1,5 @@
 // What the live notebooks have besides JupyterLite, one file for each job.
+import "./keys.js";
 import "./answers.js";
 import "./cells.js";
 import "./work.js";
