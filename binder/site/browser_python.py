@@ -74,7 +74,7 @@ def add_python(folder: Path, work: Path) -> None:
     run("npm", "pack", f"pyodide@{PYODIDE_VERSION}", "--silent", "--pack-destination", work)
     with tarfile.open(work / f"pyodide-{PYODIDE_VERSION}.tgz") as packed:
         for part in packed:
-            if re.search(r"pyodide\.m?js$|asm\.|stdlib|lock\.json", part.name) and (file := packed.extractfile(part)):
+            if re.search(r"pyodide\.mjs$|asm\.|stdlib|lock\.json", part.name) and (file := packed.extractfile(part)):
                 (folder / Path(part.name).name).write_bytes(file.read())
     lock = json.loads((folder / "pyodide-lock.json").read_text())
     known = lock["packages"]

@@ -21,6 +21,7 @@ from .handouts import for_touch
 
 sys.path.append(str(TOOLS))
 OURS = Path(__file__).with_name("live")
+KERNEL = "@jupyterlite/pyodide-kernel-extension:kernel"  # the name of its settings
 # What the kernel in the browser says of itself. With other metadata, a notebook would count as changed once it is
 # open. It would then be saved, and the learner's copy would hide the published one.
 KERNEL_METADATA = {
@@ -37,11 +38,16 @@ KERNEL_METADATA = {
 }
 # Jupyter's libraries for diagrams, charts and terminals, and fonts for old browsers: no lesson uses them.
 UNUSED, OLD = re.compile("chevrotain|cytoscape|dagre|vega|xterm"), (".eot", ".svg", ".ttf")
-PACKED = (".css", ".ipynb", ".js", ".json", ".mjs", ".wasm")  # as TYPES in unpack.js
+PACKED = (".css", ".ipynb", ".js", ".json", ".wasm")  # as TYPES in unpack.js
 # JupyterLite reads its settings from every index.html on the way; this one only leads back.
 INDEX = """\
 <script id="jupyter-config-data" type="application/json" data-jupyter-lite-root=".">{}</script>
 <meta http-equiv="refresh" content="0;url=../index.html">
+"""
+# failures.js fills it in and shows it.
+NOTICE = """\
+<div id="load-failed" role="alert" hidden><b></b> Check your connection, and reload the page.
+<details><summary>If that does not help</summary>Send your teacher this line: <code></code></details></div>
 """
 
 
@@ -74,12 +80,13 @@ def add_notebooks(folder: Path, work: Path) -> None:
     editions = add_lessons(work / "contents")
     settings = json.loads((ROOT / "binder/labconfig/default_setting_overrides.json").read_text())
     settings["@jupyterlab/apputils-extension:themes"] = {"adaptive-theme": True}
+    settings["@jupyter-notebook/application-extension:top"] = {"visible": "no"}  # also after a phone was turned
     settings["@jupyterlab/notebook-extension:tracker"] |= {
         "showEditorForReadOnlyMarkdown": False,
         "codeCellConfig": {"lineWrap": True},  # on a phone, nothing shows that a line goes on
     }
     (work / "overrides.json").write_text(json.dumps(settings))
-    kernel = {"@jupyterlite/pyodide-kernel-extension:kernel": {"loadPyodideOptions": {"packages": START}}}
+    kernel = {KERNEL: {"loadPyodideOptions": {"packages": START}}}
     config = {"exposeAppInBrowser": "true", "litePluginSettings": kernel, "lessons": json.dumps(editions)}
     (work / "jupyter-lite.json").write_text(json.dumps({"jupyter-config-data": config}))
     extensions = [Path(sys.prefix) / "share/jupyter/labextensions/@jupyter-widgets/jupyterlab-manager"]
@@ -90,6 +97,7 @@ def add_notebooks(folder: Path, work: Path) -> None:
     environment = os.environ | {"PYTHONPATH": str(TOOLS), "SOURCE_DATE_EPOCH": "315532800"}
     run(sys.executable, "-m", "jupyterlite_core", "build", *options, cwd=work, env=environment)
     add_our_part(folder)
+    use_our_loader(folder)
     pack(folder)
 
 
@@ -98,7 +106,7 @@ def add_our_part(folder: Path) -> None:
     for path in OURS.iterdir():
         if path.suffix == ".css":
             (folder / path.name).write_text(read_sheet(path), encoding="utf-8")
-        elif path.name != "unpack.js":
+        elif path.name not in ("failures.js", "unpack.js"):
             shutil.copy(path, folder)
     worker = folder / "service-worker.js"
     worker.write_text((OURS / "unpack.js").read_text() + worker.read_text())
@@ -107,8 +115,10 @@ def add_our_part(folder: Path) -> None:
     for name in ("favicon-notebook.ico", "favicon-busy-1.ico"):  # JupyterLite asks for them, but does not have them
         shutil.copy(folder / "notebooks" / "favicon.ico", folder / "static" / "favicons" / name)
     head = '<link rel="icon" href="favicon.ico"><link rel="stylesheet" href="../live.css">'
+    failures = f"<script>{(OURS / 'failures.js').read_text()}</script>"
     changes = {
         "</head>": f'{head}<script type="module" src="../live.js"></script></head>',
+        '<div id="jupyterlite-loading-indicator"': f'{NOTICE}{failures}<div id="jupyterlite-loading-indicator"',
         "Loading JupyterLite...": "",
         'rel="preload"': 'rel="later"',
         "await import(": "await import('../first.js'); await import(",
@@ -119,6 +129,16 @@ def add_our_part(folder: Path) -> None:
         assert text.count(old) == 1, f"JupyterLite's page has changed: {old}"
         text = text.replace(old, new)
     page.write_text(text)
+
+
+def use_our_loader(folder: Path) -> None:
+    """Let interpreter.js load Python. Its modules get the ending .js, because many servers have no type for .mjs."""
+    for module in sorted((folder / "static" / "pyodide").glob("*.mjs")):
+        module.rename(f"{module}.js")
+    file = folder / "jupyter-lite.json"
+    config = json.loads(file.read_text())
+    config["jupyter-config-data"]["litePluginSettings"][KERNEL]["pyodideUrl"] = "./interpreter.js"
+    file.write_text(json.dumps(config))
 
 
 def pack(folder: Path) -> None:

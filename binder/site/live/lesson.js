@@ -16,7 +16,7 @@ export const says = element("span", "The lesson is loading …", { role: "status
 export const stop = element("button", "■ Stop", { hidden: true });
 const now = element("div", "", { id: "lesson-now" });
 now.append(says, stop);
-bar.append(element("a", "All lessons", { href: "../../index.html" }));
+bar.append(element("a", "All lessons", { href: "../../index.html" }), document.getElementById("load-failed"));
 document.body.append(bar, now);
 new ResizeObserver(() => {
   document.documentElement.style.setProperty("--bar", `${bar.offsetHeight}px`);

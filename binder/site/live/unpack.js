@@ -7,7 +7,6 @@ const TYPES = {
   ipynb: "application/json",
   js: "text/javascript",
   json: "application/json",
-  mjs: "text/javascript",
   wasm: "application/wasm",
 };
 const CHANGES = /\.(html|ipynb|json)(\.packed)?$|\/$|\/live\/[^/]*$/;
