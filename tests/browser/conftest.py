@@ -4,15 +4,15 @@ from __future__ import annotations
 
 import os
 from pathlib import Path
-from shutil import which
 
 import pytest
 from playwright.sync_api import expect, sync_playwright
 
+from binder.worksheets.pdfs import find_browser
 from tests.browser.lab import Lab, LabPage
+from tests.browser.servers import PLAIN_HOST
 
-# The headless shell has the same engine as the full browser, and opens pages faster.
-CHROMIUM = Path(os.environ.get("CHROMIUM") or which("chromium-headless-shell") or "/usr/bin/chromium")
+CHROMIUM = Path(find_browser() or os.environ.get("CHROMIUM") or "/usr/bin/chromium")
 # A busy machine is slow, not wrong: five seconds, the default, would fail there.
 expect.set_options(timeout=30_000)
 # The browser speaks to nothing but the test's own server: no sandbox in a container, no calls home.
@@ -24,17 +24,23 @@ FLAGS = [
     "--disable-background-networking",
     "--disable-component-update",
     "--disable-sync",
+    f"--host-resolver-rules=MAP {PLAIN_HOST} 127.0.0.1",
 ]
+
+
+def require(path: Path, remedy: str) -> None:
+    """Skip the test if a program or a folder that it needs is missing. In CI, fail."""
+    if path.exists():
+        return
+    if os.environ.get("CI"):
+        pytest.fail(f"{path} is missing: {remedy}")
+    pytest.skip(f"BROWSER TESTS DID NOT RUN, because {path} is missing: {remedy}")
 
 
 @pytest.fixture(scope="session")
 def chromium():
     """Debian's Chromium, driven by Playwright, which never downloads one of its own."""
-    if not CHROMIUM.exists():
-        remedy = f"{CHROMIUM} is missing: apt install chromium, or name a browser in CHROMIUM"
-        if os.environ.get("CI"):
-            pytest.fail(f"the browser tests cannot run: {remedy}")
-        pytest.skip(f"THE BROWSER TESTS DID NOT RUN: {remedy}")
+    require(CHROMIUM, "apt install chromium, or name a browser in CHROMIUM")
     with sync_playwright() as playwright:
         browser = playwright.chromium.launch(executable_path=CHROMIUM, args=FLAGS)
         yield browser

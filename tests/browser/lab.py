@@ -6,7 +6,6 @@ import json
 import os
 import re
 import secrets
-import socket
 import subprocess
 import sys
 import time
@@ -19,6 +18,8 @@ import nbformat
 from axe_playwright_python.sync_playwright import Axe
 from nbformat.sign import NotebookNotary
 from playwright.sync_api import BrowserContext, Locator, expect
+
+from tests.browser.servers import free_port
 
 RESULTS = Path("test-results")
 SECOND = 1000
@@ -56,10 +57,7 @@ class Lab:
         self.root = root or folder / "notebooks"
         self.log = folder / "server.log"
         self.token = secrets.token_hex(16)
-        # Chosen by the system, so that two workers never meet; taken by the server a moment later.
-        with socket.socket() as probe:
-            probe.bind(("127.0.0.1", 0))
-            self.port = probe.getsockname()[1]
+        self.port = free_port()
         self.url = f"http://127.0.0.1:{self.port}"
         self.command = [*(command or (sys.executable, "-m", "crdtviz", "lab", self.root))]
         self.command += ["--no-browser", "--LabApp.expose_app_in_browser=True", "--ServerApp.ip=127.0.0.1"]

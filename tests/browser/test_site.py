@@ -4,29 +4,23 @@ from __future__ import annotations
 
 import hashlib
 import json
-import os
 import re
 import subprocess
 import sys
-import threading
 import time
-from functools import partial
-from http.server import SimpleHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 
 import pytest
 
-from tests import REPOSITORY
+from binder.site.browser_python import TOOLS
+from tests import REPOSITORY, says
+from tests.browser.conftest import require
 from tests.browser.firefox import FIREFOX, Firefox
 from tests.browser.lab import RESULTS
+from tests.browser.servers import NGINX, Quiet, plain_nginx, python_server
 from tests.browser.visitors import Chromium, Visitor
 
 pytestmark = pytest.mark.slow
-
-
-class Quiet(SimpleHTTPRequestHandler):
-    def log_message(self, *_: object) -> None:
-        pass
 
 
 def build(folder: Path) -> Path:
@@ -39,27 +33,32 @@ def build(folder: Path) -> Path:
 @pytest.fixture(scope="session")
 def site(tmp_path_factory):
     """The folder of the site, two levels below a server's root, as a page of somebody's project would be."""
+    require(TOOLS, "make test-all installs it")
     return build(tmp_path_factory.mktemp("server") / "people" / "course")
 
 
 @pytest.fixture(scope="session")
 def address(site):
-    server = ThreadingHTTPServer(("127.0.0.1", 0), partial(Quiet, directory=str(site.parents[1])))
-    threading.Thread(target=server.serve_forever, daemon=True).start()
-    yield f"http://127.0.0.1:{server.server_port}/people/course/"
-    server.shutdown()
+    """The site as over HTTPS: it has a service worker."""
+    with python_server(site.parents[1]) as server:
+        yield f"{server}people/course/"
 
 
-@pytest.fixture(params=["chromium", "firefox"])
+@pytest.fixture
+def plain_address(site, tmp_path):
+    """The site over plain HTTP, from an nginx that has only the types of files it comes with."""
+    require(NGINX, "apt install nginx")
+    with plain_nginx(site.parents[1], tmp_path) as server:
+        yield f"{server}people/course/"
+
+
+@pytest.fixture
 def window(request, tmp_path):
     if request.param == "chromium":
         window = Chromium(request.getfixturevalue("chromium"))
-    elif FIREFOX.exists():
-        window = Firefox(tmp_path / "profile")
-    elif os.environ.get("CI"):
-        pytest.fail(f"{FIREFOX} is missing")
     else:
-        pytest.skip(f"{FIREFOX} is missing: apt install firefox-esr, or name a browser in FIREFOX")
+        require(FIREFOX, "apt install firefox-esr, or name a browser in FIREFOX")
+        window = Firefox(tmp_path / "profile")
     yield window
     report = getattr(request.node, "report", None)
     if report is not None and report.failed:
@@ -95,9 +94,13 @@ Workshop("lww_element_set", merge, ["ana", "ben"], ["milk", "eggs"])"""
 RIGHT = "self.adds, self.removes = joined(self.adds, source.adds), joined(self.removes, source.removes)"
 
 
-def test_a_learner_does_a_lesson(window, address):
+@pytest.mark.parametrize(
+    ("window", "served"), [("chromium", "plain_address"), ("firefox", "address")], indirect=["window"]
+)
+def test_a_learner_does_a_lesson(window, served, request):
     learner = Visitor(window)
-    window.goto(address)
+    window.goto(request.getfixturevalue(served))
+    assert window.run("isSecureContext") == (served == "address")
     learner.tap("4", ".head b", down=0.8)
     learner.see("phone shows milk. Should be: nothing.")
     learner.tap("one list, two phones")
@@ -126,6 +129,7 @@ def test_a_learner_does_a_lesson(window, address):
     learner.see("You broke it in 3 steps.")
     learner.wait("!jupyterapp.shell.currentWidget.content.model.dirty")
     assert window.run(ELSEWHERE) == []
+    assert window.run("document.getElementById('load-failed').hidden")
 
     # an endless loop in any other code
     learner.tap("Copies", f"{GAME} .cm-content")
@@ -144,6 +148,44 @@ def test_a_learner_does_a_lesson(window, address):
     learner.tap("All lessons")
     learner.tap("Continue: 1 of 2 solved")
     learner.see("✓ Solved.")
+
+
+# Presses Ctrl+Enter in the exercise at the moment when it appears, which is before there is a kernel.
+AT_ONCE = """new MutationObserver((_, observer) => {
+  const editor = document.querySelector("%s .cm-content");
+  if (!editor) return;
+  observer.disconnect();
+  editor.focus();
+  editor.dispatchEvent(new KeyboardEvent("keydown", { key: "Enter", keyCode: 13, ctrlKey: true, bubbles: true }));
+}).observe(document, { childList: true, subtree: true })"""
+
+
+def test_a_cell_runs_if_its_key_is_pressed_as_soon_as_it_appears(chromium, address):
+    window = Chromium(chromium)
+    window.page.add_init_script(AT_ONCE % EXERCISE)
+    window.goto(f"{address}live/notebooks/index.html?path=01_lww_element_set.ipynb")
+    Visitor(window).wait(READY)
+    Visitor(window).see("The shortest counterexample")
+    window.close()
+
+
+@pytest.mark.parametrize("file", ["config-utils.js", "live.js", "comlink.worker", "pyodide.asm.wasm", "crdtviz-"])
+def test_the_page_says_which_file_could_not_be_loaded(chromium, site, file):
+    class Incomplete(Quiet):
+        def do_GET(self) -> None:
+            if file in self.path:
+                self.send_error(404)
+            else:
+                super().do_GET()
+
+    window = Chromium(chromium)
+    with python_server(site, Incomplete) as server:
+        window.goto(f"{server}live/notebooks/index.html?path=01_lww_element_set.ipynb")
+        Visitor(window).tap("If that does not help")
+        Visitor(window).see(file)
+        text = window.run("document.body.innerText")
+        window.close()
+    assert says(text, "could not be loaded … reload") and "is loading" not in text
 
 
 def test_no_single_key_deletes_a_cell_and_files_can_be_downloaded(chromium, address):

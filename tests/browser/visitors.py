@@ -9,6 +9,8 @@ from typing import Any, Protocol
 
 from playwright.sync_api import Browser, Error
 
+from tests.browser.servers import PLAIN_HOST
+
 # Nothing but the test's own server can be reached: everything else goes to a proxy that does not exist.
 NOWHERE = "127.0.0.1:1"
 # A point in the first element with a text or a title, which is scrolled to the middle of the window.
@@ -70,7 +72,7 @@ class Chromium:
     """A phone with Chromium."""
 
     def __init__(self, browser: Browser):
-        proxy = {"server": NOWHERE, "bypass": "127.0.0.1"}
+        proxy = {"server": NOWHERE, "bypass": f"127.0.0.1,{PLAIN_HOST}"}
         screen = {"width": 390, "height": 800}
         self.context = browser.new_context(has_touch=True, proxy=proxy, viewport=screen, reduced_motion="reduce")
         self.page = self.context.new_page()

@@ -2,11 +2,8 @@
 
 from __future__ import annotations
 
-import threading
 import time
 from collections.abc import Callable
-from functools import partial
-from http.server import ThreadingHTTPServer
 from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import BinaryIO
@@ -15,7 +12,8 @@ from playwright.sync_api import sync_playwright
 
 from tests import write_figures
 from tests.browser.conftest import CHROMIUM, FLAGS
-from tests.browser.test_site import EXERCISE, READY, Quiet, build
+from tests.browser.servers import Quiet, python_server
+from tests.browser.test_site import EXERCISE, READY, build
 from tests.browser.visitors import Chromium, Visitor
 
 TABLE = """
@@ -62,13 +60,9 @@ def visit(window: Chromium, address: str) -> list[float]:
 def main() -> None:
     """Write the table into tests/README.md, and print it."""
     with TemporaryDirectory() as folder, sync_playwright() as playwright:
-        handler = partial(Counting, directory=str(build(Path(folder, "site"))))
-        server = ThreadingHTTPServer(("127.0.0.1", 0), handler)
-        threading.Thread(target=server.serve_forever, daemon=True).start()
         window = Chromium(playwright.chromium.launch(executable_path=CHROMIUM, args=FLAGS))
-        address = f"http://127.0.0.1:{server.server_port}/"
-        first, second = visit(window, address), visit(window, address)
-        server.shutdown()
+        with python_server(build(Path(folder, "site")), Counting) as address:
+            first, second = visit(window, address), visit(window, address)
     pairs = zip(first[::2], first[1::2], second[::2], second[1::2])
     rounded = [f"{figure:.1f}" for pair in pairs for figure in pair]
     table = TABLE.format(*(f"**{figure}**" for figure in rounded))
