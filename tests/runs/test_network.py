@@ -1,5 +1,6 @@
 """States that arrive late or twice."""
 
+from dataclasses import replace
 from random import Random
 
 import pytest
@@ -92,6 +93,11 @@ def test_a_late_state_is_unsafe_only_if_its_sender_changed_and_then_acknowledged
 def test_a_state_from_before_a_reset_does_not_hide_the_changes_after_it():
     trace = Trace("tombstone_gc", "fixed", "add a x; reset a; add a y; deliver a b 1; merge a b", ["a", "b"])
     assert trace.view(5, "b") == ["x", "y"]
+
+
+def test_a_data_type_can_have_another_event_of_the_same_name():
+    own = replace(FAMILIES["or_set"], events={"deliver": ("replica", "element")})
+    assert not own.is_late(("deliver", "a", "x"))
 
 
 def test_a_single_step_can_be_a_reset_but_no_late_state():

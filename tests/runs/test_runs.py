@@ -1,11 +1,12 @@
 """Runs: what everybody shows and should show, why it is wrong, and what cannot happen."""
 
 import random
+import time
 
 import pytest
 
 from crdtviz.base.errors import ScheduleError
-from crdtviz.runs.possible import following
+from crdtviz.runs.possible import first_schedule, following, ticks
 from crdtviz.runs.trace import Trace
 from crdtviz.runs.world import play, views
 from crdtviz.types import FAMILIES
@@ -390,3 +391,27 @@ def test_only_a_list_is_asked_to_hold_what_can_be_sorted():
         with pytest.raises(TypeError, match="return a list") as caught:
             views(replica, replica)
         assert ("sorted" in str(caught.value)) == remark
+
+
+def test_the_simplest_schedule_has_one_change_and_one_merge():
+    schedule = first_schedule(FAMILIES["lww_element_set"], ["a", "b", "c"])
+    assert schedule == [("add", "a", "x", 1), ("merge", "a", "b")]
+
+
+def test_coarse_clocks_show_the_latest_time_or_the_next():
+    family, merge = FAMILIES["lww_map"], ("merge", "a", "b")
+    assert ticks([merge], family) == (1,)
+    assert ticks([("rem", "a", "x", 5), ("rem", "b", "x", 3), merge], family) == (6, 5)
+
+
+def test_a_trace_with_a_time_limit_names_the_step_that_does_not_end():
+    endless = type("Endless", (FAMILIES["or_set"].fixed,), {"merge": lambda self, source: time.sleep(60)})
+    assert Trace("or_set", endless, "add a x", ["a", "b"], seconds=30).view(1, "a") == ["x"]
+    with pytest.raises(TimeoutError, match="step 2"):
+        Trace("or_set", endless, "add a x\nmerge a b", ["a", "b"], seconds=1)
+
+
+def test_an_error_of_a_class_names_the_replicas_of_its_run():
+    with pytest.raises(ZeroDivisionError) as caught:
+        Trace("or_set", type("Fails", (FAMILIES["or_set"].fixed,), {"add": lambda *_: 1 / 0}), "add a x", ["a", "b"])
+    assert caught.value.replicas == ("a", "b")
