@@ -16,6 +16,7 @@ dependencies:
       - matplotlib==3.11.2
       - nbformat==5.11.1
       - networkx==3.6.1
+      - PyYAML==6.0.4
       - axe-playwright-python==0.1.8
       - codespell==2.4.3
       - crdt-merge==0.11.0
@@ -31,7 +32,6 @@ dependencies:
       - playwright==1.65.2
       - pytest==9.2.0
       - pytest-xdist==3.8.0
-      - PyYAML==6.0.4
       - ruff==0.17.6
       - uv==0.13.15
       - websocket-client==1.9.2

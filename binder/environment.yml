@@ -14,3 +14,4 @@ dependencies:
       - matplotlib==3.11.2
       - nbformat==5.11.1
       - networkx==3.6.1
+      - PyYAML==6.0.4

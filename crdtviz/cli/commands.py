@@ -23,7 +23,7 @@ from ..runs.possible import first_schedule
 from ..runs.storage import STORAGE_LAWS
 from ..runs.trace import Trace, blamed
 from ..schedules.events import Event
-from ..schedules.formats import decoded, parse
+from ..schedules.formats import decoded, parse_with_doubts
 from ..schedules.reading import named_replicas, read_schedule
 from ..schedules.writing import plot, show_event
 from ..search.adapters import write_adapter
@@ -161,10 +161,12 @@ def do_draw(options: argparse.Namespace) -> tuple[str, int]:
         player = Player(options.family, schedule, names, versions, clocks=options.clocks, graph=options.graph)
         player.save_html(options.out)
         return "", 0
+    from ..pictures.canvas import MissingCharacters
     from ..pictures.figures import draw_merge_graph, save, timeline
 
     traces = [Trace(options.family, version, schedule, names, options.clocks) for version in versions]
-    save(draw_merge_graph(traces) if options.graph else timeline(traces), options.out)
+    with warnings_on(options.terminal, MissingCharacters):
+        save(draw_merge_graph(traces) if options.graph else timeline(traces), options.out)
     if options.graph and (message := too_large([StateGraph(trace) for trace in traces])):
         return f"{message} The picture shows the timeline instead.", 0
     return "", 0
@@ -181,13 +183,13 @@ def read(options: argparse.Namespace) -> tuple[list[Event], tuple[str, ...]]:
     except ScheduleError as error:
         raise ScheduleError(f"{short(file)} is {error}") from None
     family = find(options.family)
-    parsed = parse(text, family.events)
-    options.clocks = options.clocks or parsed.clocks
+    reading = parse_with_doubts(text, family.events)
+    options.clocks = options.clocks or reading.parsed.clocks
     with warnings_on(options.terminal, ScheduleWarning):
         if options.replicas is not None:
-            return read_schedule(text, [name.strip() for name in options.replicas.split(",")], family.events)
-        if names := named_replicas(text, family.events):
-            return read_schedule(text, names, family.events)
-    read_schedule(parsed, ["a"], family.events)  # reports the first malformed event, if there is one
+            return read_schedule(reading, [name.strip() for name in options.replicas.split(",")], family.events)
+        if names := named_replicas(reading, family.events):
+            return read_schedule(reading, names, family.events)
+    read_schedule(reading, ["a"], family.events)  # reports the first malformed event, if there is one
     line = show_event(first_schedule(family, ["a"])[0])
     raise ScheduleError(f"{short(file)} contains no event; write one event per line, such as: {line}")

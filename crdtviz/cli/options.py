@@ -109,9 +109,8 @@ def add_marks(commands: Commands) -> None:
     says = "mark a folder of homework: a table with the points, and a feedback page for each student"
     command = new_command(commands, "marks", do_marks, says)
     family_argument(command)
-    command.add_argument(
-        "folder", type=Path, help="the submissions: .py files, notebooks, or a folder per student; or one file"
-    )
+    says = "a download from Canvas, Moodle or Gradescope, zipped or not; a folder of submissions; or one file"
+    command.add_argument("folder", type=Path, help=says)
     says = "the class to mark (default: %(default)s, or else the only suitable one)"
     command.add_argument("--class", dest="wanted", metavar="NAME", default="MySet", help=says)
     says = "where to write the marks (default: %(default)s)"

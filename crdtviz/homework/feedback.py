@@ -107,13 +107,20 @@ def example(family: Family, version: type, schedule: Sequence[Any], replicas: Se
     }
 
 
+def for_any_shell(word: str) -> str:
+    """Return a word for a student's command line. Windows knows only double quotes, so they are used where possible."""
+    if quote(word) == word or any(mark in word for mark in '"$`!%\\'):
+        return quote(word)
+    return f'"{word}"'
+
+
 def write_page(to: Path, most: dict[str, int], result: dict[str, Any], **shown: Any) -> None:
     """Write the feedback page for the `result` of a submission. `most` has the most points that each part can earn."""
     parts, file = result["parts"], result.get("own_name") or Path(result["file"]).name
     shown |= result | {"total": sum(parts.values()), "made": Markup(MADE)}
     shown["task"] = task(find(shown["family"]).fixed) if find(shown["family"]).bounded else ""
     shown["table"] = [(PARTS[part][1], parts[part], most[part]) for part in parts]
-    shown["place"] = quote(f"{file}:{result.get('class')}") if file.endswith(".py") else ""
+    shown["place"] = for_any_shell(f"{file}:{result.get('class')}") if file.endswith(".py") else ""
     page = TEMPLATES.get_template("feedback.html").render(shown)
     to.write_text(page, encoding="utf-8", errors="backslashreplace")
 

@@ -13,8 +13,6 @@ from pathlib import Path
 from typing import NamedTuple
 from unicodedata import normalize
 
-import yaml  # type: ignore[import-untyped]
-
 from ..base.errors import ScheduleError
 
 # smithana_LATE_101_9001_playlist.py, smithana_101_text.html or, if marking is anonymous, anon_x7Kq2_9001_playlist.py
@@ -67,6 +65,8 @@ def gradescope_students(file: Path, place: str) -> dict[str, list[Student]]:
 
     place: what to call the list in a message.
     """
+    import yaml  # type: ignore[import-untyped]  # only here, so that the other commands work without it
+
     text = file.read_text(encoding="utf-8-sig", errors="replace")
     text = re.sub(r"(?m)^(\.\.\.|---) *$", "", text)  # some exports have the end of a document between two submissions
     students = {}

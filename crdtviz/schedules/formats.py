@@ -49,6 +49,13 @@ class Parsed(NamedTuple):
     clocks: Any = None  # the wrong clocks, if the text lists any
 
 
+class Reading(NamedTuple):
+    """The content of a text, and what may have been misread."""
+
+    parsed: Parsed
+    doubts: list[Doubt]
+
+
 def is_json(text: str) -> bool:
     """Return whether a schedule is written in JSON."""
     return text.lstrip()[:1] in ("[", "{")
@@ -73,15 +80,15 @@ def decoded(data: bytes) -> str:
 
 def parse(text: str, grammar: Grammar) -> Parsed:
     """Parse the text of a schedule. Raises ScheduleError if it cannot be read at all."""
-    return parse_with_doubts(text, grammar)[0]
+    return parse_with_doubts(text, grammar).parsed
 
 
-def parse_with_doubts(text: str, grammar: Grammar) -> tuple[Parsed, list[Doubt]]:
+def parse_with_doubts(text: str, grammar: Grammar) -> Reading:
     """Parse the text of a schedule as `parse` does, and also return what may have been misread."""
     text = text.removeprefix("\ufeff")  # a byte order mark, as some editors write it
     bounded(text, TEXT, "characters", "the schedule")
     if own := own_lines(text, grammar):
-        return own, value_called_at(own, text, grammar)
+        return Reading(own, value_called_at(own, text, grammar))
     plain = CURLY.sub(straight, COLOURS.sub("", text).translate(SPACES))
     plain = ACCENTS.sub(lambda found: unicodedata.normalize("NFC", found[0]), plain)
     reader = Reader(grammar, plain)
@@ -89,7 +96,7 @@ def parse_with_doubts(text: str, grammar: Grammar) -> tuple[Parsed, list[Doubt]]
     parsed = data_or_lines(text, lines, reader)
     in_blocks = dict(lines)
     skip([line for line in enumerate(plain.splitlines(), 1) if line[0] not in in_blocks], reader)
-    return parsed, doubts(reader.evidence, reader.grammar)
+    return Reading(parsed, doubts(reader.evidence, reader.grammar))
 
 
 def value_called_at(own: Parsed, text: str, grammar: Grammar) -> list[Doubt]:

@@ -7,9 +7,8 @@ from typing import Any
 
 from ..base.errors import ScheduleError, check_integer, check_list, check_name, warn
 from ..base.words import amount, listed, short
-from .doubts import Doubt
 from .events import COUNT_ROLES, EVENTS, REPLICA_ROLES, Event, Grammar, event_place, with_common
-from .formats import Parsed, parse, parse_with_doubts
+from .formats import Parsed, Reading, parse, parse_with_doubts
 from .spelling import check_names
 
 NAMES = 50  # most replicas in a schedule
@@ -26,7 +25,7 @@ def read_schedule(schedule: Any, replicas: Any, grammar: Grammar) -> tuple[list[
     Raises ScheduleError for any other input. Issues a ScheduleWarning for each line that may have been misread.
     """
     names = check_replicas(replicas)
-    (events, _, lines, _), doubts = as_parsed(schedule, grammar)
+    (events, _, lines, _), doubts = as_reading(schedule, grammar)
     known, checked = frozenset(names), []
     for number, event in enumerate(check_list(events, EVENTS, "events", "the schedule"), 1):
         where = event_place(number, lines[number - 1]) if lines else ""
@@ -37,11 +36,13 @@ def read_schedule(schedule: Any, replicas: Any, grammar: Grammar) -> tuple[list[
     return checked, names
 
 
-def as_parsed(schedule: Any, grammar: Grammar) -> tuple[Parsed, list[Doubt]]:
-    """Return the content of a text and the doubts about it. A list of events, or what was parsed before, has none."""
+def as_reading(schedule: Any, grammar: Grammar) -> Reading:
+    """Return the content of a text, of a list of events, or of a text that was parsed before."""
     if isinstance(schedule, str):
         return parse_with_doubts(schedule, grammar)
-    return schedule if isinstance(schedule, Parsed) else Parsed(schedule), []
+    if isinstance(schedule, Reading):
+        return schedule
+    return Reading(schedule if isinstance(schedule, Parsed) else Parsed(schedule), [])
 
 
 def parse_text(text: str, grammar: Grammar) -> Any:
@@ -56,7 +57,7 @@ def named_replicas(schedule: Any, grammar: Grammar) -> list[str]:
     ScheduleError for text that cannot be parsed, or in which a replica seems to be spelled in two ways. Issues a
     ScheduleWarning for each word that may not be meant as a replica.
     """
-    (events, given, lines, _), doubts = as_parsed(schedule, grammar)
+    (events, given, lines, _), doubts = as_reading(schedule, grammar)
     if given:
         return [*check_replicas(given)]
     uses: dict[str, list[int]] = {}  # the events that name a replica
@@ -68,7 +69,7 @@ def named_replicas(schedule: Any, grammar: Grammar) -> list[str]:
                     if role == "source" and name not in uses:
                         idle.add(name)
                     uses.setdefault(name, []).append(number)
-    if isinstance(schedule, (str, Parsed)) and len(uses) <= NAMES:
+    if isinstance(schedule, (str, Parsed, Reading)) and len(uses) <= NAMES:
         check_names([event if isinstance(event, (list, tuple)) else () for event in events or ()], uses, idle, lines)
     for doubt in doubts:
         if doubt.replica:

@@ -56,7 +56,7 @@ def tidied(text: str, family: Family) -> str:
 def misread(text: str, replicas: Sequence[str], family: Family) -> str:
     """Say which lines of a schedule with these replicas may have been misread, or return ""."""
     try:
-        doubts = parse_with_doubts(text, family.events)[1]
+        doubts = parse_with_doubts(text, family.events).doubts
     except ScheduleError:  # `read` reports it
         return ""
     return "\n".join(f"⚠ {isolate(doubt.message)}." for doubt in doubts if doubt.replica not in replicas)
