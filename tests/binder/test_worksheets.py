@@ -143,7 +143,7 @@ def test_a_browser_is_found_where_each_system_keeps_it(place, tmp_path, monkeypa
     program = tmp_path / place
     program.parent.mkdir(parents=True)
     program.touch(0o755)
-    assert str(program) in map(shutil.which, usual_places())
+    assert str(program) in [shutil.which(str(usual)) for usual in usual_places()]
     assert find_browser()
 
 

@@ -52,7 +52,7 @@ def plain_address(site, tmp_path):
         yield f"{server}people/course/"
 
 
-@pytest.fixture
+@pytest.fixture(params=["chromium", "firefox"])
 def window(request, tmp_path):
     if request.param == "chromium":
         window = Chromium(request.getfixturevalue("chromium"))

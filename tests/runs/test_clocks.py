@@ -135,6 +135,10 @@ class Remembers:
         return self.names
 
 
+def test_an_identity_has_a_prime_for_each_reset_so_far():
+    assert Trace("or_set", "fixed", "reset a\nreset a", ["a"]).identities(2) == ["a′", "a′′"]
+
+
 def test_each_reset_gives_a_new_identity_and_all_identities_are_members():
     trace = Trace("causal_context", Remembers, "add a x\nreset a\nadd b x\nreset b\nreset a\nadd a y", ["a", "b"])
     members = ["a", "b", "a\u2032", "b\u2032", "a\u2032\u2032"]  # the same list everywhere, from the start

@@ -90,6 +90,13 @@ def test_a_late_state_is_unsafe_only_if_its_sender_changed_and_then_acknowledged
     assert bool(trace.unsafe) == unsafe
 
 
+def test_only_the_late_state_that_brought_an_element_back_is_its_cause():
+    harmless = PURGED.replace("; purge a", "; deliver b a 2; purge a")
+    trace = Trace("tombstone_gc", "fixed", f"{harmless}; add a y; deliver b a 2; deliver b a 2", ["a", "b"])
+    assert [*trace.unsafe] == [7, 11, 12]
+    assert [[*trace.why(k)] for k in (7, 10, 11, 12)] == [[], [], [11], [11]]
+
+
 def test_a_state_from_before_a_reset_does_not_hide_the_changes_after_it():
     trace = Trace("tombstone_gc", "fixed", "add a x; reset a; add a y; deliver a b 1; merge a b", ["a", "b"])
     assert trace.view(5, "b") == ["x", "y"]

@@ -13,7 +13,7 @@ def lines(family, schedule):
     return [line.replace("\xa0", " ") for line in trace.family.stores(trace.worlds[-1]["ana"])]
 
 
-@pytest.mark.parametrize("family", FAMILIES)
+@pytest.mark.parametrize("family", [name for name in FAMILIES if FAMILIES[name].stores])
 def test_an_empty_replica_has_no_lines(family):
     assert lines(family, "") == []
 
