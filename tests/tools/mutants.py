@@ -58,6 +58,7 @@ TABLE = """
 """
 SLOW = 20  # seconds of the processor, while it is watched: longer tests are left out …
 ENOUGH = 40  # … and what comes after so many
+ENOUGH_IF_LENIENT = 10  # nearly all tests read a schedule, so each survivor there would take all that time
 
 SWAPS = {
     ast.Lt: ast.LtE, ast.LtE: ast.Lt, ast.Gt: ast.GtE, ast.GtE: ast.Gt, ast.Eq: ast.NotEq, ast.NotEq: ast.Eq,
@@ -252,6 +253,7 @@ class Judge:
         """The name of a test that notices a mutant, or nothing."""
         put(self.trees[mutant.file], mutant, self.right[mutant.file])
         path, spent = Path(mutant.file), 0
+        enough = ENOUGH_IF_LENIENT if relpath(mutant.file) in LENIENT else ENOUGH
 
         def late(watched: tuple) -> float:
             """The quickest first; but those that are there for this file may take longer, and whoever noticed much."""
@@ -262,7 +264,7 @@ class Judge:
         for test, seconds, ran in sorted(self.tests, key=late):
             if any(file == mutant.file and line in mutant.scope for file, line in ran):
                 spent += seconds
-                if spent < ENOUGH and not self.passes(test, 1 + 5 * seconds):
+                if spent < enough and not self.passes(test, 1 + 5 * seconds):
                     return test.nodeid
         return ""
 
