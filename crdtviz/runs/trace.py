@@ -135,8 +135,9 @@ class Trace:
         """Store a world, with what each replica shows and should show."""
         self.worlds.append(world)
         screens = {name: views(world[name], model[name]) for name in self.replicas}
-        for name, (seen, right) in self.screens[-1].items() if self.screens else ():
-            if screens[name] == (seen, right):  # a map makes new strings for each view, which would fill the memory
+        previous = self.screens[-1] if self.screens else {}
+        for name, (seen, right) in previous.items():
+            if screens[name] == (seen, right):  # keep the old strings: a map makes new ones for each view
                 screens[name] = [*seen], [*right]
         self.screens.append(screens)
 

@@ -192,10 +192,12 @@ class Sentence:
             return  # the number in `5 was added on phone` is its element, not its place in a list
         elif not keyed(form.roles):
             yield from self.items(at, ())
-            yield from self.items(at + 1, ()) if self.is_article(at) else ()
+            if self.is_article(at):
+                yield from self.items(at + 1, ())
         else:
             yield from self.items(at, LINKS if role == "value" else LINKS | WHOSE)
-            yield from self.items(at + 1, LINKS) if role != "value" and self.is_article(at) else ()
+            if role != "value" and self.is_article(at):
+                yield from self.items(at + 1, LINKS)
 
     def is_article(self, at: int) -> bool:
         """Return whether a token is a word such as `the`. With a capital letter, it may be the start of a title."""

@@ -35,7 +35,7 @@ class Reader:
 
     text: all lines, because it depends on them how a date is read.
 
-    `evidence` is the place for what `doubts` needs to know about the text.
+    `evidence` collects what `doubts` needs to know about the text.
     """
 
     def __init__(self, grammar: Grammar, text: str = ""):
@@ -106,7 +106,7 @@ class Reader:
             known = "event, replica, element, value, timestamp, source, destination"
             raise ScheduleError(f"{listed(strange)} is no known column or key; use names such as {known}")
         doubt = ""
-        if kind == "merge" and len(used) == 2 and {*used} <= tables.NO_DIRECTION:
+        if kind == "merge" and len(used) == 2 and {*used} <= tables.UNDIRECTED:
             order = [*map(tables.column, record)]
             as_we_write_it = order.index(kind_column) < order.index(used[0]) and used[1] in tables.ITEM.split()
             if not as_we_write_it and not {*stems(verb)} & {*VERBS["SEND"].split()}:
@@ -243,8 +243,10 @@ class Reader:
             names.append(found[0])
         pairs = []
         for arrow, (left, right) in zip(arrows, pairwise(names)):
-            pairs += [(left, right)] if arrow.endswith(">") else []
-            pairs += [(right, left)] if arrow.startswith("<") else []
+            if arrow.endswith(">"):
+                pairs.append((left, right))
+            if arrow.startswith("<"):
+                pairs.append((right, left))
         return [Step(["merge", one.text, other.text], (one.trust, other.trust)) for one, other in pairs]
 
     def closest(self, line: str) -> list[str] | None:
@@ -257,7 +259,7 @@ class Reader:
 
 
 def as_step(event: list, names: Sequence[Name], form: Form, tokens: Sequence[Token]) -> Step:
-    """Return an event with the trust in its names. In our own words and order, it is higher than the form's."""
+    """Return an event as a step. Its names are trusted more if it has the words and order of our own format."""
     if [token.text for token in tokens[: len(names) + 1]] != event[: len(names) + 1]:
         return Step(event, tuple(name.trust for name in names), form.doubt)
     replica = Trust.CLEAR if "destination" in form.roles else Trust.ACTOR

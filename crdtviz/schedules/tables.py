@@ -27,7 +27,7 @@ COLUMNS = {
     "sent": "sent",
 }
 KNOWN_COLUMNS = {*" ".join((EVENT, *COLUMNS.values())).split()}
-NO_DIRECTION = {*REPLICA.split(), *ITEM.split()}  # these do not say whether a replica sends or receives
+UNDIRECTED = {*REPLICA.split(), *ITEM.split()}  # these do not say whether a replica sends or receives
 HARMLESS = {*COLUMNS["timestamp"].split(), *REPLICA.split(), *"# n no nr number step seq index line comment".split()}
 IDENTIFIER = re.compile(r"(?i:(?:^|[^a-z])(?:uu)?id)$|[a-z]I[dD]$")  # id, request_id, requestId
 ALL_IS_WELL = {*"ok success succeeded done completed info debug".split()}

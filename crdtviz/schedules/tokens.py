@@ -14,7 +14,7 @@ IN_FRONT = re.compile(  # a time before an event; a small number is one only aft
     rf"\[?(?:at )?(?:t=|@|time )?({MOMENT}|{CLOCK}|\d{{9,}}(?:\.\d+)?|(?:(?<=[=@])|(?<=at )|(?<=time ))\d+)\]?[,:]?\s+",
     re.IGNORECASE,
 )
-NO_ARROW = r"(?=\s)(?!\s*-+>)"  # after a word that is no mark in `1 -> 2`
+NO_ARROW = r"(?=\s)(?!\s*-+>)"  # in `1 -> 2`, the 1 is a replica, not the number of a step
 MARK = re.compile(  # what can stand before an event: a bullet, a number, a word of a log
     rf"(?:[>|*•●○◦▪–—]+|[+$-]+(?!\d)|\[[ xX✓]?\]|\(?\d+[.):](?!\d)|step\s+\d+[.:)]?|\d+{NO_ARROW}"
     rf"|(?:then|next|finally|on),?{NO_ARROW}|\[\s*\d+\.\d+\]"

@@ -30,7 +30,7 @@ def as_json(events: Sequence) -> str:
 def tidied(text: str, family: Family) -> str:
     """Return a schedule that follows another format in our own; what is no event becomes a comment.
 
-    So does a line that may have been misread, next to its event.
+    A line that may have been misread is kept as a comment next to its event.
     A text that is in our format already, or cannot be read as a schedule of this data type, comes back unchanged.
     """
     try:
