@@ -13,7 +13,7 @@ from dataclasses import dataclass, field
 from typing import Any, NamedTuple
 
 from ..base.words import short
-from .events import COUNT_ROLES, REPLICA_ROLES, Grammar, keyed
+from .events import REPLICA_ROLES, Grammar, keyed
 from .forms import WHOSE, Trust
 from .spelling import folded
 from .tables import KNOWN_COLUMNS
@@ -102,7 +102,7 @@ def mentions_of(step: Step, grammar: Grammar) -> Iterator[Mention]:
     """Yield the replicas, elements and values of a step."""
     kind, *arguments = step.event
     for place, (role, name) in enumerate(zip(grammar[kind], arguments)):
-        if role not in COUNT_ROLES and isinstance(name, str):
+        if isinstance(name, str):
             yield Mention(name, role, step.trust[place] if step.trust else Trust.LITERAL, step)
 
 

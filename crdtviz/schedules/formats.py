@@ -88,7 +88,7 @@ def parse_with_doubts(text: str, grammar: Grammar) -> Reading:
     text = text.removeprefix("\ufeff")  # a byte order mark, as some editors write it
     bounded(text, TEXT, "characters", "the schedule")
     if own := own_lines(text, grammar):
-        return Reading(own, value_called_at(own, text, grammar))
+        return Reading(own, name_called_at(own, text, grammar))
     plain = CURLY.sub(straight, COLOURS.sub("", text).translate(SPACES))
     plain = ACCENTS.sub(lambda found: unicodedata.normalize("NFC", found[0]), plain)
     reader = Reader(grammar, plain)
@@ -99,12 +99,13 @@ def parse_with_doubts(text: str, grammar: Grammar) -> Reading:
     return Reading(parsed, doubts(reader.evidence, reader.grammar))
 
 
-def value_called_at(own: Parsed, text: str, grammar: Grammar) -> list[Doubt]:
-    """Return the only doubts about our own format: `set title final at 4` fits it, but probably lacks its replica."""
+def name_called_at(own: Parsed, text: str, grammar: Grammar) -> list[Doubt]:
+    """Return the only doubts about our own format: `add milk at 4` fits it, but probably lacks its replica."""
     lines, found = text.splitlines(), []
     for number, (event, line) in enumerate(zip(own.events, own.lines), 1):
-        if keyed(grammar.get(event[0], ())) and without_comment(lines[line - 1]).split()[-2] == "at":
-            what = f'"at" was read as the value, and {short(event[1])} as the replica'
+        roles = grammar.get(event[0], ())
+        if roles[2:] and roles[-1] == "timestamp" and without_comment(lines[line - 1]).split()[-2] == "at":
+            what = f'"at" was read as the {roles[-2]}, and {short(event[1])} as the replica'
             found.append(Doubt(f'{event_place(number, line)}: {what}; write all parts, or put "…" around "at"', line))
     return found
 
