@@ -19,6 +19,7 @@ import pickle
 import re
 import resource
 import sys
+import threading
 import traceback
 from collections import Counter
 from collections.abc import Callable, Iterable, Iterator
@@ -26,7 +27,7 @@ from itertools import islice
 from os.path import abspath, commonprefix, relpath
 from pathlib import Path
 from tempfile import TemporaryFile
-from time import process_time
+from time import monotonic, process_time
 from types import FunctionType
 from typing import Any, NamedTuple
 
@@ -46,7 +47,7 @@ STRICT = """
 """
 LENIENT, STRICT = ([f"crdtviz/{name}.py" for name in names.split()] for names in (LENIENT, STRICT))
 FILES = [*sorted(map(str, Path("crdtviz/types").glob("*.py"))), *STRICT, *LENIENT]
-TESTS = [f"tests/{folder}" for folder in "schedules types runs pictures search records widgets cli".split()]
+TESTS = [f"tests/{folder}" for folder in "schedules types runs pictures search records widgets cli earlier".split()]
 OPTIONS = ["-qq", "-s", "--tb=native", "--assert=plain", "--disable-plugin-autoload"]
 REASONS = Path(__file__).with_name("mutants.txt")  # a line for each: the survivor as it is printed, "  # ", its reason
 TABLE = """
@@ -57,8 +58,8 @@ TABLE = """
 
 """
 SLOW = 20  # seconds of the processor, while it is watched: longer tests are left out …
-ENOUGH = 40  # … and what comes after so many
-ENOUGH_IF_LENIENT = 10  # nearly all tests read a schedule, so each survivor there would take all that time
+ENOUGH = 40  # … and what comes after so many seconds of tests
+ENOUGH_IF_ALLOWED = 10  # the same for a mutant that may survive: each survivor takes all that time
 
 SWAPS = {
     ast.Lt: ast.LtE, ast.LtE: ast.Lt, ast.Gt: ast.GtE, ast.GtE: ast.Gt, ast.Eq: ast.NotEq, ast.NotEq: ast.Eq,
@@ -237,11 +238,12 @@ class Judge:
 
     def watch(self, test: pytest.Item) -> tuple[float, set] | bool:
         """How long a test takes, and which functions it runs, by file and first line; False if it fails."""
-        ran, began = set(), process_time()
-        sys.settrace(lambda frame, *_: ran.add((frame.f_code.co_filename, frame.f_code.co_firstlineno)))
+        ran, began = set(), monotonic()  # a test that waits costs time as well
+        for trace in (threading.settrace, sys.settrace):
+            trace(lambda frame, *_: ran.add((frame.f_code.co_filename, frame.f_code.co_firstlineno)))
         passed = self.passes(test, SLOW)
         sys.settrace(None)
-        return passed and (process_time() - began, {place for place in ran if place[0] in self.trees})
+        return passed and (monotonic() - began, {place for place in ran if place[0] in self.trees})
 
     def passes(self, test: pytest.Item, seconds: float) -> bool:
         """Whether a test passes. If it takes longer than some seconds, the process ends."""
@@ -253,13 +255,16 @@ class Judge:
         """The name of a test that notices a mutant, or nothing."""
         put(self.trees[mutant.file], mutant, self.right[mutant.file])
         path, spent = Path(mutant.file), 0
-        enough = ENOUGH_IF_LENIENT if relpath(mutant.file) in LENIENT else ENOUGH
+        allowed = relpath(mutant.file) in LENIENT or mutant.text in self.reasons
+        enough = ENOUGH_IF_ALLOWED if allowed else ENOUGH
 
         def late(watched: tuple) -> float:
             """The quickest first; but those that are there for this file may take longer, and whoever noticed much."""
             test, seconds, _ = watched
-            own = f"/test_{path.stem}.py" in test.nodeid or f"/{path.parent.name}/" in test.nodeid
-            return seconds / (1 + self.kills[test.nodeid]) / (20 if own else 1)
+            for own in (f"/{path.parent.name}/", f"/test_{path.stem}.py"):
+                if own in test.nodeid:
+                    seconds /= 20
+            return seconds / (1 + self.kills[test.nodeid])
 
         for test, seconds, ran in sorted(self.tests, key=late):
             if any(file == mutant.file and line in mutant.scope for file, line in ran):
