@@ -66,7 +66,8 @@ def shortest(
 ) -> tuple[tuple[Event, ...] | None, int]:
     """Return the first schedule, shortest first, that violates a law, or None; and how many were tried.
 
-    Every schedule begins with the events `start`, which do not count towards `max_events`.
+    Every schedule begins with the events `start`, which do not count towards `max_events`. Each of them must change
+    a replica.
 
     If an exception ends the search, it has the schedule that led to it, and `tally` says how far the search came.
     """

@@ -52,6 +52,19 @@ def test_a_hunt_shows_what_a_wrong_clock_does():
     assert "clocks" in found.as_test()
 
 
+@pytest.mark.parametrize("family", ["lww_element_set", "lww_map"])
+@pytest.mark.parametrize("slow", ["a", "b"])
+def test_a_hunt_knows_whose_clock_is_wrong_and_numbers_the_times_by_step(family, slow):
+    found = hunt(family, "fixed", clocks={slow: -5}, max_events=3)
+    assert Trace(family, "fixed", found.schedule, found.replicas, found.clocks).fails()
+    assert all(event[-1] == k for k, event in enumerate(found.schedule, 1) if event[0] != "merge")
+
+
+def test_a_mistake_of_a_rule_has_its_cause_even_if_a_wrong_clock_gives_the_same_result():
+    trace = Trace("lww_element_set", "broken", "add a x 5; rem a x 6; merge a b", ["a", "b"], {"a": (-5, 6)})
+    assert trace.views(3) == trace.twin.views(3) and 3 in trace.why(3)
+
+
 def test_a_wrong_clock_is_not_taken_for_other_semantics():
     class Right(FAMILIES["lww_element_set"].fixed):
         pass

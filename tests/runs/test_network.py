@@ -97,9 +97,38 @@ def test_only_the_late_state_that_brought_an_element_back_is_its_cause():
     assert [[*trace.why(k)] for k in (7, 10, 11, 12)] == [[], [], [11], [11]]
 
 
-def test_a_state_from_before_a_reset_does_not_hide_the_changes_after_it():
-    trace = Trace("tombstone_gc", "fixed", "add a x; reset a; add a y; deliver a b 1; merge a b", ["a", "b"])
-    assert trace.view(5, "b") == ["x", "y"]
+def test_a_late_state_is_the_cause_only_from_its_arrival_until_the_tombstone_comes_back():
+    purged_at_a = PURGED.removesuffix("; purge b")
+    twice = "deliver b a 2; merge b a; purge a; deliver b a 2"
+    trace = Trace("tombstone_gc", "fixed", f"{purged_at_a}; {twice}", ["a", "b"])
+    assert [[*trace.why(k)] for k in (8, 9)] == [[8], []]
+    assert 11 in trace.why(11)
+
+
+def test_a_late_state_that_brings_a_new_element_is_no_cause():
+    late = "add b y; rem b y; deliver b a 9; add b z; add b w; ack b a; deliver b a 12; merge b a; deliver b a 2"
+    trace = Trace("tombstone_gc", "fixed", f"{PURGED}; {late}", ["a", "b"])
+    assert [*trace.unsafe] == [15, 17] and [*trace.why(17)] == [17]
+
+
+def test_a_harmless_late_state_does_not_hide_the_mistake_of_a_rule():
+    harmless = "add a y; add a z; ack a b; deliver a b 1"
+    trace = Trace("tombstone_gc", "broken", f"{harmless}; rem a y; purge a; merge b a", ["a", "b"])
+    assert trace.unsafe and says(trace.why(7)[6], "purges … y … b did not acknowledge")
+
+
+def test_a_state_from_before_a_reset_does_not_acknowledge_a_removal_after_it():
+    after_reset = "add a z; merge a b; rem a z; deliver a b 2; ack b a; purge a; merge b a"
+    trace = Trace("tombstone_gc", "fixed", f"add a x; add a y; reset a; {after_reset}", ["a", "b"])
+    assert trace.view(10, "a") == ["x", "y"]
+
+
+def test_after_a_reset_a_users_class_waits_for_no_other_members():
+    class Mine(FAMILIES["tombstone_gc"].fixed):
+        pass
+
+    trace = Trace("tombstone_gc", Mine, f"reset a; {PURGED}", ["a", "b"])
+    assert not trace.worlds[-1]["b"].tombstones
 
 
 def test_a_data_type_can_have_another_event_of_the_same_name():

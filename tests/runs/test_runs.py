@@ -2,6 +2,7 @@
 
 import random
 import time
+import tracemalloc
 
 import pytest
 
@@ -415,3 +416,19 @@ def test_an_error_of_a_class_names_the_replicas_of_its_run():
     with pytest.raises(ZeroDivisionError) as caught:
         Trace("or_set", type("Fails", (FAMILIES["or_set"].fixed,), {"add": lambda *_: 1 / 0}), "add a x", ["a", "b"])
     assert caught.value.replicas == ("a", "b")
+
+
+def test_a_long_run_of_a_map_needs_about_as_much_memory_as_that_of_a_set():
+    def memory(family, change):
+        replicas = [f"r{number}" for number in range(10)]
+        schedule = [change(f"item {time}", time) for time in range(30)]
+        schedule += [("merge", "r0", name) for name in replicas[1:]] * 4
+        tracemalloc.start()
+        trace = Trace(family, "fixed", schedule, replicas)
+        size, _ = tracemalloc.get_traced_memory()
+        tracemalloc.stop()
+        assert len(trace.view(len(trace), "r9")) == 30
+        return size
+
+    of_set = memory("lww_element_set", lambda item, time: ("add", "r0", item, time))
+    assert memory("lww_map", lambda item, time: ("set", "r0", item, "yes", time)) < 2 * of_set

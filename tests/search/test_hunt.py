@@ -1,7 +1,10 @@
 """The hunt: its answers are the shortest there are, also for classes that mind what a search may forget."""
 
+import sys
 import time
+import zlib
 from concurrent.futures import ThreadPoolExecutor
+from dataclasses import replace
 from itertools import count, islice
 from random import Random
 
@@ -16,9 +19,10 @@ from crdtviz.runs.trace import Trace
 from crdtviz.runs.world import copied, play
 from crdtviz.schedules.reading import read_schedule
 from crdtviz.search.found import Found, mistake
-from crdtviz.search.hunt import SHORTEST, hunt
+from crdtviz.search.hunt import SHORTEST, bounds, go_on, hunt, takes_four, varied
 from crdtviz.search.random_runs import fails, stories, until_wrong
 from crdtviz.search.shrink import blind, shrink, without
+from crdtviz.search.stopping import Tally
 from crdtviz.search.verify import seek
 from crdtviz.types import FAMILIES
 from tests import says
@@ -638,6 +642,80 @@ def test_a_hunt_stops_before_the_memory_is_full(monkeypatch):
     found = hunt("or_set", "fixed", max_events=None)
     assert 0 < found.most < 5 and says(found.note, "memory") and found.error == ""
     assert says(hunt("or_set", "fixed").error, "memory")
+
+
+def test_a_hunt_with_a_greatest_length_runs_to_its_end_in_another_thread():
+    with ThreadPoolExecutor(1) as pool:
+        limited = pool.submit(hunt, "or_set", "fixed", max_events=2, seconds=1e-9).result(timeout=60)
+        endless = pool.submit(hunt, "or_set", "broken", max_events=None, seconds=1e-9).result(timeout=60)
+    assert (limited.most, limited.error) == (2, "") and "no new state" not in limited.note
+    assert (endless.schedule, endless.most) == (None, 0)
+
+
+def test_a_hunt_without_a_greatest_length_may_take_longer_than_a_second():
+    calls = count()
+
+    def wait_once(*_):
+        if next(calls) == 0:
+            time.sleep(1.1)
+
+    assert len(hunt("or_set", "broken", elements=["x"], max_events=None, progress=wait_once).schedule) == 4
+
+
+def test_a_hunt_that_stopped_does_not_say_what_it_tried_as_if_it_had_ended(monkeypatch):
+    monkeypatch.setattr("crdtviz.search.exhaustive.MEMORY", 10**4)
+    assert "Tried with" not in hunt("or_set", "fixed").note
+
+
+def test_a_function_of_unknown_arguments_gets_three_numbers():
+    assert not takes_four(max)
+
+
+def test_a_data_type_without_elements_counts_only_its_replicas():
+    counter = replace(FAMILIES["or_set"], events={"raise": ("replica",), "merge": ("source", "destination")})
+    assert bounds(counter, ["a", "b"], ["x"]) == "2 replicas"
+
+
+@pytest.mark.parametrize("found", [Found(None, 5, ("a",)), Found((("write", "a", "x"),), 5, ("a",), error="Stopped.")])
+def test_only_a_counterexample_without_an_error_gets_other_values(found):
+    assert varied(FAMILIES["mv_register"], MV, found, ["x", "y"]) == found
+
+
+class TestGoingOn:
+    """Longer and longer schedules, after a search that found nothing."""
+
+    first = Found(None, 5, ("a", "b"), tried=900, note="All passed.")
+
+    def test_a_counterexample_replaces_what_was_known(self):
+        told = []
+        found = go_on(self.first, "or_set", "broken", 60, lambda *now: told.append(now))
+        assert len(found.schedule) == found.most == 4 and "All passed" not in found.note and told
+
+    def test_a_shorter_search_does_not_lower_what_is_known(self):
+        found = go_on(self.first, "or_set", "fixed", 1e-9, lambda *_: None)
+        assert (found.most, found.tried) == (5, 900) and says(found.note, "All passed. … were tried")
+
+    def test_an_interrupt_does_not_lower_it_either(self):
+        def interrupt(*_):
+            raise KeyboardInterrupt
+
+        with pytest.raises(KeyboardInterrupt) as caught:
+            go_on(self.first, "or_set", "fixed", 60, interrupt)
+        assert Tally.of(caught.value) == Tally(5, 900)
+
+    def test_an_error_is_not_followed_by_a_note_that_all_passed(self, monkeypatch):
+        monkeypatch.setattr(sys.modules[go_on.__module__], "hunt", lambda *_, **__: self.first._replace(error="Slow."))
+        assert go_on(self.first, "or_set", "fixed", 60, lambda *_: None).note == ""
+
+
+def test_random_schedules_stay_the_same_because_homework_earns_points_for_them():
+    first = next(stories(FAMILIES["or_set"], ["a", "b"], ["x", "y"]))
+    assert zlib.crc32(repr(first).encode()) == 2189697669
+
+
+def test_a_schedule_is_cut_where_a_class_raises_an_exception():
+    story = [("add", "a", "milk"), ("add", "a", "tea"), ("merge", "a", "b")]
+    assert [*until_wrong("or_set", SellsMilkAndEggs, story, ["a", "b"])] == story[:2]
 
 
 def test_an_interrupt_after_the_first_hunt_says_what_holds_for_all_elements(monkeypatch):

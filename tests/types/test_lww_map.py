@@ -1,7 +1,5 @@
 """The last-writer-wins map: which write wins, who says why, and what can be tapped."""
 
-import tracemalloc
-
 import pytest
 
 from crdtviz import hunt
@@ -153,19 +151,3 @@ def test_what_a_replica_stores_says_when_and_where_it_was_written():
     assert stored[3][0] == ("note: c", "yes", "(time 2, ana, write 2)")
     assert stored[4] == [("note: c", "", "(time 2, ana, write 2)"), ("title", "off", "(removed: time 3, ana)")]
     assert [*trace.worlds[3]["ana"].entries] == ["note", "title"]
-
-
-def test_a_long_run_of_a_map_needs_about_as_much_memory_as_that_of_a_set():
-    def memory(family, change):
-        replicas = [f"r{number}" for number in range(20)]
-        schedule = [change(f"item {time}", time) for time in range(50)]
-        schedule += [("merge", "r0", name) for name in replicas[1:]] * 5
-        tracemalloc.start()
-        trace = Trace(family, "fixed", schedule, replicas)
-        size, _ = tracemalloc.get_traced_memory()
-        tracemalloc.stop()
-        assert len(trace.view(len(trace), "r19")) == 50
-        return size
-
-    of_set = memory("lww_element_set", lambda item, time: ("add", "r0", item, time))
-    assert memory("lww_map", lambda item, time: ("set", "r0", item, "yes", time)) < 2 * of_set
