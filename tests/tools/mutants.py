@@ -59,7 +59,7 @@ TABLE = """
 """
 SLOW = 20  # seconds of the processor, while it is watched: longer tests are left out …
 ENOUGH = 40  # … and what comes after so many seconds of tests
-ENOUGH_IF_ALLOWED = 10  # the same for a mutant that may survive: each survivor takes all that time
+ENOUGH_IF_ALLOWED = 20  # the same for a mutant that may survive: each survivor takes all that time
 
 SWAPS = {
     ast.Lt: ast.LtE, ast.LtE: ast.Lt, ast.Gt: ast.GtE, ast.GtE: ast.Gt, ast.Eq: ast.NotEq, ast.NotEq: ast.Eq,
@@ -261,15 +261,16 @@ class Judge:
         def late(watched: tuple) -> float:
             """The quickest first; but those that are there for this file may take longer, and whoever noticed much."""
             test, seconds, _ = watched
-            for own in (f"/{path.parent.name}/", f"/test_{path.stem}.py"):
-                if own in test.nodeid:
-                    seconds /= 20
+            if f"/{path.parent.name}/" in test.nodeid:
+                seconds /= 20
+            if f"/test_{path.stem}.py" in test.nodeid:
+                seconds /= 5
             return seconds / (1 + self.kills[test.nodeid])
 
         for test, seconds, ran in sorted(self.tests, key=late):
-            if any(file == mutant.file and line in mutant.scope for file, line in ran):
+            if spent + seconds < enough and any(file == mutant.file and line in mutant.scope for file, line in ran):
                 spent += seconds
-                if spent < enough and not self.passes(test, 1 + 5 * seconds):
+                if not self.passes(test, 1 + 5 * seconds):
                     return test.nodeid
         return ""
 
