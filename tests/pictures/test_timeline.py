@@ -1,4 +1,4 @@
-"""What the columns of a timeline say about messages that come late or never."""
+"""What the columns of a timeline say about messages that come late or never, and steps that change nothing."""
 
 import pytest
 
@@ -21,3 +21,13 @@ def test_a_delta_that_never_arrives_points_to_the_replica_that_misses_it(replica
     _, first, second, _ = columns("causal_context", "add a x; add a y; delta a b 2", replicas)
     assert (first["lost"], first["missed_by"]) == ([way], "b")
     assert (second["lost"], second["missed_by"]) == ([], "")
+
+
+@pytest.mark.parametrize(("schedule", "still"), [("merge a b", True), ("add a x", False)])
+def test_a_first_step_that_changes_nothing_is_marked_as_that(schedule, still):
+    assert [column["still"] for column in columns("or_set", schedule, ["a", "b"])] == [False, still]
+
+
+def test_an_unsafe_step_is_not_marked_as_one_that_changes_nothing():
+    *_, late = columns("tombstone_gc", "add a x; merge a b; add a y; ack a b; deliver a b 1", ["a", "b"])
+    assert not late["still"]

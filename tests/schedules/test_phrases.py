@@ -229,6 +229,18 @@ def test_a_very_long_cell_is_no_crash():
     assert read("add,a," + "x" * 140_000)[0] is None
 
 
+def test_names_that_look_like_parts_of_a_sentence_are_quoted_once():
+    assert show_schedule([("set", "a", "at", "it's so.", 5)]) == "set a 'at' 'it'\"'\"'s so.' 5"
+
+
+def test_a_number_that_is_no_time_may_follow_a_replica_called_at():
+    assert read("add b x\ndelta b at 1", "causal_context")[1] == []
+
+
+def test_a_time_in_json_may_be_0():
+    assert read('[["Add", "a", "x", 0]]', "lww_element_set")[0] == [["add", "a", "x", 0]]
+
+
 def test_json_keeps_its_clocks_and_a_parsed_text_can_be_checked_later():
     text = " " + json.dumps({"schedule": [["add", "a", "x"]], "clocks": {"a": -5}})
     parsed = parse(text, OR_SET)

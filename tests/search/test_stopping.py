@@ -50,9 +50,9 @@ class WaitsIfShared(FAMILY.fixed):
         return super().view()
 
 
-def stopped_by(error, version=FAMILY.fixed, schedule=(), **options):
+def stopped_by(error, version=FAMILY.fixed, schedule=(), replicas=("c", "d"), **options):
     """The result of a search that raises an error at a schedule, after 40 schedules of up to 2 steps have passed."""
-    blame(error, schedule, replicas=("c", "d"))
+    blame(error, schedule, replicas=replicas)
 
     def search():
         raise error
@@ -80,6 +80,11 @@ def test_only_what_is_known_is_reported():
 def test_a_loop_is_reported_with_the_replicas_of_its_schedule():
     found = stopped_by(TooLong(), Waits, [("add", "c", "99")])
     assert (found.schedule, found.replicas, found.error) == ((("add", "c", "99"),), ("c", "d"), STUCK)
+
+
+def test_a_loop_without_replicas_of_its_own_is_reported_with_those_of_the_search():
+    found = stopped_by(TooLong(), Waits, [("add", "a", "99")], replicas=())
+    assert (found.replicas, found.error) == (NOTHING.replicas, STUCK)
 
 
 def test_a_loop_that_needs_shared_data_is_reported_as_that():

@@ -246,6 +246,15 @@ def test_an_unknown_version_is_named():
         FAMILIES["or_set"].version("brokn")
 
 
+@pytest.mark.parametrize(("second", "kind"), [("a", "tag-reused"), ("b", "tag-collision")])
+def test_a_tag_of_the_same_replica_is_reused_and_that_of_another_collides(second, kind):
+    family = FAMILIES["or_set"]
+    constant = type("Constant", (family.base,), {"tag": lambda *_: 1})
+    trace = Trace(family, constant, f"add a x; add {second} y", ["a", "b"])
+    [(_, message)] = family.violations(constant, trace.schedule[1], *trace.worlds[1:])
+    assert message.parts[0][1] == kind
+
+
 def test_a_tag_that_is_not_unique_has_the_number_of_its_add_once_that_is_hard_to_count():
     schedule = [("add", name, f"item-{number}") for name in ("ana", "ben") for number in range(10)]
     *_, [(_, ninth)], [(_, tenth)] = Trace("or_set", "broken", schedule, ["ana", "ben"]).violations
