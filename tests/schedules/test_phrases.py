@@ -13,7 +13,7 @@ from tests.schedules.test_doubts import read
 OR_SET = FAMILIES["or_set"].events
 
 
-def own(text):
+def events_of(text):
     """The events of a text in which `;` separates the events and `/` their parts."""
     return [[int(part) if part.isdigit() else part for part in event.split("/")] for event in text.split("; ")]
 
@@ -67,7 +67,7 @@ def own(text):
     ],
 )
 def test_what_a_form_still_reads(text, events):
-    assert read(text)[0] == own(events)
+    assert read(text)[0] == events_of(events)
 
 
 @pytest.mark.parametrize(
@@ -86,7 +86,7 @@ def test_what_a_form_still_reads(text, events):
     ],
 )
 def test_what_the_forms_of_other_data_types_read(family, text, events):
-    assert read(text, family)[0] == own(events)
+    assert read(text, family)[0] == events_of(events)
 
 
 @pytest.mark.parametrize(

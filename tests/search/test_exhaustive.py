@@ -124,6 +124,7 @@ def test_under_the_law_agrees_replicas_with_the_same_updates_must_show_the_same(
     path, _ = shortest(OR_SET, IgnoresMerges, "agrees", ["a", "b"], ["x"], 2, silent)
     assert path == (("add", "a", "x"), ("merge", "a", "b"))
     assert shortest(OR_SET, ShowsNothing, "agrees", ["a", "b"], ["x"], 2, silent)[0] is None
+    assert shortest(OR_SET, ShowsItsName, "agrees", ["a", "b"], ["x"], 1, silent)[0] == ()
 
 
 def test_under_the_law_agrees_people_remove_what_the_class_shows_and_not_what_the_fixed_version_does():
@@ -131,7 +132,6 @@ def test_under_the_law_agrees_people_remove_what_the_class_shows_and_not_what_th
         return shortest(OR_SET, version, "agrees", ["a"], ["x"], 1, silent)[1]
 
     assert (tried(ShowsNothing), tried(ShowsAll)) == (1, 2), "an add, and perhaps a remove"
-    assert shortest(OR_SET, ShowsItsName, "agrees", ["a", "b"], ["x"], 1, silent)[0] == ()
 
 
 @pytest.mark.parametrize(

@@ -17,7 +17,7 @@ SHARING = (("add", "c", "x"), ("merge", "c", "d"), ("add", "d", "y"))
 
 
 @pytest.fixture(autouse=True)
-def alone(monkeypatch):
+def short_time_for_one_schedule(monkeypatch):
     monkeypatch.setattr("crdtviz.search.stopping.ALONE", 0.3)
 
 

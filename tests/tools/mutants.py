@@ -57,8 +57,8 @@ TABLE = """
 | one in 20 may survive | {} | {} | {} | {} |
 
 """
-SLOW = 20  # seconds of the processor, while it is watched: longer tests are left out …
-ENOUGH = 40  # … and what comes after so many seconds of tests
+SLOW = 20  # seconds of the processor, while it is watched: longer tests are left out
+ENOUGH = 40  # seconds that the tests of one mutant may take together
 ENOUGH_IF_ALLOWED = 20  # the same for a mutant that may survive: each survivor takes all that time
 
 SWAPS = {
@@ -259,7 +259,7 @@ class Judge:
         enough = ENOUGH_IF_ALLOWED if allowed else ENOUGH
 
         def late(watched: tuple) -> float:
-            """The quickest first; but those that are there for this file may take longer, and whoever noticed much."""
+            """The quickest first, with a preference for the tests of this file and those that killed many mutants."""
             test, seconds, _ = watched
             if f"/{path.parent.name}/" in test.nodeid:
                 seconds /= 20
