@@ -145,7 +145,7 @@ def graph(part: Part, version: str) -> dict[str, Any]:
     if "message" in view:
         raise ScheduleError(view["message"])
     (drawn,) = view["versions"]
-    return {"size": drawn["drawing"], "picture": drawn["pictures"][-1]}
+    return {"size": view["size"], "picture": drawn["pictures"][-1]}
 
 
 def plan() -> dict[str, Any]:

@@ -3,7 +3,9 @@
 from collections.abc import Sequence
 from itertools import cycle
 
-REPLICAS = ("#0072b2", "#d55e00", "#009e73", "#cc79a7", "#e69f00", "#56b4e9")  # by Okabe and Ito
+# One for each of the most replicas that a picture can have. Red and green are for verdicts.
+REPLICAS = ("#0072b2", "#c98a00", "#a855c8", "#00a0c0", "#8a6a50", "#6a62e0", "#d070b8", "#64788c")
+RIGHT = "#166b3a"
 WRONG = "#8d231d"
 
 

@@ -24,6 +24,8 @@ with loading("matplotlib", "from crdtviz.figures import timeline"):
     from .graphs.painter import paint
     from .timeline_figure import draw
 
+PER_INCH = 80  # the units of a merge graph; its text then has about the size of a notebook's
+
 
 def timeline(traces: Trace | list[Trace], ax: Axes | None = None) -> Axes:
     """Draw a timeline: a lane for each replica and, below it, what the replica shows in each version.
@@ -60,7 +62,7 @@ def draw_merge_graph(trace: Trace | list[Trace], ax: Axes | None = None) -> Axes
         ax.set_label(message)
         return ax
     sheet = Sheet(graphs)
-    axes, scale = canvas(ax, sheet.width, sheet.height, 96)
+    axes, scale = canvas(ax, sheet.width, sheet.height, PER_INCH)
     paint(axes, sheet.shapes, scale)
     axes.set_label(sheet.alt)
     if not ax:
@@ -72,7 +74,7 @@ def described(ax: Axes, sheet: Sheet) -> tuple[dict, dict]:
     """Return a merge graph as the output of a cell: a PNG, and its alt text."""
     figure: Any = ax.figure
     data = {"image/png": b64encode(image(figure, dpi=144)).decode(), "text/plain": sheet.alt}
-    return data, {"image/png": {"width": sheet.width, "alt": sheet.alt}}
+    return data, {"image/png": {"width": round(sheet.width * 96 / PER_INCH), "alt": sheet.alt}}
 
 
 def save(picture: Axes | Figure, file: str | Path) -> None:

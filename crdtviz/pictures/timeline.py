@@ -51,15 +51,29 @@ def mistakes(trace: Trace, k: int, name: str) -> set:
     return {*(seen - right), *(right - seen)} if seen != right else set()
 
 
+def most_serious(flags: Sequence[str]) -> str:
+    """Return "wrong" if it is among some flags, or else "fault" if that is, or else ""."""
+    return next((flag for flag in ("wrong", "fault") if flag in flags), "")
+
+
 class Timeline:
     """The events of a schedule, and where the versions that run it go wrong.
 
     traces: one for each version.
     faults: whether to mark faults that no screen shows yet.
     letters: the letters of the states, if there is only one version (see `states`).
+    names: what to call the versions, if not by the names of their traces.
     """
 
-    def __init__(self, traces: Sequence[Trace], faults: bool = True, letters: Sequence[dict[str, str]] = ()):
+    def __init__(
+        self,
+        traces: Sequence[Trace],
+        faults: bool = True,
+        letters: Sequence[dict[str, str]] = (),
+        *,
+        names: Sequence[str] = (),
+    ):
+        self.names = names or [trace.name for trace in traces]
         self.traces, self.faults, self.letters = traces, faults, letters
         self.schedule, self.family = traces[0].schedule, traces[0].family
         self.lanes: dict[str, dict[str, Any]] = {
@@ -75,6 +89,7 @@ class Timeline:
         )
         rows = [lane["row"] for lane in (source, at) if lane]  # of a merge: from its source to its destination
         missed = [lane for name, lane in self.lanes.items() if (k, name) in self.lost]
+        marks = list(self.marks(k, at))
         return {
             "event": self.title(k) if k else "Start",
             "does": self.short(k) if k else ("", ""),
@@ -87,24 +102,46 @@ class Timeline:
             "late": bool(k) and self.family.is_late(self.schedule[k - 1]),
             "lost": sorted({"down" if lane["row"] > rows[0] else "up" for lane in missed}),  # ways of this step's delta
             "missed_by": series([lane["name"] for lane in missed]) if missed else "",
-            "marks": list(self.marks(k, at)),
+            "marks": marks,
+            "whose": self.whose(marks),
+            "leaves": bool(k) and "leaver" in self.family.roles(self.schedule[k - 1]),
         }
 
     def marks(self, k: int, at: dict | None) -> Iterator[dict[str, Any]]:
         """Yield the marks on the lanes at event k: the event itself, a flag, and the letter of a new state."""
         for name, lane in self.lanes.items():
-            flag, letter = self.flag(k, name, lane is at), ""
+            flags = self.flags(k, name, lane is at)
+            flag, letter = most_serious(flags), ""
             if self.letters and (lane is at or not k or self.letters[k][name] != self.letters[k - 1][name]):
                 letter = self.letters[k][name]
             if flag or letter or lane is at:
-                yield {"lane": lane, "flag": flag, "letter": letter}
+                yield {"lane": lane, "flag": flag, "flags": flags, "letter": letter}
 
     def flag(self, k: int, name: str, here: bool) -> str:
         """Return "wrong" if event k makes a screen wrong, "fault" for a fault that no screen shows yet, else ""."""
-        turned = any(mistakes(trace, k, name) - (mistakes(trace, k - 1, name) if k else set()) for trace in self.traces)
-        faulty = [trace for trace in self.traces if trace.violations[k] or k in trace.unsafe]
-        hidden = here and self.faults and any(not trace.wrong(k) for trace in faulty)
-        return "wrong" if turned else "fault" if hidden else ""
+        return most_serious(self.flags(k, name, here))
+
+    def flags(self, k: int, name: str, here: bool) -> list[str]:
+        """Return the flag of each version on its own."""
+        flags = []
+        for trace in self.traces:
+            earlier = mistakes(trace, k - 1, name) if k else set()
+            faulty = trace.violations[k] or k in trace.unsafe
+            if mistakes(trace, k, name) - earlier:
+                flags.append("wrong")
+            elif here and self.faults and faulty and not trace.wrong(k):
+                flags.append("fault")
+            else:
+                flags.append("")
+        return flags
+
+    def whose(self, marks: list[dict[str, Any]]) -> list[tuple[str, str]]:
+        """Return whose the flags of a column are, as (flag, name of a version). One version needs no name."""
+        if len(self.traces) == 1:
+            return []
+        by_version = zip(*(mark["flags"] for mark in marks))
+        flags = map(most_serious, by_version)
+        return [(flag, name) for flag, name in zip(flags, self.names) if flag]
 
     def short(self, k: int) -> tuple[str, str]:
         """Return the short form of event k: (sign, text). The text has the timestamp if there is room."""

@@ -73,6 +73,8 @@ def signs_of(step: dict[str, Any]) -> Iterator[tuple[str, list[tuple]]]:
             signs.append((does, "white", dark(lane["colour"]), "white", "round,pad=0.35,rounding_size=0.8"))
         if flag:
             sign = "✗" if flag == "wrong" else "\u2009!\u2009"
+            if hidden := [name for kind, name in step["whose"] if kind == "fault" == flag]:  # boxes say whose ✗ is
+                sign += isolate(", ".join(hidden))
             signs.append((sign, "white", WRONG, "white", "round,pad=0.15,rounding_size=0.2"))
         if letter := mark["letter"]:
             signs.append((letter, "black", "white", lane["colour"], "circle,pad=0.2"))

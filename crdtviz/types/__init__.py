@@ -1,7 +1,8 @@
 """The models: one file for each data type, with its events, its invariant, and three versions of its rule.
 
 `replica` is the contract that each of these classes follows, `family` describes a data type to the rest of the package,
-`roles` says which arguments its events can have, and `purging` when it may forget a tombstone.
+`roles` says which arguments its events can have, `purging` when it may forget a tombstone, and `notation` how pictures
+write its states.
 """
 
 from collections import ChainMap

@@ -1,7 +1,11 @@
 """Last-writer-wins map: a last-writer-wins register for each key (after Shapiro et al. 2011, INRIA RR-7506)."""
 
+from collections.abc import Iterator, Sequence
+
 from ..schedules.events import grammar
-from .family import Family, previous
+from .family import Family
+from .notation import Notation, Row, detail, item, picture_of
+from .replica import World
 
 NOTHING = -1, "", 0, ""  # the entry of a key that was never written
 
@@ -130,19 +134,19 @@ def tie(element, won, lost, replica):
     return f"{both}, and {'the larger name wins a tie' if by_name else 'the one that replaced another wins'}"
 
 
-def latest(worlds, me):
-    """Yield what `me` stores: the latest write of each key, and when and where it was made."""
-    before, now, boxes = previous(worlds)[me].entries, worlds[-1][me].entries, []
-    for element, entry in now.items():
-        time, writer, number, value = entry
-        made = f"time {time}, {writer}"
+def rows(world: World, me: str) -> Iterator[Row]:
+    """Yield a row for the latest write of each key, with when and where it was made."""
+    for element, (time, writer, number, value) in world[me].entries.items():
+        written = item(f"{element}: {value}") if value else item(element, removed=True)
+        row = [written, detail(f"t={time}"), detail(f"by {writer}")]
         if number > 1:
-            made += f", write {number}"
-        if value:
-            boxes.append((f"{element}: {value}", "yes" if before.get(element) != entry else "", f"({made})"))
-        else:
-            boxes.append((element, "off", f"(removed: {made})"))
-    yield "", boxes
+            row.append(detail(f"write {number}"))
+        yield row
+
+
+def latest(worlds: Sequence[World], me: str) -> Iterator[tuple[str, Row]]:
+    """Yield what `me` stores."""
+    return picture_of(rows, worlds, me)
 
 
 def stores(replica):
@@ -164,5 +168,5 @@ FAMILY = Family(
     picture=latest,
     names=lambda item: tuple(str(item).split(": ", 1)),
     promises={"larger-value": MapLargerValue, "larger-name": MapLargerName},  # on a tie
-    stores=stores,
+    stores=Notation(stores, rows, "t=1: written at time 1."),
 )

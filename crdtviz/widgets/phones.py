@@ -61,7 +61,7 @@ class Phones(w.Box):
         self.between = w.HTML().add_class("between")  # what the last event sent from phone to phone
         style = css("page", "touch")
         for k, colour in enumerate(REPLICAS, 1):
-            style += f".touch .column:nth-child(6n + {k}){{--c:{colour}}}"
+            style += f".touch .column:nth-child({k}){{--c:{colour}}}"
         sheet = w.HTML(f"<style>{style}</style>", layout={"display": "none"})
         super().__init__([sheet, w.HBox([*self.phones.values()]).add_class("row"), self.between])
         self.add_class("arena").add_class(f"for-{min(len(names), 4)}")

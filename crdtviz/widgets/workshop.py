@@ -7,7 +7,7 @@ from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager, suppress
 from inspect import signature
 from time import monotonic
-from typing import Any
+from typing import Any, Literal
 
 import ipywidgets as w
 from markupsafe import Markup
@@ -244,7 +244,8 @@ class Workshop:
         beside = [] if family.telling else ["fixed"]
         name = "yours" if family.knows(version) else version.__name__
         versions = {name: version} | {other: other for other in beside}
-        player = Player(self.family, found.schedule, found.replicas, versions, end=True, graph="offered")
+        code: Literal["calls", False] = "calls" if family.knows(version) else False  # no source: one is the solution
+        player = Player(self.family, found.schedule, found.replicas, versions, end=True, graph="offered", code=code)
         self.page, self.words = player.html(), player.words()
         if any(family.roles(event).get("timestamp") == 0 for event in found.schedule):
             self.said.append("(A phone whose clock was never set says time 0.)")

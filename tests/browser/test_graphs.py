@@ -4,23 +4,38 @@ import pytest
 from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import expect
 
-from crdtviz import Player
+from crdtviz import Player, Quiz, Workshop
 from crdtviz.pictures.graphs.model import StateGraph
+from crdtviz.pictures.player.pages import css
 from tests import says
 from tests.browser.lab import step_through
-from tests.browser.test_player import MOST, THEMES, document, shown
+from tests.browser.test_player import THEMES, document, shown
 from tests.notebooks.test_graphs import player_of
 from tests.notebooks.test_lessons import LESSONS
 
 each_lesson = pytest.mark.parametrize("path", LESSONS, ids=lambda path: path.stem)
-# For each graph, the number of the box in which each token is seen.
+MOST = 645  # pixels: all that JupyterLab leaves of a screen of 768
+# For each graph, the number of the box that is nearest to each token.
 PLACES = """all => all.map(svg => {
   const boxes = [...svg.querySelectorAll('.state')].map(box => box.getBoundingClientRect());
   return Object.fromEntries([...svg.querySelectorAll('.replica')].map(token => {
     const {left, right, top, bottom} = token.getBoundingClientRect();
-    const inside = box => box.left <= left && right <= box.right && box.top <= top && bottom <= box.bottom;
-    return [token.textContent.split(' ')[0], boxes.findIndex(inside)];
+    const gaps = boxes.map(box => Math.hypot(
+      Math.max(box.left - right, left - box.right, 0), Math.max(box.top - bottom, top - box.bottom, 0)
+    ));
+    return [token.textContent.split(' ')[0], gaps.indexOf(Math.min(...gaps))];
   }));
+})"""
+# The size on the screen of the smallest text that can be seen.
+SMALLEST = """player => Math.min(...[...player.querySelectorAll('*')]
+  .filter(part => [...part.childNodes].some(node => node.nodeType == Node.TEXT_NODE && node.data.trim()))
+  .filter(part => part.checkVisibility({visibilityProperty: true}))
+  .map(part => parseFloat(getComputedStyle(part).fontSize) * (part.getScreenCTM?.().d ?? 1))
+)"""
+# How everything in a player looks.
+LOOKS = """player => [...player.querySelectorAll('*')].map(part => {
+  const {width, height} = part.getBoundingClientRect(), style = getComputedStyle(part);
+  return [part.className, width, height, style.color, style.background, style.padding, style.fontSize].join();
 })"""
 
 
@@ -31,9 +46,9 @@ def plain(chromium):
 
 
 @each_lesson
-def test_a_lesson_steps_through_three_versions_as_timeline_and_graph_without_unfolding(tab, path):
+def test_a_lesson_steps_through_code_result_and_graph_of_three_versions_without_unfolding(tab, path):
     tab.switch(path.stem, width=1366, height=768, kernel=False)
-    player = tab.notebook.locator(".crdtviz:has([role=switch])")
+    player = tab.notebook.locator(".crdtviz:has(.listing)")
     graphs, steps = [StateGraph(trace) for trace in player_of(path).traces], player.locator("[name=step]")
     player.scroll_into_view_if_needed()
     assert steps.count() == len(graphs[0].places)
@@ -42,20 +57,89 @@ def test_a_lesson_steps_through_three_versions_as_timeline_and_graph_without_unf
         assert height <= MOST
     assert player.locator(".version:visible").all_inner_texts() == ["broken", "attempt", "fixed"]
     assert player.locator(".lane:visible").count() == len(graphs[0].trace.replicas)
+    assert player.evaluate(SMALLEST) >= 12
     tab.raw.keyboard.press("Shift+Tab")
-    tab.raw.keyboard.press("Space")
-    expect(player.locator(".which:visible")).to_have_text(["broken", "attempt", "fixed"])
+    tab.raw.keyboard.press("ArrowLeft")
+    expect(player.locator(".phones:visible")).to_have_count(3)
     assert steps.last.is_checked() and not player.locator(".say svg:visible").count()
+    assert player.locator(".listing:visible").count() == 3 and player.locator(".at-fault:visible").count() == 2
     assert player.bounding_box()["height"] <= MOST
 
 
 @each_lesson
-def test_on_a_phone_the_graphs_are_whole(plain, path):
+@pytest.mark.parametrize("view", ["Merge graph", "Phones"])
+def test_next_to_the_list_of_files_the_columns_are_side_by_side_and_fit(plain, path, view):
+    plain.set_content(document([player_of(path)], 914))  # what JupyterLab leaves of 1366
+    plain.get_by_label(view, exact=True).check()
+    plain.locator("[name=step]").last.check(force=True)
+    player = plain.locator(".crdtviz")
+    assert player.bounding_box()["height"] <= MOST and player.evaluate(SMALLEST) >= 12
+    code, below = (player.locator(parts).all() for parts in (".listing:visible", ":is(.plot, .world):visible"))
+    assert len({part.bounding_box()["y"] for part in below}) == 1
+    for listing, part in zip(code, below, strict=True):
+        assert abs(listing.bounding_box()["x"] - part.bounding_box()["x"]) < 10
+
+
+@each_lesson
+def test_the_graphs_stay_where_they_are_from_step_to_step(plain, path):
+    plain.set_content(document([player_of(path)], 914))
+    plot = plain.locator(".plot:visible").first
+    assert len({plot.bounding_box()["y"] for _ in step_through(plain.locator(".crdtviz"))}) == 1
+
+
+@each_lesson
+@pytest.mark.parametrize("view", ["Merge graph", "Phones"])
+def test_on_a_phone_each_version_follows_its_code_and_is_whole(plain, path, view):
     plain.set_viewport_size({"width": 390, "height": 700})
     plain.set_content(document([player_of(path)], 254))  # what JupyterLab leaves
+    plain.get_by_label(view, exact=True).check()
     plain.locator("[name=step]").last.check(force=True)
     assert plain.evaluate("document.documentElement.scrollWidth") <= 390
-    assert plain.locator(".plot:visible").evaluate_all("all => all.map(e => e.scrollWidth - e.clientWidth)") == [0] * 3
+    code, below = (plain.locator(parts).all() for parts in (".listing:visible", ":is(.plot, .world):visible"))
+    tops = [part.bounding_box()["y"] for pair in zip(code, below, strict=True) for part in pair]
+    assert tops == sorted(set(tops))
+    assert [part.evaluate("part => part.scrollWidth - part.clientWidth") for part in below] == [0] * 3
+    assert plain.locator(".crdtviz").evaluate(SMALLEST) >= 12
+
+
+def test_a_click_on_the_chosen_view_keeps_it(plain):
+    plain.set_content(document([Player("or_set", "add a x", ["a"], "fixed", graph=True)]))
+    for view, graphs in (("Merge graph", 1), ("Phones", 0), ("Phones", 0), ("Merge graph", 1)):
+        plain.get_by_label(view, exact=True).click()
+        assert plain.locator(".plot:visible").count() == graphs
+
+
+@pytest.mark.parametrize("width", [254, 914])
+@pytest.mark.parametrize("view", ["Merge graph", "Phones"])
+def test_the_style_sheets_of_later_cells_do_not_change_a_player(plain, width, view):
+    """They once made phones 35 pixels wide, and filled in the steps that are still to come."""
+    workshop = Workshop("tombstone_gc", lambda self, devices, reporters, departed: devices & reporters)
+    later = Player("or_set", "add a x", ["a"]).html() + Quiz("later-time").html()
+    later += f"<style>{css('page', 'touch')}</style>"
+    for page in (workshop.page, player_of(LESSONS[3]).html(), Player(ask="who-sees-milk", graph=True).html()):
+        looks = []
+        for following in ("", later):
+            plain.set_content(f'<!DOCTYPE html><body style="width:{width}px">{page}{following}')
+            plain.get_by_label(view, exact=True).check()
+            plain.locator("[name=step]").nth(1).check(force=True)
+            looks.append(plain.locator(".crdtviz").first.evaluate(LOOKS))
+        assert {*looks[0]} ^ {*looks[1]} == set()
+
+
+@pytest.mark.parametrize("replicas", [2, 3, 4, 8])
+def test_on_a_narrow_page_a_phone_has_room_for_a_word(plain, replicas):
+    names = ["door", "laptop", *"cdefgh"][:replicas]
+    plain.set_content(document([Player("or_set", "add door x\ndoor -> laptop", names, end=True)], 254))
+    phones = [phone.bounding_box() for phone in plain.locator(".phone:visible").all()]
+    assert len(phones) == replicas and all(phone["width"] >= 65 for phone in phones)
+
+
+def test_the_timeline_says_whose_its_marks_are(plain):
+    plain.set_content(document([player_of(LESSONS[4])], 914))
+    plain.locator("[name=step]").last.check(force=True)
+    assert shown(plain, ".whose span") == ["! broken", "✗ broken", "! attempt"]
+    plain.locator("[name=step]").nth(3).check(force=True)
+    assert shown(plain, ".whose span") == []
 
 
 def test_a_token_moves_from_its_old_box_to_its_new_one(plain):
@@ -80,8 +164,8 @@ def test_on_a_projector_the_graphs_fit_side_by_side(chromium, tmp_path):
 
 
 def test_a_question_covers_the_graph(plain):
-    plain.set_content(document([Player(ask="who-sees-milk", graph=True)]))
-    assert shown(plain, ".plot, .caption span") == []
+    plain.set_content(document([Player(ask="who-sees-milk", graph=True, code=True)]))
+    assert shown(plain, ".plot, .caption span, .calls p") == []
     plain.get_by_text("nobody", exact=True).click()
     plain.get_by_text("Show answer").click()
     assert plain.locator(".say svg:visible").count() == 1
@@ -93,8 +177,8 @@ def test_a_screen_reader_hears_the_moves_and_the_fault(chromium, theme):
         page = profile.new_page()
         page.set_content(f'<html lang="en"><main style="{THEMES[theme]}">{document([player_of(LESSONS[2])])}')
         page.get_by_role("radio", name="5 pia writes Garden").check(force=True)
-        assert page.get_by_role("switch", name="Merge graph", exact=True).is_checked()
+        assert page.get_by_role("radio", name="Merge graph", exact=True).is_checked()
         heard = page.get_by_role("status").aria_snapshot()
-        assert says(heard, "broken … Step 5 … img … pia … sideways … Garden … fixed … img … pia … up")
+        assert says(heard, "seen() … broken … img … pia … sideways … Garden … Step 5 … fixed … img … pia … up")
         found = Axe().run(page, context=".crdtviz").response["violations"]
         assert [one for one in found if one["impact"] in ("serious", "critical")] == []

@@ -145,9 +145,8 @@ def test_a_later_write_that_gets_lost_violates_the_invariant():
 def test_what_a_replica_stores_says_when_and_where_it_was_written():
     schedule = "set ana title b 1\nset ana note a 2\nset ana note c 2\nrem ana title 3"
     trace = Trace("lww_map", "fixed", schedule, NAMES)
-    stored = [storage(trace, k)[0][0][1] for k in range(5)]
-    assert stored[:2] == [[], [("title: b", "yes", "(time 1, ana)")]]
-    assert stored[2] == [("note: a", "yes", "(time 2, ana)"), ("title: b", "", "(time 1, ana)")]
-    assert stored[3][0] == ("note: c", "yes", "(time 2, ana, write 2)")
-    assert stored[4] == [("note: c", "", "(time 2, ana, write 2)"), ("title", "off", "(removed: time 3, ana)")]
+    stored = [[[box.text for box in boxes] for _, boxes in storage(trace, k)[0]] for k in range(5)]
+    title = ["title: b", "t=1", "by ana"]
+    assert stored[:3] == [[], [title], [["note: a", "t=2", "by ana"], title]]
+    assert stored[4] == [["note: c", "t=2", "by ana", "write 2"], ["title", "t=3", "by ana"]]
     assert [*trace.worlds[3]["ana"].entries] == ["note", "title"]

@@ -182,47 +182,44 @@ def test_other_promises_show_things_in_order_and_once(promise, schedule):
 
 
 def stored(family, version, schedule, name, k):
-    """What a replica stores after k events: for each row its first word, and its boxes with their states."""
-    trace = Trace(family, version, schedule, ["a", "b"])
-    rows = storage(trace, k)["ab".index(name)]
-    return [(label.split()[0], {text: state for text, state, _ in boxes}) for label, boxes in rows]
+    """What a replica stores after k events, as rows (label, boxes)."""
+    return storage(Trace(family, version, schedule, ["a", "b"]), k)["ab".index(name)]
+
+
+def marked(state, *run):
+    """The texts of the boxes that have a state."""
+    return [box.text for _, boxes in stored(*run) for box in boxes if box.has(state)]
+
+
+def acknowledged(*run):
+    """The state of each device in the rows about removals."""
+    return [{text: state for text, state, _ in boxes} for label, boxes in stored(*run) if label]
 
 
 def test_the_times_that_an_event_changes_are_marked():
     run = "lww_element_set", "fixed", "add a x 1\nadd a y 2\nmerge a b\nrem b x 3"
-    nothing = {"nothing": "off"}
-    assert stored(*run, "a", 1) == [("added", {"x": "yes"}), ("removed", nothing)]
-    assert stored(*run, "a", 2) == [("added", {"x": "", "y": "yes"}), ("removed", nothing)]
-    assert stored(*run, "b", 3) == [("added", {"x": "yes", "y": "yes"}), ("removed", nothing)]
-    assert stored(*run, "b", 4) == [("added", {"x": "", "y": ""}), ("removed", {"x": "yes"})]
+    assert [marked("new", *run, "a", k) for k in (1, 2, 3)] == [["x", "t=1"], ["y", "t=2"], []]
+    assert [marked("new", *run, "b", k) for k in (3, 4)] == [["x", "t=1", "y", "t=2"], ["x", "rem t=3"]]
 
 
 def test_who_has_confirmed_a_removal_is_stored_where_it_can_be_purged():
     run = "tombstone_gc", "fixed", "add a x\nmerge a b\nrem a x\nmerge a b\nack b a\npurge a\npurge b"
-    assert [stored(*run, "a", k) for k in (2, 3, 4, 5, 6, 7)] == [
-        [],
-        [("knows", {"b": "no"})],
-        [("knows", {"b": "no"})],
-        [("knows", {"b": "yes"})],
-        [("forgets", {"b": "yes"})],
-        [],
-    ]
-    assert [stored(*run, "b", k) for k in (2, 3, 4, 7)] == [[], [("does", {})], [("knows", {})], [("knows", {})]]
+    no, yes, off = ([{"b": state}] for state in ("no", "yes", "off"))
+    assert [acknowledged(*run, "a", k) for k in (2, 3, 4, 5, 6, 7)] == [[], no, no, yes, yes, []]
+    assert [acknowledged(*run, "b", k) for k in (2, 3, 4, 7)] == [[], [], [], []]
+    assert [marked("no", *run, "b", k) for k in (2, 3, 4)] == [[], ["x"], []]
     heard = "tombstone_gc", "fixed", "add a x\nmerge a b\nrem a x\nmerge a b\nack a b\ndepart a\npurge b"
-    assert [stored(*heard, "b", k) for k in (5, 7)] == [[("knows", {"a": "yes"})], [("forgets", {"a": "off"})]]
+    assert [acknowledged(*heard, "b", k) for k in (5, 7)] == [[{"a": "yes"}], [{"a": "off"}]]
     alone = "tombstone_gc", "fixed", "add a x\nrem a x\nmerge a b\ndepart a\npurge b"
-    assert stored(*alone, "b", 5) == [("forgets", {"a": "off"})]
+    assert acknowledged(*alone, "b", 5) == [{"a": "off"}]
     lost = "tombstone_gc", "broken", "add a x\nmerge a b\nrem a x\npurge a\nmerge b a"
-    assert [stored(*lost, "a", k) for k in (3, 4, 5)] == [
-        [("knows", {"b": "off"})],
-        [("forgets", {"b": "off"})],
-        [("does", {})],
-    ]
+    assert [acknowledged(*lost, "a", k) for k in (3, 4, 5)] == [off, off, []]
+    assert marked("no", *lost, "a", 5) == ["x"]
 
 
 def test_a_shared_number_is_marked_only_where_it_arrived():
     run = "causal_context", "attempt", "add a x\nadd a y"
-    assert (stored(*run, "a", 2), stored(*run, "b", 2)) == ([("its", {"x, y": "bad"})], [])
+    assert marked("bad", *run, "a", 2) and stored(*run, "b", 2) == []
 
 
 def test_the_attempt_counts_its_own_writes():

@@ -1,7 +1,7 @@
 // The answers to a lesson's questions are still there after a reload.
 import { HERE, notebook, pause } from "./lesson.js";
 
-const ANSWERS = "input:not([name=step])"; // all but the steps of a player
+const ANSWERS = "input:not([name=step], [name=view])"; // all but the steps and the views of a player
 const KEY = `answers ${HERE}`;
 
 // The inputs have no names of their own: each is known by its cell, and its place there.

@@ -2,23 +2,22 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from typing import NamedTuple
 
 from ...base.words import series
 from ...runs.trace import Trace
 from ...runs.verdicts import expected, items, verdict, violated
 from ...schedules.writing import sentence
+from ...types.notation import Notation, initials
 from ...types.roles import gone
 from ..messages import is_merge, source_step
 from .model import Move, StateGraph
 
-LEGEND = (
-    "Each box is a state, above the states it includes. Bold text: its screen. Dotted: the other input of a merge. "
-    "!\xa0marks a fault, ✗\xa0a wrong screen."
-)
-LABELS = {"merge": "{1} merges {0}", "reset": "{0} is reset"}  # where the sentence of an event is too long
-NOTICES = {"observe": "{0} reports", "depart": "{0} leaves"}  # events that are not about the state
-REMARKS = {"same": "no\xa0change", "down": "goes\xa0down", "sideways": "sideways", "equivalent": "nothing\xa0new"}
+LEGEND = "Each box is a state, above the states it includes. Dotted: the other input of a merge."
+MARKS = "Struck through: removed. !\xa0marks the fault, ✗\xa0a wrong screen."
+ACTIONS = {"merge": "merges {0}", "reset": "is reset"}  # where the sentence of an event is too long
+REMARKS = {"same": "no change", "sideways": "goes sideways", "equivalent": "nothing new"}
 
 
 class Caption(NamedTuple):
@@ -35,31 +34,58 @@ class Caption(NamedTuple):
     fault: str = ""
 
 
-def label(graph: StateGraph, move: Move) -> str:
-    """Return the label of a move: its step, who does what, and its direction unless that is up."""
-    trace = graph.trace
+def legend(graphs: Sequence[StateGraph], explain: bool = True) -> str:
+    """Return the legend of some graphs. Without `explain`, they show neither stored data nor faults."""
+    if not explain:
+        return LEGEND
+    trace = graphs[0].trace
+    notation = trace.family.stores
+    if not isinstance(notation, Notation) or not any(graph.exact for graph in graphs):
+        return f"{LEGEND} {MARKS}"
+    name = trace.replicas[0]
+    key = notation.legend.format(name=name, initial=initials(trace.worlds[0])[name])
+    return f"{LEGEND} {key} {MARKS}"
+
+
+def action(trace: Trace, move: Move) -> str:
+    """Say in a few words what the replica of a move does."""
     event = trace.schedule[move.step - 1]
     kind, (_, at) = event[0], trace.family.parties(event)
-    direction = graph.direction(move.start, move.end)
     if move.replica != at:
-        does = f"{at}'s {kind} changes {move.replica}"
-    elif kind == "ack":
-        return f"{move.step} {event[1]} acknowledges {graph.received(move.step, event[1])}"
-    elif kind in NOTICES:
-        return f"{move.step} {NOTICES[kind].format(*event[1:])}"
-    elif kind in LABELS:
-        does = LABELS[kind].format(*event[1:])
-    elif trace.family.is_late(event):
-        does = f"{at} merges {event[1]} from step\xa0{event[3]}"
-    elif kind == "delta":
+        return f"moves {move.replica}"
+    if kind in ACTIONS:
+        return ACTIONS[kind].format(*event[1:])
+    if trace.family.is_late(event):
+        return f"merges {event[1]} from step\xa0{event[3]}"
+    if kind == "delta":
         made = trace.schedule[trace.update_steps[event[1], event[3]] - 1]
-        change = f"removal of {made[2]}" if made[0] == "rem" else " ".join(map(str, made[2:]))
-        does = f"{at} receives only {change or made[0]}"
-    else:
-        does = sentence(tuple(part for part in event if not isinstance(part, int)))  # the box has the time
-    if direction == "up" or not graph.exact:
-        return f"{move.step} {does}"
-    return f"{move.step} {does} ({REMARKS[direction]})"
+        change = " ".join(map(str, made[2:])) or made[0]
+        return f"gets only removal of {change}" if made[0] == "rem" else f"gets only {change}"
+    untimed = tuple(part for part in event if not isinstance(part, int))  # the box has the time
+    return sentence(untimed).removeprefix(f"{at} ")
+
+
+def remark(graph: StateGraph, move: Move) -> str:
+    """Say in a few words what is unusual about a move, or return ""."""
+    if not graph.exact:
+        return ""
+    direction = graph.direction(move.start, move.end)
+    if direction in REMARKS:
+        return REMARKS[direction]
+    source, _ = graph.trace.family.parties(graph.trace.schedule[move.step - 1])
+    first = graph.states[move.end].step
+    if direction == "up" and not source and first < move.step:
+        return f"same box as step\xa0{first}"
+    return ""
+
+
+def evidence(graph: StateGraph, k: int) -> list[str]:
+    """Return lines on what step k depended on besides the state, if the data type has any."""
+    trace = graph.trace
+    notation = trace.family.stores
+    if graph.exact and isinstance(notation, Notation) and notation.evidence:
+        return notation.evidence(trace.schedule[k - 1], trace.worlds[k - 1], trace.worlds[k])
+    return []
 
 
 def shape(graph: StateGraph, k: int) -> str:
@@ -111,30 +137,39 @@ def corrections(trace: Trace, k: int) -> str:
     return "; ".join(f"{series(names)} should show {right}" for right, names in alike.items()) + "."
 
 
-def captions(graph: StateGraph, faults: bool = True) -> list[Caption]:
-    """Return the caption after 0, 1, … steps. Without `faults`, no step is blamed.
+def root_faults(trace: Trace) -> list[tuple[int, str]]:
+    """Return the step at fault after 0, 1, … steps, with its cause; or (0, "") while there is none.
 
-    The step at fault is the first cause of a wrong screen. If no screen is wrong, it is the latest new violation,
-    of the invariant or of what the fixed version assumes about the network.
+    It is the first cause of a wrong screen. If no screen is wrong, it is the first violation, of the invariant or of
+    what the fixed version assumes about the network.
     """
-    trace, found = graph.trace, []
-    first: dict[str, int] = {}  # the step at which each violation first occurred
+    found = []
+    first_violation = 0, ""
     for k in range(len(trace) + 1):
-        if trace.violations[k]:
-            first.setdefault(violated(trace, k), k)
-        elif k in trace.unsafe:
-            first.setdefault(trace.unsafe[k], k)
+        cause = violated(trace, k) or trace.unsafe.get(k)
+        if cause and not first_violation[0]:
+            first_violation = k, cause
         if trace.wrong(k):
-            result, causes = corrections(trace, k), [*trace.why(k).items()] or first_symptom(trace, k)
+            causes = [*trace.why(k).items()] or first_symptom(trace, k)
+            found.append(causes[0] if causes else (0, ""))
         else:
-            result, causes = right_screens(graph, k), [(step, text) for text, step in reversed(first.items())]
-        caption = Caption(verdict(trace, k, faults).status, result)
-        if faults and causes:
-            step, text = causes[0]
-            if not trace.wrong(k):
-                caption = caption._replace(result="No screen is wrong.")
-            caption = caption._replace(step=step, fault=fault(graph, step, text))
-        found.append(caption)
+            found.append(first_violation)
+    return found
+
+
+def captions(graph: StateGraph, faults: bool = True) -> list[Caption]:
+    """Return the caption after 0, 1, … steps. Without `faults`, no step is blamed."""
+    trace, found = graph.trace, []
+    blamed = root_faults(trace) if faults else [(0, "")] * len(graph.places)
+    for k, (step, cause) in enumerate(blamed):
+        if trace.wrong(k):
+            result = corrections(trace, k)
+        elif step:
+            result = "No screen is wrong."
+        else:
+            result = right_screens(graph, k)
+        explanation = fault(graph, step, cause) if step else ""
+        found.append(Caption(verdict(trace, k, faults).status, result, step, explanation))
     return found
 
 

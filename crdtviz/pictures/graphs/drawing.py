@@ -2,27 +2,37 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
+from itertools import chain
 from typing import NamedTuple
 
-from ...base.words import printable, shown
 from ...types.roles import gone
 from ..colours import replica_colours
-from .captions import captions, label
-from .layout import Layout, Route
-from .model import Move, StateGraph
-from .shapes import LEADING, Arrow, Rect, Shape, Size, Text, text_width, wrap
+from .boxes import Content, FrozenRows
+from .column import Column, Link, Track
+from .grid import Grid
+from .layout import DOT, GAP, Box
+from .model import StateGraph
+from .shapes import LEADING, Arrow, Point, Rect, Shape, Text, shifted, shortened, text_width
+from .space import Bounds
 
 MOST_STATES, MOST_STEPS = 20, 30
-MOST_LINES = 12  # of what a box shows, and of what it stores
-BOX_TEXT, LABEL_TEXT, LEVEL_TEXT = 195, 190, 64  # widths at which text wraps; the last, between two boxes
-PAD = 5
-FAULT = "!\xa0\xa0"  # in front of the label of a step at fault, as on the timeline
-DEPARTED = "#777777"  # the colour of a replica that has left
+PAD = 4  # around the text of a box or a token
+HEADROOM = 8  # above the start and above a missed state, where labels are crowded
+
+
+class Positions(NamedTuple):
+    """Where things are in all versions: by place of the grid, and by track."""
+
+    frames: list[Rect]
+    token_rooms: list[Rect]
+    lines: dict[Track, tuple[Point, ...]]
+    numbers: dict[Track, Point]
+    bounds: Bounds
 
 
 class Token(NamedTuple):
-    """The marker of a replica, in the box of its state."""
+    """The marker of a replica, on the box of its state."""
 
     rect: Rect
     text: Text
@@ -41,137 +51,182 @@ def too_large(graphs: Sequence[StateGraph]) -> str:
 
 
 class Drawing:
-    """The picture of a merge graph, with its `captions` after each step.
+    """The picture of a column. It first says what room it needs. After `draw`, it has for each step:
 
-    explain: whether to mark the step at fault, and to show what is stored.
+    shapes: its arrows, their numbers and the frames of its boxes, to which `labels` adds words.
+    tokens: the marker of each replica.
     """
 
-    def __init__(self, graph: StateGraph, explain: bool = True):
-        self.graph, self.captions = graph, captions(graph, explain)
-        names = graph.trace.replicas
-        self.colours = replica_colours(names)
-        self.blamed: dict[int, int] = {}  # step at fault -> the step from which it is marked
-        for k, caption in enumerate(self.captions):
-            self.blamed.setdefault(caption.step, k)
-        self.edges: dict[tuple[int, int], list[Move]] = {}
-        for move in sorted(graph.moves + graph.inputs):
-            self.edges.setdefault((move.start, move.end), []).append(move)
-        self.labels = {move: self.label_lines(move) for move in graph.moves}
-        self.texts = [box_lines(state.shows, state.stores if explain else []) for state in graph.states]
-        self.names = [{name: self.token_text(k, name) for name in names} for k in range(len(graph.places))]
-        boxes = [(graph.rows[n], self.box_size(n), names.index(one.replica)) for n, one in enumerate(graph.states)]
-        arrows = [(*ends, self.label_size(moves), names.index(moves[0].replica)) for ends, moves in self.edges.items()]
-        self.layout = Layout(boxes, arrows)
-        self.width, self.height = round(self.layout.width), round(self.layout.height)
-        self.frames = [
-            Rect(box.x - box.width / 2, box.y - box.height / 2, box.width, box.height, "state")
-            for box in self.layout.boxes
-        ]
-        self.contents = [[*self.box_texts(number)] for number in range(len(graph.states))]
+    def __init__(self, column: Column, grid: Grid, content: Callable[[FrozenRows], Content]):
+        self.column, self.grid = column, grid
+        self.graph, self.captions = column.graph, column.captions
+        self.colours = replica_colours(self.graph.trace.replicas)
+        self.steps = range(len(self.captions))
+        self.links = [column.links(k, grid) for k in self.steps]
+        self.all_links = list(dict.fromkeys(chain(*self.links)))
+        self.places = [grid.place(self.graph, state) for state in range(len(self.graph.states))]
+        self.names = [self.names_by_place(k) for k in self.steps]
+        self.contents = {place: content(column.rows(state)) for state, place in enumerate(self.places)}
+        self.missed: dict[int, Content] = {}  # by place
+        self.marked: set[int] = set()  # those with a dashed frame inside their own, which needs more room
+        for fault in column.faults.values():
+            if fault.right:
+                place = grid.place(*fault.right)
+                self.missed[place] = content(column.missed_rows(fault.right))
+                if fault.missing_fields:
+                    self.marked.add(place)
+        self.dot = None if self.graph.states[0].shows else self.places[0]
+        self.shapes: list[list[Shape]] = []
+        self.tokens: list[dict[str, Token]] = []
 
-    def label_lines(self, move: Move) -> list[str]:
-        """Return the label of a move in lines."""
-        text, rows = label(self.graph, move), self.graph.rows
-        if move.step in self.blamed:
-            text = FAULT + text
-        if rows[move.end] < rows[move.start]:  # such an arrow needs room next to those that go up
-            return wrap(text, LABEL_TEXT * 0.6)
-        level = move.start != move.end and rows[move.start] == rows[move.end]
-        return wrap(text, LEVEL_TEXT if level else LABEL_TEXT)
+    def names_by_place(self, k: int) -> dict[int, dict[str, str]]:
+        """Return the replicas in each place after k steps, with the texts of their tokens."""
+        trace = self.graph.trace
+        wrong = trace.wrong(k)
+        names: dict[int, dict[str, str]] = {}
+        for name, state in self.graph.places[k].items():
+            text = shortened(name, 15)
+            if name in wrong:
+                text += " ✗"
+            elif gone(trace.worlds[k][name]):
+                text += " (gone)"
+            names.setdefault(self.places[state], {})[name] = text
+        return names
 
-    def label_size(self, moves: list[Move]) -> Size:
-        """Return the room for the labels of an arrow."""
-        labels = [self.labels[move] for move in moves if move in self.labels]
-        width = max((text_width(line) + 2 * PAD for lines in labels for line in lines), default=0)
-        return width, sum(len(lines) * LEADING + 2 for lines in labels)
+    def box(self, place: int) -> Box | None:
+        """Return the room that this version needs in a place, if it ever draws there."""
+        contents = [table[place] for table in (self.contents, self.missed) if place in table]
+        if not contents:
+            return None
+        row = self.grid.rows[place]
+        together = [list(names.get(place, {}).values()) for names in self.names]
+        if place == self.dot:
+            widest_half = max(tokens_width(half) for texts in together for half in halves(texts))
+            return Box(row, DOT, DOT, widest_half, rank=0, headroom=HEADROOM, is_dot=True)
+        pad = PAD + 2 if place in self.marked else PAD
+        width = max(content.width for content in contents) + 2 * pad
+        height = max(content.height for content in contents) + pad + 2
+        headroom = HEADROOM if place in self.missed else 0
+        return Box(row, width, height, max(map(tokens_width, together)), self.grid.rank(place), headroom)
 
-    def token_text(self, k: int, name: str) -> str:
-        """Return the text of a replica's token after k steps."""
-        text = printable(name if len(name) <= 14 else f"{name[:6]}…{name[-7:]}")
-        if name in self.graph.trace.wrong(k):
-            return f"{text} ✗"
-        return f"{text} (left)" if gone(self.graph.trace.worlds[k][name]) else text
+    def draw(self, positions: Positions) -> None:
+        """Find the shapes and the tokens after each step."""
+        self.positions = positions
+        self.tokens = [self.tokens_after(k) for k in self.steps]
+        self.inside = {place: self.centred(place, content) for place, content in self.contents.items()}
+        self.shapes = [[*self.arrows(k), *self.frames(k)] for k in self.steps]
 
-    def box_size(self, number: int) -> Size:
-        """Return the size of a box. Its first line has room for all tokens that are ever there together."""
-        tokens = max(
-            sum(token_width(names[name]) + 2 for name, place in places.items() if place == number)
-            for names, places in zip(self.names, self.graph.places)
-        )
-        widths = [text_width(line, bold) for line, bold in self.texts[number]]
-        return max(widths[0] + tokens + 1, *widths) + 2 * PAD, len(widths) * LEADING + 7
+    def picture(self, k: int) -> list[Shape]:
+        """Return all that is drawn after k steps except the tokens, from back to front."""
+        return [*self.shapes[k], *self.box_contents(k)]
 
-    def box_texts(self, number: int) -> Iterator[Text]:
-        """Yield the lines in a box."""
-        frame = self.frames[number]
-        for row, (line, bold) in enumerate(self.texts[number]):
-            top = frame.y + row * LEADING + (5 if row else 3)  # below the tokens
-            yield Text(frame.x + PAD, top, line, "bold" if bold else "")
+    def frame(self, state: int) -> Rect:
+        """Return the frame of a state."""
+        return self.positions.frames[self.places[state]]
 
-    def shapes(self, k: int, stepping: bool = False) -> Iterator[Shape]:
-        """Yield the graph after k steps, from back to front, without tokens. With `stepping`, step k stands out."""
-        for moves, route in zip(self.edges.values(), self.layout.routes):
-            if moves[0].step <= k:
-                yield from self.arrow(moves, route, k, stepping)
-        places = self.graph.places[k]
-        wrong = [places[name] for name in self.graph.trace.wrong(k)]
-        for number, (state, frame) in enumerate(zip(self.graph.states, self.frames)):
-            if state.step > k:
-                yield frame._replace(style="later")
-                continue
-            if number in places.values():
-                frame = frame._replace(style="state wrong" if number in wrong else "state held")
-            yield frame
-            yield from self.contents[number]
+    def token_rects(self, k: int) -> list[Rect]:
+        """Return the room that the tokens take after k steps."""
+        return [token.rect for token in self.tokens[k].values()]
 
-    def arrow(self, moves: list[Move], route: Route, k: int, stepping: bool) -> Iterator[Shape]:
-        """Yield an arrow after k steps, and a label for each step that has taken it. It is dotted until one has."""
-        taken = [move for move in moves if move.step <= k and move in self.labels]
-        faulty = [move for move in taken if self.blamed.get(move.step, k + 1) <= k]
-        colours = {self.colours[move.replica] for move in taken}
-        style = "fault" if faulty else ""
-        if not taken:
-            style = "dotted"
-        elif stepping and taken[-1].step == k:
-            style += " now"
-        yield Arrow(tuple(route.points), style, colours.pop() if len(colours) == 1 else "")
-        width, height = self.label_size(moves)[0], self.label_size(taken)[1]
-        x, y = route.label.x, route.label.y - height / 2
-        for move in taken:
-            lines, style = self.labels[move], "label now" if stepping and move.step == k else "label"
-            if move in faulty:
-                style = "label fault"
+    def everything(self) -> Iterator[Shape]:
+        """Yield the shapes and the tokens of all steps."""
+        for k in self.steps:
+            yield from self.shapes[k]
+            yield from self.token_rects(k)
+
+    def tokens_after(self, k: int) -> dict[str, Token]:
+        """Return the token of each replica after k steps: on top of its box, or on both sides of the dot."""
+        tokens = {}
+        for place, texts in self.names[k].items():
+            room, frame = self.positions.token_rooms[place], self.positions.frames[place]
+            left_half, _ = halves(list(texts.values()))
+            if place == self.dot:
+                x = frame.x - GAP - tokens_width(left_half)
             else:
-                lines = [lines[0].removeprefix(FAULT), *lines[1:]]
-            yield Rect(x - width / 2, y, width, len(lines) * LEADING + 1, style, self.colours[move.replica])
-            for line in lines:
-                yield Text(x - text_width(line) / 2, y, line, "light" if move in faulty else "")
-                y += LEADING
-            y += 2
+                x = room.x + (room.width - tokens_width(list(texts.values()))) / 2
+            for index, (name, text) in enumerate(texts.items()):
+                if place == self.dot and index == len(left_half):
+                    x = frame.x + DOT + GAP
+                tokens[name] = self.token(k, name, text, (x, room.y))
+                x += tokens_width([text])
+        return {name: tokens[name] for name in self.colours}
 
-    def tokens(self, k: int) -> dict[str, Token]:
-        """Return the token of each replica after k steps, in the top right corner of its box."""
-        tokens, edges = {}, [frame.x + frame.width - 1 for frame in self.frames]
-        for name, place in reversed(self.graph.places[k].items()):
-            text, y = self.names[k][name], self.frames[place].y + 3
-            edges[place] -= token_width(text) + 2
-            colour = DEPARTED if gone(self.graph.trace.worlds[k][name]) else self.colours[name]
-            rect = Rect(edges[place], y, token_width(text), LEADING + 1, "token", colour)
-            tokens[name] = Token(rect, Text(rect.x + PAD, y, text, "bold light"))
-        return tokens
+    def token(self, k: int, name: str, text: str, corner: Point) -> Token:
+        """Return the token of a replica. That of one which has left is only an outline."""
+        x, y = corner
+        rect = Rect(x + 1, y, tokens_width([text]) - 2, LEADING + 1, "token", self.colours[name], radius=7)
+        if gone(self.graph.trace.worlds[k][name]):
+            return Token(rect._replace(style="departed"), Text(rect.x + PAD, y, text, "bold quiet"))
+        return Token(rect, Text(rect.x + PAD, y, text, "bold light"))
+
+    def arrow(self, link: Link) -> Arrow:
+        """Return the arrow of a link."""
+        colour = self.colours[link.move.replica] if link.style in ("past", "now") else ""
+        return Arrow(self.positions.lines[link.track], link.style, colour)
+
+    def number(self, link: Link) -> Text:
+        """Return the step number of an arrow."""
+        x, y = self.positions.numbers[link.track]
+        return Text(x, y, str(link.move.step), "bold own", self.colours[link.move.replica])
+
+    def arrows(self, k: int) -> Iterator[Shape]:
+        """Yield the arrows after k steps, with the numbers of earlier steps."""
+        for link in self.links[k]:
+            yield self.arrow(link)
+            if link.style == "past":
+                yield self.number(link)
+
+    def reached(self, k: int) -> list[int]:
+        """Return the places of the states that have occurred in the first k steps."""
+        return [place for place, state in zip(self.places, self.graph.states) if state.step <= k]
+
+    def dashed_place(self, k: int) -> int | None:
+        """Return the place of the state that a replica missed, unless a replica has reached it after k steps."""
+        fault = self.column.fault(k)
+        if not fault or not fault.right:
+            return None
+        place = self.grid.place(*fault.right)
+        return None if place in self.reached(k) else place
+
+    def frames(self, k: int) -> Iterator[Rect]:
+        """Yield the frames of the boxes after k steps. Those in which a replica is stand out."""
+        for place in self.reached(k):
+            style = "state held" if place in self.names[k] else "state"
+            yield self.positions.frames[place]._replace(style=style)
+        if (dashed := self.dashed_place(k)) is not None:
+            yield self.positions.frames[dashed]._replace(style="missed")
+
+    def box_contents(self, k: int) -> Iterator[Shape]:
+        """Yield what is in the boxes after k steps, and a frame around the fields that the fault got wrong."""
+        for place in self.reached(k):
+            if place != self.dot:
+                yield from self.inside[place]
+        fault = self.column.fault(k)
+        if not fault or not fault.missed:
+            return
+        landing = self.places[fault.missed.end]
+        if landing != self.dot:
+            content = self.contents[landing]
+            yield from self.centred(landing, content, content.outlines(fault.wrong_fields, "wrong"))
+        if (dashed := self.dashed_place(k)) is not None:
+            content = self.missed[dashed]
+            yield from self.centred(dashed, content)
+            yield from self.centred(dashed, content, content.outlines(fault.missing_fields, "lacking"))
+
+    def centred(self, place: int, content: Content, shapes: Iterator[Rect] | None = None) -> list[Shape]:
+        """Return the shapes of a content, or other shapes that belong to it, in the middle of a box."""
+        frame = self.positions.frames[place]
+        dx = frame.x + (frame.width - content.width) / 2
+        dy = frame.y + (frame.height - content.height) / 2 + 0.5
+        return [shifted(shape, dx, dy) for shape in (content.shapes if shapes is None else shapes)]
 
 
-def token_width(text: str) -> int:
-    """Return the width of a token."""
-    return text_width(text, True) + 2 * PAD
+def tokens_width(texts: list[str]) -> int:
+    """Return the room for some tokens."""
+    return sum(text_width(text, True) + 2 * PAD + 2 for text in texts)
 
 
-def box_lines(shows: list, stores: list[str]) -> list[tuple[str, bool]]:
-    """Return the lines in the box of a state as (text, bold): what it shows, in bold, then what it stores."""
-    found = []
-    for texts, bold in (([shown(shows)], True), (stores, False)):
-        lines = [line for text in texts for line in wrap(text, BOX_TEXT)]
-        if len(lines) > MOST_LINES:
-            lines[MOST_LINES - 1 :] = [f"… and {len(lines) - MOST_LINES + 1} more lines"]
-        found += [(line, bold) for line in lines]
-    return found or [("", True)]
+def halves(texts: list[str]) -> tuple[list[str], list[str]]:
+    """Return the tokens on the left of the dot, and those on its right."""
+    middle = (len(texts) + 1) // 2
+    return texts[:middle], texts[middle:]

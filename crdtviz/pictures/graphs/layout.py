@@ -1,7 +1,7 @@
-"""Place boxes in given rows, and route labelled arrows between them (after Sugiyama, Tagawa and Toda, 1981).
+"""Place boxes in given rows, and route arrows between them (after Sugiyama, Tagawa and Toda, 1981).
 
-Between two rows of boxes there is a layer of labels. An arrow has a slot of its own in every layer that it passes, and
-moves across only in the empty space between layers. That is why nothing overlaps and no arrow crosses a box.
+An arrow has a slot of its own in every row that it passes, and moves across only in the empty space between rows. That
+is why no arrow crosses a box. The tokens of replicas have their room on the top edge of a box, between its arrows.
 """
 
 from __future__ import annotations
@@ -9,273 +9,409 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 from itertools import combinations, pairwise
-from math import fsum
+from math import fsum, inf
+from typing import NamedTuple
 
-from .shapes import Point, Size
+from .shapes import LEADING, Point, Rect
 
-GAP = 10  # between slots
-PORT = 12  # between the ends of arrows on one side of a box
-REACH = 16  # of a horizontal arrow, on each side of its label
-CHANNEL = 11  # the least space between layers
-ROOM = 350  # the width that a graph may use to get straighter arrows
-MARGIN = 3
+ROOM = 248  # the width that a graph may use to get straighter arrows; it fits on a phone
+GAP = 7  # the least space between slots
+PORT = 11  # between the ends of arrows on one side of a box
+REACH = 24  # the least length of a horizontal arrow
+CHANNEL = 17  # the least space between rows
+RISE = 12  # how far tokens reach above their box
+DOT = 10  # the size of the start
+
+Range = tuple[float, float]  # the least and the greatest x
+
+
+class Box(NamedTuple):
+    """What a place needs.
+
+    tokens: the width of its tokens.
+    rank: where it makes no other difference, a lower rank is further left.
+    headroom: more space above its row, for words.
+    is_dot: whether it is only a dot, with its tokens on both sides.
+    """
+
+    row: int
+    width: float
+    height: float
+    tokens: float
+    rank: float
+    headroom: float = 0
+    is_dot: bool = False
+
+
+class Edge(NamedTuple):
+    """An arrow between two boxes, by their numbers.
+
+    weight: how much it pulls them together.
+    versions: the versions that draw it. It can cross only their other arrows.
+    """
+
+    start: int
+    end: int
+    weight: float
+    versions: frozenset[int]
 
 
 @dataclass(eq=False)
 class Slot:
-    """The room for a box, a label or a passing arrow. (x, y) is its centre; y grows downwards, and layers upwards."""
+    """The room for a box or, without one, for a passing arrow. x is its centre; y grows downwards, and rows upwards."""
 
-    layer: int
-    width: float
-    height: float
-    rank: float = 0  # the first guess of its order from left to right
+    row: int
+    rank: float
+    box: Box | None = None
+    width: float = 0
+    margin: float = 0  # more room on its right, for a horizontal arrow
     x: float = 0
-    y: float = 0
-    gate: tuple[float, float] = (0, 0)  # the least and the greatest x at which its arrow may pass
-    neighbours: list[Slot] = field(default_factory=list)
+    tokens_x: float = 0
+    neighbours: list[tuple[Slot, Edge]] = field(default_factory=list)  # the next slots on its routes
+    pulls: list[tuple[Slot, float]] = field(default_factory=list)  # the boxes that it should be near, with weights
 
-    def facing(self, other: Slot) -> float:
-        """Return the y of the side that faces another slot."""
-        return self.y - self.height / 2 if other.layer > self.layer else self.y + self.height / 2
+
+@dataclass(eq=False)
+class End:
+    """An end of an arrow: its box, the next slot on its way, and its x. At the top of a row, it must be in `gate`."""
+
+    slot: Slot
+    toward: Slot
+    x: float = 0
+    gate: Range = (-inf, inf)
+
+    @property
+    def on_top(self) -> bool:
+        """Whether it is on the top edge of its box. An arrow within a row turns round above it."""
+        return self.toward.row >= self.slot.row
 
 
 @dataclass(eq=False)
 class Route:
-    """An arrow: its slots from the first box to the last, the slot of its label, and its line."""
+    """An arrow: its ends, and the slots between them."""
 
-    slots: list[Slot]
-    label: Slot
-    points: list[Point] = field(default_factory=list)
+    first: End
+    passed: list[Slot]
+    last: End
+    is_horizontal: bool = False
 
 
 class Layout:
-    """The positions of a graph: `boxes` and `routes`, in the order of the arguments, and its `width` and `height`.
+    """The `frames` of some boxes and the `lines` of some edges, in the order of the arguments."""
 
-    boxes: (row, size, rank) for each box. Where it makes no other difference, a lower rank is further left.
-    arrows: (number of the first box, of the last box, size of the label, rank) for each arrow.
-    """
-
-    def __init__(self, boxes: Sequence[tuple[int, Size, float]], arrows: Sequence[tuple[int, int, Size, float]]):
-        top = 2 * max(row for row, _, _ in boxes)
-        self.layers: list[list[Slot]] = [[] for _ in range(top + 2)]
-        self.boxes = [self.slot(2 * row, size, rank) for row, size, rank in boxes]
-        self.routes = [self.route(self.boxes[start], self.boxes[end], rank) for start, end, _, rank in arrows]
-        self.add_labels([size for _, _, size, _ in arrows])
+    def __init__(self, boxes: Sequence[Box], edges: Sequence[Edge]):
+        self.rows: list[list[Slot]] = [[] for _ in range(max(box.row for box in boxes) + 1)]
+        self.slots = [self.add(Slot(box.row, box.rank, box, box.width)) for box in boxes]
+        self.routes = [self.route(edge) for edge in edges]
         self.order()
-        self.move_loops_out()
         self.flatten()
-        self.layers = [layer for layer in self.layers if layer]
-        self.width, self.height = self.place_across(), self.place_down()
-        self.open_gates()
-        ports = self.ports()
+        self.ends: dict[tuple[Slot, bool], list[End]] = {}  # by box, and whether they are on top
         for route in self.routes:
-            route.points = line(route, ports[route, 0], ports[route, -1])
+            if not route.is_horizontal:
+                for end in (route.first, route.last):
+                    self.ends.setdefault((end.slot, end.on_top), []).append(end)
+        self.widen()
+        self.place_across()
+        self.tops, self.bottoms = self.place_down()
+        self.frames = [self.frame(slot) for slot in self.slots]
+        for slot in self.slots:
+            self.place_top_ends(slot)
+        for slot in self.slots:
+            self.place_bottom_ends(slot)
+        self.lines = [self.line(route) for route in self.routes]
 
-    def slot(self, layer: int, size: Size, rank: float) -> Slot:
-        """Add a slot to a layer."""
-        self.layers[layer].append(Slot(layer, *size, rank))
-        return self.layers[layer][-1]
+    def add(self, slot: Slot) -> Slot:
+        """Add a slot to its row."""
+        self.rows[slot.row].append(slot)
+        return slot
 
-    def route(self, start: Slot, end: Slot, rank: float) -> Route:
-        """Add the slots of an arrow. Within a row, it turns round in the layer above."""
-        if start.layer != end.layer:
-            way = 1 if end.layer > start.layer else -1
-            layers = list(range(start.layer + way, end.layer, way))
-        else:
-            layers = [start.layer + 1]
-        slots = [start, *(self.slot(layer, (0, 0), rank) for layer in layers), end]
-        for one, other in pairwise(slots):
-            one.neighbours.append(other)
-            other.neighbours.append(one)
-        return Route(slots, slots[1])
-
-    def add_labels(self, sizes: list[Size]) -> None:
-        """Put each label into the emptiest layer of labels on its route. Short arrows choose first."""
-        for route, size in sorted(zip(self.routes, sizes), key=lambda pair: len(pair[0].slots)):
-            route.label = min(route.slots[1::2], key=lambda slot: extent(self.layers[slot.layer]))
-            route.label.width, route.label.height = size
+    def route(self, edge: Edge) -> Route:
+        """Add a slot to each row that an arrow passes."""
+        start, end = self.slots[edge.start], self.slots[edge.end]
+        way = 1 if end.row > start.row else -1
+        passed = []
+        for row in range(start.row + way, end.row, way):
+            slot = self.add(Slot(row, (start.rank + end.rank) / 2))
+            slot.pulls = [(start, abs(end.row - row)), (end, abs(row - start.row))]
+            passed.append(slot)
+        slots = [start, *passed, end]
+        if start.row != end.row:
+            start.pulls.append((end, edge.weight))
+            end.pulls.append((start, edge.weight))
+            for one, other in pairwise(slots):
+                one.neighbours.append((other, edge))
+                other.neighbours.append((one, edge))
+        return Route(End(start, slots[1]), passed, End(end, slots[-2]))
 
     def order(self) -> None:
-        """Order the layers for few crossings: sweep up and down, sorting slots by where their neighbours are."""
-        for layer in self.layers:
-            layer.sort(key=lambda slot: slot.rank)
-            number(layer)
-        best, fewest = [list(layer) for layer in self.layers], self.crossings()
+        """Order the rows for few crossings: sweep up and down, sorting slots by where their neighbours are."""
+        for row in self.rows:
+            row.sort(key=lambda slot: slot.rank)
+            number(row)
+        best, fewest = [list(row) for row in self.rows], self.crossings()
         for way in (1, -1, 1, -1):
             if fewest == 0:
                 break
-            for layer in self.layers[::way]:
-                layer.sort(key=lambda slot: centre(slot, [n for n in slot.neighbours if n.layer == slot.layer - way]))
-                number(layer)
+            for row in self.rows[::way]:
+                row.sort(key=lambda slot: mean_x(slot, neighbours_in(slot, slot.row - way)))
+                number(row)
             if (count := self.crossings()) < fewest:
-                best, fewest = [list(layer) for layer in self.layers], count
-        self.layers = best
+                best, fewest = [list(row) for row in self.rows], count
+        self.rows = best
 
     def crossings(self) -> int:
         """Count the crossings of arrows."""
         count = 0
-        for layer in self.layers:
-            lines = [(slot.x, other.x) for slot in layer for other in slot.neighbours if other.layer > slot.layer]
-            count += sum((a - c) * (b - d) < 0 for (a, b), (c, d) in combinations(lines, 2))
+        for row in self.rows:
+            lines = []
+            for slot in row:
+                for upper, edge in slot.neighbours:
+                    if upper.row > slot.row:
+                        lines.append((slot.x, upper.x, edge.versions))
+            for (low, high, versions), (other_low, other_high, others) in combinations(lines, 2):
+                if versions & others and (low - other_low) * (high - other_high) < 0:
+                    count += 1
         return count
 
-    def move_loops_out(self) -> None:
-        """Move each loop to the outer side of its box, so that the other arrows need not go round it."""
-        for route in self.routes:
-            box, layer = route.slots[0], self.layers[route.label.layer]
-            if box is route.slots[-1]:
-                row = self.layers[box.layer]
-                places = [place for place, slot in enumerate(layer) if slot in box.neighbours]
-                layer.remove(route.label)
-                layer.insert(places[0] if row.index(box) < (len(row) - 1) / 2 else places[-1], route.label)
-
     def flatten(self) -> None:
-        """Make arrows between boxes that are next to each other horizontal, with the label between the boxes."""
+        """Make one arrow horizontal between each two boxes that have no other box between them."""
         for route in self.routes:
-            start, end, label = route.slots[0], route.slots[-1], route.label
-            row = self.layers[start.layer]
-            if start.layer == end.layer and abs(row.index(start) - row.index(end)) == 1:
-                self.layers[label.layer].remove(label)
-                row.insert(max(row.index(start), row.index(end)), label)
-                label.layer = start.layer
-                label.width += 2 * (REACH - GAP)
-                start.neighbours.remove(label)
-                end.neighbours.remove(label)
+            start, end = route.first.slot, route.last.slot
+            if start.row != end.row or is_dot(start) or is_dot(end):
+                continue
+            row = self.rows[start.row]
+            left, right = sorted((row.index(start), row.index(end)))
+            boxes_between = [slot for slot in row[left + 1 : right] if slot.box]
+            if left < right and not boxes_between and not row[left].margin:
+                route.is_horizontal = True
+                row[left].margin = REACH - GAP
 
-    def place_across(self) -> float:
-        """Move each slot towards its neighbours, and return the width of the graph."""
-        for box in self.boxes:
-            box.width = max(box.width, PORT * (len(box.neighbours) + 1))
-        room = max(ROOM, *map(extent, self.layers))
-        for layer in self.layers:
-            for slot, x in zip(layer, spread([0] * len(layer), [slot.width + GAP for slot in layer], 0, room)):
-                slot.x = x
-        for layer in [*self.layers, *reversed(self.layers)] * 3:
-            wishes = [centre(slot, slot.neighbours) for slot in layer]
-            gap = GAP + min(GAP, (room - extent(layer)) / len(layer))
-            for slot, x in zip(layer, spread(wishes, [slot.width + gap for slot in layer], 0, room)):
-                slot.x = x
-        slots = [slot for layer in self.layers for slot in layer]
-        left = min(slot.x - slot.width / 2 for slot in slots)
-        for slot in slots:
-            slot.x += MARGIN - left
-        return max(slot.x + slot.width / 2 for slot in slots) + MARGIN
+    def widen(self) -> None:
+        """Make room on each box for its tokens and the ends of its arrows."""
+        for slot in self.slots:
+            assert slot.box
+            on_top = PORT * len(self.ends.get((slot, True), []))
+            below = PORT * len(self.ends.get((slot, False), []))
+            if slot.box.is_dot:
+                slot.width = DOT + 2 * (GAP + slot.box.tokens)
+            else:
+                slot.width = max(slot.width, slot.box.tokens + on_top + 4, below + PORT)
 
-    def place_down(self) -> float:
-        """Stack the layers, further apart where arrows go far across, and return the height of the graph."""
-        y: float = MARGIN
-        for layer in reversed(self.layers):
-            height, across = max(1, *(slot.height for slot in layer)), 0.0
-            for slot in layer:
-                slot.y, slot.height = y + height / 2, height
-                for other in slot.neighbours:
-                    if other.layer < slot.layer:
-                        across = max(across, abs(slot.x - other.x) - (slot.width + other.width) / 2)
-            y += height + CHANNEL + min(across / 6, 3 * CHANNEL)
-        return y - CHANNEL + MARGIN
+    def place_across(self) -> None:
+        """Move each slot towards the boxes that its arrows lead to."""
+        room = max(ROOM, *map(needed_width, self.rows))
+        for row in self.rows:
+            move_slots(row, [0] * len(row), room)
+        for row in [*self.rows, *reversed(self.rows)] * 4:
+            move_slots(row, [mean_x(slot, slot.pulls) for slot in row], room)
 
-    def open_gates(self) -> None:
-        """Find where arrows may pass: through their label, or anywhere in the free space around an empty slot."""
-        for layer in self.layers:
-            borders: list[float] = [0]
-            for left, right in pairwise(layer):
-                start, end = left.x + left.width / 2, right.x - right.width / 2
-                if left.width:
-                    borders.append(start + GAP / 2)
-                elif right.width:
-                    borders.append(end - GAP / 2)
-                else:
-                    borders.append((start + end) / 2)
-            for slot, (start, end) in zip(layer, pairwise([*borders, self.width])):
-                if slot.width:
-                    slot.gate = slot.x - slot.width / 2 + PORT, slot.x + slot.width / 2 - PORT
-                else:
-                    slot.gate = start + MARGIN, end - MARGIN
+    def place_down(self) -> tuple[list[float], list[float]]:
+        """Stack the rows, further apart where arrows are many or go far across. Return their tops and bottoms."""
+        tops, bottoms = [], []
+        bottom = 0.0
+        for row in self.rows:
+            boxes = [slot.box for slot in row if slot.box]
+            top = bottom - max(box.height + (0 if box.is_dot else RISE) for box in boxes)
+            tops.append(top)
+            bottoms.append(bottom)
+            bottom = top - channel_above(row)
+        return tops, bottoms
 
-    def ports(self) -> dict[tuple[Route, int], float]:
-        """Return the x at which each route leaves its first box (0) and enters its last one (-1)."""
-        sides: dict[tuple[Slot, int], list[tuple[float, Route, int]]] = {}
-        for route in self.routes:
-            for end, toward in ((0, route.slots[1]), (-1, route.slots[-2])):
-                box = route.slots[end]
-                sides.setdefault((box, toward.layer), []).append((toward.x, route, end))
-        ports = {}
-        for (box, _), ends in sides.items():
-            ends.sort(key=lambda end: end[0])
-            wishes = [(2 * x + box.x) / 3 for x, _, _ in ends]
-            for (_, route, end), x in zip(ends, spread(wishes, [PORT] * len(ends), box.x, box.width - PORT / 2)):
-                ports[route, end] = x
-        return ports
+    def frame(self, slot: Slot) -> Rect:
+        """Return the frame of a box, which stands on the bottom of its row."""
+        assert slot.box
+        width = DOT if slot.box.is_dot else slot.width
+        top = self.bottoms[slot.row] - slot.box.height
+        return Rect(slot.x - width / 2, top, width, slot.box.height, "state")
 
+    def token_room(self, place: int) -> Rect:
+        """Return the room for the tokens of a box. That of the dot has the dot in its middle."""
+        slot, frame = self.slots[place], self.frames[place]
+        assert slot.box
+        if slot.box.is_dot:
+            return Rect(side(slot, -1), frame.y + 1, slot.width, LEADING + 1, "")
+        return Rect(slot.tokens_x - slot.box.tokens / 2, frame.y - RISE, slot.box.tokens, LEADING + 1, "")
 
-def line(route: Route, first: float, last: float) -> list[Point]:
-    """Return the line of an arrow, given the x of its ends. It is as straight as its slots allow."""
-    start, *between, end = route.slots
-    label = route.label
-    if label.layer == start.layer:
-        way = 1 if end.x > start.x else -1
-        return [(start.x + way * start.width / 2, start.y), (end.x - way * end.width / 2, end.y)]
-    points, goal = [(first, start.facing(between[0]))], (last, end.facing(between[-1]))
-    if start.layer == end.layer and not label.width:
-        return [*points, (label.x, label.facing(start)), goal]
-    if start.layer == end.layer:
-        middle, half = within((first + last) / 2, label.gate), PORT / 2 if last > first else -PORT / 2
-        out, back, near = middle - half, middle + half, label.facing(start)
-        turn = label.y + 4  # behind a label, and not between two
-        return [*points, (out, near), (out, turn), (back, turn), (back, near), goal]
-    gates = []
-    for before, slot, after in zip(route.slots, between, route.slots[2:]):
-        gates += [(slot.facing(before), slot.gate), (slot.facing(after), slot.gate)]
-    return [*points, *corners(points[0], gates, goal), goal]
+    def place_top_ends(self, slot: Slot) -> None:
+        """Share the top edge of a box: arrows to the left, then the tokens, then arrows to the right."""
+        assert slot.box
+        ends = sorted(self.ends.get((slot, True), []), key=lambda end: end.toward.x)
+        if slot.box.is_dot:
+            for index, end in enumerate(ends):
+                end.x = slot.x + DOT * ((index + 0.5) / len(ends) - 0.5)
+            return
+        left = [end for end in ends if end.toward.x < slot.x + GAP]
+        right = ends[len(left) :]
+        edges = slot.x - slot.width / 2, slot.x + slot.width / 2
+        wish = edges[0] if right or (not left and slot.x < -GAP) else edges[1]
+        if left and right:
+            wish = slot.x
+        items = [Wish(preferred_x(end), PORT, 1) for end in ends]
+        items.insert(len(left), Wish(wish, slot.box.tokens, 0.01))
+        xs = spread(items, slot.x, slot.width - 4)
+        slot.tokens_x = xs.pop(len(left))
+        for end, x in zip(ends, xs):
+            end.x = x
+            if end in left:
+                end.gate = edges[0], slot.tokens_x - slot.box.tokens / 2 - 4
+            else:
+                end.gate = slot.tokens_x + slot.box.tokens / 2 + 4, edges[1]
 
+    def place_bottom_ends(self, slot: Slot) -> None:
+        """Spread the arrows on the bottom edge of a box. One from the box directly below is vertical if it can be."""
+        ends = sorted(self.ends.get((slot, False), []), key=lambda end: end.toward.x)
+        items = []
+        for end in ends:
+            wish = preferred_x(end)
+            if abs(end.toward.x - slot.x) < GAP:
+                lower_ends = self.ends.get((end.toward, True), [])
+                wish = next((lower.x for lower in lower_ends if lower.toward is slot), wish)
+            items.append(Wish(wish, PORT, 1))
+        for end, x in zip(ends, spread(items, slot.x, slot.width - PORT)):
+            end.x = slot.x if is_dot(slot) else x
 
-def corners(start: Point, gates: list[tuple[float, tuple[float, float]]], goal: Point) -> list[Point]:
-    """Return the corners of the shortest line from `start` to `goal` through gates (y, range of x)."""
-    misses = []
-    for place, (y, gate) in enumerate(gates):
-        straight = start[0] + (goal[0] - start[0]) * (y - start[1]) / (goal[1] - start[1])
-        misses.append((abs(straight - within(straight, gate)), place, (within(straight, gate), y)))
-    if not misses or max(misses)[0] < 0.5:
-        return []
-    _, place, corner = max(misses)
-    return [*corners(start, gates[:place], corner), corner, *corners(corner, gates[place + 1 :], goal)]
+    def point(self, end: End) -> Point:
+        """Return where an arrow touches a box."""
+        assert end.slot.box
+        bottom = self.bottoms[end.slot.row]
+        return end.x, bottom - end.slot.box.height if end.on_top else bottom
 
-
-def within(x: float, gate: tuple[float, float]) -> float:
-    """Return the nearest x in a range."""
-    return min(max(x, gate[0]), gate[1])
-
-
-def extent(layer: list[Slot]) -> float:
-    """Return the width that a layer needs."""
-    return sum(slot.width + GAP for slot in layer)
-
-
-def number(layer: list[Slot]) -> None:
-    """Set each slot's x to its relative position in the layer, between 0 and 1."""
-    for place, slot in enumerate(layer):
-        slot.x = (place + 0.5) / len(layer)
+    def line(self, route: Route) -> list[Point]:
+        """Return the line of an arrow. It is as straight as its slots allow."""
+        first, last = route.first, route.last
+        if route.is_horizontal:
+            way = 1 if last.slot.x > first.slot.x else -1
+            y = self.bottoms[first.slot.row] - 11
+            return [(side(first.slot, way), y), (side(last.slot, -way), y)]
+        start, goal = self.point(first), self.point(last)
+        if first.slot.row == last.slot.row:
+            turn = self.tops[first.slot.row] - 5
+            return [start, (first.x, turn), (last.x, turn), goal]
+        gates = []
+        for end in (first, last):
+            if end.on_top and not is_dot(end.slot):
+                gates.append((self.tops[end.slot.row], end.gate))
+        for slot in route.passed:
+            gate = corridor(self.rows[slot.row], slot)
+            gates += [(self.tops[slot.row], gate), (self.bottoms[slot.row], gate)]
+        gates.sort(reverse=start[1] > goal[1])
+        return [start, *corners(start, gates, goal), goal]
 
 
-def centre(slot: Slot, others: list[Slot]) -> float:
-    """Return the mean x of some slots, or the x of `slot` if there are none."""
+def is_dot(slot: Slot) -> bool:
+    """Return whether a slot is that of the start."""
+    return bool(slot.box and slot.box.is_dot)
+
+
+def side(slot: Slot, way: int) -> float:
+    """Return the x of the left (-1) or the right (1) side of a slot."""
+    return slot.x + way * slot.width / 2
+
+
+def preferred_x(end: End) -> float:
+    """Return where an arrow would best touch its box: a little towards where it goes."""
+    return (2 * end.slot.x + end.toward.x) / 3
+
+
+def neighbours_in(slot: Slot, row: int) -> list[tuple[Slot, float]]:
+    """Return the neighbours of a slot in one row, with equal weights."""
+    return [(other, 1) for other, _ in slot.neighbours if other.row == row]
+
+
+def mean_x(slot: Slot, others: list[tuple[Slot, float]]) -> float:
+    """Return the weighted mean x of some slots, or the x of `slot` if there are none."""
     if not others:
         return slot.x
-    return fsum([other.x for other in others]) / len(others)  # sum rounds differently from Python 3.12 on
+    total = fsum(weight for _, weight in others)  # sum rounds differently from Python 3.12 on
+    return fsum(other.x * weight for other, weight in others) / total
 
 
-def spread(wishes: Sequence[float], widths: Sequence[float], middle: float, room: float) -> list[float]:
+def number(row: list[Slot]) -> None:
+    """Set each slot's x to its relative position in the row, between 0 and 1."""
+    for place, slot in enumerate(row):
+        slot.x = (place + 0.5) / len(row)
+
+
+def needed_width(row: list[Slot]) -> float:
+    """Return the least width of a row."""
+    return fsum(slot.width + slot.margin + GAP for slot in row) - GAP
+
+
+def channel_above(row: list[Slot]) -> float:
+    """Return the space between a row and the next one."""
+    arrows, across = 0, 0.0
+    for slot in row:
+        for upper, _ in neighbours_in(slot, slot.row + 1):
+            arrows += 1
+            across = max(across, abs(upper.x - slot.x) - (upper.width + slot.width) / 2)
+    for_numbers = 5 * max(arrows - 4, 0)
+    headroom = max(slot.box.headroom for slot in row if slot.box)
+    return CHANNEL + headroom + min(across / 6 + for_numbers, 3 * CHANNEL)
+
+
+def move_slots(row: list[Slot], wishes: Sequence[float], room: float) -> None:
+    """Move the slots of a row near some values of x. Passing arrows give way to boxes."""
+    spare = (room - needed_width(row)) / len(row)
+    gap = GAP + min(2 * GAP, spare)
+    items = []
+    for slot, wish in zip(row, wishes):
+        weight = 1 if slot.box else 0.01
+        items.append(Wish(wish + slot.margin / 2, slot.width + slot.margin + gap, weight))
+    for slot, x in zip(row, spread(items, 0, room + gap)):
+        slot.x = x - slot.margin / 2
+
+
+def corridor(row: list[Slot], slot: Slot) -> Range:
+    """Return where an arrow may pass through a row: in the free space around its slot."""
+    index = row.index(slot)
+    left, right = -inf, inf
+    if index > 0:
+        other = row[index - 1]
+        left = side(other, 1) + GAP - 1 if other.box else (other.x + slot.x) / 2 + 2
+    if index + 1 < len(row):
+        other = row[index + 1]
+        right = side(other, -1) - GAP + 1 if other.box else (other.x + slot.x) / 2 - 2
+    return left, right
+
+
+def corners(start: Point, gates: list[tuple[float, Range]], goal: Point) -> list[Point]:
+    """Return the corners of the shortest line from `start` to `goal` through gates, each a y and a range of x."""
+    slope = (goal[0] - start[0]) / (goal[1] - start[1]) if gates else 0
+    misses = []
+    for index, (y, (left, right)) in enumerate(gates):
+        straight = start[0] + slope * (y - start[1])
+        nearest = min(max(straight, left), right)
+        misses.append((abs(straight - nearest), index, (nearest, y)))
+    if not misses or max(misses)[0] < 0.5:
+        return []
+    _, index, corner = max(misses)
+    before = corners(start, gates[:index], corner)
+    return [*before, corner, *corners(corner, gates[index + 1 :], goal)]
+
+
+class Wish(NamedTuple):
+    """Where the centre of an item should be, its width, and how much that matters."""
+
+    x: float
+    width: float
+    weight: float
+
+
+def spread(items: Sequence[Wish], middle: float, room: float) -> list[float]:
     """Return centres for items in a line: in order, without overlap, near their wishes, in `room` around `middle`."""
     offsets, total = [], 0.0  # of the centres, if all items touch
-    groups: list[tuple[float, int]] = []  # of items that touch: by how much they want to move, and how many they are
-    for wish, width in zip(wishes, widths):
+    groups: list[tuple[float, float, int]] = []  # of items that touch: their shift, their weight and their number
+    for wish, width, weight in items:
         offsets.append(total + width / 2)
         total += width
         shift, count = wish - offsets[-1], 1
         while groups and groups[-1][0] > shift:
-            other, more = groups.pop()
-            shift, count = (shift * count + other * more) / (count + more), count + more
-        groups.append((shift, count))
+            other_shift, other_weight, other_count = groups.pop()
+            shift = (shift * weight + other_shift * other_weight) / (weight + other_weight)
+            weight, count = weight + other_weight, count + other_count
+        groups.append((shift, weight, count))
     least, most = middle - room / 2, middle + room / 2 - total
-    shifts = [min(max(shift, least), most) for shift, count in groups for _ in range(count)]
+    shifts = []
+    for shift, _, count in groups:
+        shifts += [min(max(shift, least), most)] * count
     return [offset + shift for offset, shift in zip(offsets, shifts)]

@@ -9,10 +9,11 @@ from typing import Any, NamedTuple
 
 from ...base.copies import Freezer
 from ...base.words import shown
-from ...runs.states import states, steady
+from ...runs.states import state_of, states, steady
 from ...runs.trace import Trace
 from ...types import Family
 from ..messages import is_merge, source_step
+from .rows import Rows
 
 
 class State(NamedTuple):
@@ -131,30 +132,31 @@ class StateGraph:
             return "equivalent" if end in self.includes[start] else "up"
         return "down" if end in self.includes[start] else "sideways"
 
+    def below(self, high: int) -> list[int]:
+        """Return the states that a state includes, and that do not include it."""
+        return [low for low in self.includes[high] if high not in self.includes[low]]
+
+    def level_moves(self) -> list[Move]:
+        """Return the moves that go neither up nor down."""
+        return [move for move in self.moves if self.direction(move.start, move.end) in ("sideways", "equivalent")]
+
     @cached_property
     def rows(self) -> list[int]:
         """The row of each state, from 0: above those it includes. A sideways move stays in one row if it can."""
-        upwards = sorted(range(len(self.states)), key=lambda number: len(self.includes[number]))
-        rules = [(low, high, 1) for high in upwards for low in upwards if self.direction(low, high) == "up"]
-        rows = lowest_rows(len(upwards), rules)
-        for move in self.moves:
-            if self.direction(move.start, move.end) in ("sideways", "equivalent"):
-                level = [*rules, (move.start, move.end, 0), (move.end, move.start, 0)]
-                if possible := lowest_rows(len(upwards), level):
-                    rows, rules = possible, level
-        return rows
+        numbers = range(len(self.states))
+        rows = Rows({number: self.below(number) for number in numbers})
+        for move in self.level_moves():
+            rows.align(move.start, move.end)
+        found = rows.lowest(numbers)
+        return [found[number] for number in numbers]
 
-
-def lowest_rows(count: int, rules: list[tuple[int, int, int]]) -> list[int]:
-    """Return the lowest rows that satisfy the rules (low, high, least distance), or [] if there are none."""
-    rows = [0] * count
-    while max(rows) < count:
-        before = list(rows)
-        for low, high, distance in rules:
-            rows[high] = max(rows[high], rows[low] + distance)
-        if rows == before:
-            return rows
-    return []
+    def content(self, number: int) -> tuple:
+        """Return a value that is equal for equal states, also if they are in the graphs of different versions."""
+        shows, _, step, name = self.states[number]
+        if not self.exact:
+            return self.trace.received[step][name], *shows
+        stores = state_of(self.trace.worlds[step][name], self.trace.family)
+        return tuple(stores.items()), *shows
 
 
 def stored(family: Family, replica: Any) -> list[str]:

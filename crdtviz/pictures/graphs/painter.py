@@ -12,17 +12,34 @@ from matplotlib.patches import FancyBboxPatch, Polygon
 
 from ...base.words import isolate
 from ..canvas import text_width
-from ..colours import WRONG
+from ..colours import RIGHT, WRONG
 from .shapes import FONT, Arrow, Rect, Shape, Text
 
-INK, GREY = "#1b1b1b", "#5b5b5b"
-INKS = {"light": "white", "wrong": WRONG, "quiet": GREY}
-RECTS = {  # style -> fill, border, width of the border
-    "state": ("white", "#8a8a8a", 1),
-    "state held": ("white", INK, 2),
-    "state wrong": ("#f9efee", WRONG, 2),
-    "label fault": (WRONG, "none", 0),
-    "rule": ("#d9dce0", "none", 0),
+INK, GREY, PALE = "#1b1b1b", "#5b5b5b", "#e9ebee"
+INKS = {"light": "white", "wrong": WRONG, "right": RIGHT, "quiet": GREY}
+DASHES = 0, (3, 2)
+RECTS: dict[str, tuple] = {  # style -> fill, border, its width, its dashes
+    "state": ("white", "#8a8a8a", 1, "-"),
+    "state held": ("white", INK, 2, "-"),
+    "missed": ("white", RIGHT, 1.5, DASHES),
+    "departed": ("white", GREY, 1, DASHES),
+    "fault": (WRONG, "none", 0, "-"),
+    "wrong": ("none", WRONG, 2, "-"),
+    "lacking": ("none", WRONG, 1.5, DASHES),
+    "badge": (INK, "none", 0, "-"),
+    "badge zero": (PALE, "none", 0, "-"),
+    "badge absent": ("none", GREY, 1, DASHES),
+    "zone vector": (PALE, "none", 0, "-"),
+    "zone cloud": ("none", "#8a8a8a", 1, "-"),
+    "strike": (INK, "none", 0, "-"),
+    "divider": ("#d9dce0", "none", 0, "-"),
+}
+ARROWS: dict[str, tuple] = {  # style -> colour, if not that of a replica; width; dashes
+    "past": (GREY, 1.5, "-"),
+    "now": (GREY, 2.5, "-"),
+    "fault": (WRONG, 2.5, "-"),
+    "missed": (RIGHT, 1.5, DASHES),
+    "dotted": (GREY, 1.5, ":"),
 }
 
 
@@ -48,28 +65,30 @@ def paint_text(ax: Axes, shape: Text, scale: float) -> None:
     weight: Any = "bold" if "bold" in shape.style else "normal"
     text, font = isolate(shape.text), FontProperties(size=FONT, weight=weight)
     natural = text_width(text, font)
-    size = FONT * scale * min(0.87, shape.width / max(natural, 1))
-    ink = INKS.get(shape.style.removeprefix("bold").strip(), INK)
+    room = 0.94 * shape.width  # at a low resolution, letters are rounded up to whole pixels
+    size = FONT * scale * min(0.87, room / max(natural, 1))
+    ink: Any = INKS.get(shape.style.removeprefix("bold").strip(), INK)
+    if shape.colour:
+        ink = dark(shape.colour)
     ax.text(shape.x, shape.baseline, text, size=size, weight=weight, color=ink, parse_math=False, usetex=False)
 
 
 def paint_rect(ax: Axes, shape: Rect, scale: float) -> None:
-    """Draw a box, a label or a token."""
-    fill: Any
+    """Draw a box, a part of it, or a token."""
     if shape.style == "token":
-        fill, border, width = dark(shape.colour), "none", 0
-    elif shape.style == "label":
-        fill, border, width = [0.86 + 0.14 * part for part in to_rgb(shape.colour)], "none", 0
+        fill, border, width, dashes = dark(shape.colour), "none", 0, "-"
     else:
-        fill, border, width = RECTS[shape.style]
-    corners = f"round,pad=0,rounding_size={min(6, shape.width / 2)}"
-    look: dict[str, Any] = {"fc": fill, "ec": border, "lw": width * scale, "zorder": 2}
-    ax.add_artist(FancyBboxPatch((shape.x, shape.y), shape.width, shape.height, corners, **look))
+        fill, border, width, dashes = RECTS[shape.style]
+    corners = f"round,pad=0,rounding_size={min(shape.radius, shape.width / 2)}"
+    patch = FancyBboxPatch((shape.x, shape.y), shape.width, shape.height, corners)
+    patch.set(fc=fill, ec=border, lw=width * scale, ls=dashes, zorder=2)
+    ax.add_artist(patch)
 
 
 def paint_arrow(ax: Axes, shape: Arrow, scale: float) -> None:
-    """Draw an arrow, behind its labels."""
+    """Draw an arrow."""
     line, head = shape.parts()
-    colour, width = (WRONG, 2.5) if shape.style == "fault" else (shape.colour or GREY, 1.5)
-    ax.plot(*zip(*line), color=colour, lw=width * scale, ls=":" if shape.style == "dotted" else "-", zorder=1)
+    colour, width, dashes = ARROWS[shape.style]
+    colour = shape.colour or colour
+    ax.plot(*zip(*line), color=colour, lw=width * scale, ls=dashes, zorder=1)
     ax.add_artist(Polygon(head, fc=colour, lw=0, zorder=1))

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 import unicodedata
+from collections.abc import Iterable
 from functools import lru_cache
 from math import ceil, dist
 from typing import NamedTuple
@@ -19,7 +20,7 @@ WIDTHS = {character: width for width, characters in CLASSES.items() for characte
 
 
 class Rect(NamedTuple):
-    """A rounded rectangle. `style` has words such as "state" or "label fault"; `colour` is that of a replica."""
+    """A rounded rectangle. `style` has words such as "state held"; `colour` is that of a replica."""
 
     x: float
     y: float
@@ -27,20 +28,30 @@ class Rect(NamedTuple):
     height: float
     style: str
     colour: str = ""
+    radius: float = 6
 
 
 class Text(NamedTuple):
-    """A line of text, by its top left corner. `style` can have "bold", and a colour: "light", "quiet", "wrong"."""
+    """A line of text, by its top left corner.
+
+    `style` can have "bold", and a colour: "light", "quiet", "wrong", "right", or "own" for the `colour` of a replica.
+    """
 
     x: float
     y: float
     text: str
     style: str = ""
+    colour: str = ""
 
     @property
     def width(self) -> int:
         """The room for the text."""
         return text_width(self.text, "bold" in self.style)
+
+    @property
+    def height(self) -> int:
+        """The height of a line."""
+        return LEADING
 
     @property
     def baseline(self) -> float:
@@ -49,7 +60,7 @@ class Text(NamedTuple):
 
 
 class Arrow(NamedTuple):
-    """A line with a head at its end. `style` can have "dotted", "fault" and "now"."""
+    """A line with a head at its end. `style` is "past", "now", "fault", "missed" or "dotted"."""
 
     points: tuple[Point, ...]
     style: str
@@ -72,6 +83,27 @@ def shifted(shape: Shape, dx: float, dy: float) -> Shape:
     if isinstance(shape, Arrow):
         return shape._replace(points=tuple((x + dx, y + dy) for x, y in shape.points))
     return shape._replace(x=shape.x + dx, y=shape.y + dy)
+
+
+def extent(shapes: Iterable[Shape]) -> Rect:
+    """Return the smallest rectangle around some shapes."""
+    points: list[Point] = []
+    for shape in shapes:
+        if isinstance(shape, Arrow):
+            points += shape.points
+        else:
+            points += [(shape.x, shape.y), (shape.x + shape.width, shape.y + shape.height)]
+    xs, ys = zip(*points)
+    left, top = min(xs), min(ys)
+    return Rect(left, top, max(xs) - left, max(ys) - top, "")
+
+
+def shortened(text: str, most: int) -> str:
+    """Return a text as one line of at most `most` characters. Its end stays, because long names can start alike."""
+    if len(text) > most:
+        kept = (most - 1) // 2
+        text = f"{text[:kept]}…{text[-kept:]}"
+    return printable(text)
 
 
 def character_width(character: str) -> int:

@@ -13,16 +13,17 @@ from .shapes import Arrow, Point, Shape, Text
 
 def element(shape: Shape) -> str:
     """Return a shape as SVG. Numbers have no quotes, because a notebook stores each shape once for every step."""
-    look = f' class="{shape.style.strip()}"' if shape.style else ""
+    look = f' class="{shape.style}"' if shape.style else ""
+    if shape.colour:
+        look += f" style=--c:{shape.colour}"
     if isinstance(shape, Text):
         fit = f"textLength={shape.width} lengthAdjust=spacingAndGlyphs"
         return f"<text x={shape.x:.0f} y={shape.baseline:.0f} {fit}{look}>{escape(isolate(shape.text), False)}</text>"
-    if shape.colour:
-        look += f" style=--c:{shape.colour}"
     if isinstance(shape, Arrow):
         line, head = shape.parts()
         return f'<g{look}><polyline points="{listed(line)}"/><polygon points="{listed(head)}"/></g>'
-    return f"<rect x={shape.x:.0f} y={shape.y:.0f} width={shape.width:.0f} height={shape.height:.0f} rx=6{look} />"
+    size = f"width={shape.width:.0f} height={shape.height:.0f} rx={shape.radius:.0f}"
+    return f"<rect x={shape.x:.0f} y={shape.y:.0f} {size}{look} />"
 
 
 def listed(points: list[Point]) -> str:
@@ -32,9 +33,9 @@ def listed(points: list[Point]) -> str:
 
 def frames(drawing: Drawing) -> Iterator[str]:
     """Yield the content of the picture after 0, 1, … steps. Each token says where it comes from, to move from there."""
-    written, before = cache(element), drawing.tokens(0)
-    for k in range(len(drawing.captions)):
-        parts, tokens = [*map(written, drawing.shapes(k, stepping=True))], drawing.tokens(k)
+    written, before = cache(element), drawing.tokens[0]
+    for k, tokens in enumerate(drawing.tokens):
+        parts = [*map(written, drawing.picture(k))]
         for name, (rect, text) in tokens.items():
             start = f"{before[name].rect.x - rect.x:.0f}px,{before[name].rect.y - rect.y:.0f}px"
             parts.append(f"<g class=replica style=--from:{start}>{written(rect)}{written(text)}</g>")

@@ -8,26 +8,38 @@ from typing import Any
 from markupsafe import Markup
 
 from ...runs.trace import Trace
-from ..graphs.captions import LEGEND, description, limitation
-from ..graphs.drawing import Drawing, too_large
+from ..graphs.captions import description, limitation
+from ..graphs.comparison import Comparison
+from ..graphs.drawing import too_large
 from ..graphs.model import StateGraph
 from ..graphs.sheet import Sheet
 from ..graphs.svg import element, frames
 from ..timeline import one_schedule
 from .pages import PAGES, css
 
+# In pixels: the height that graphs, lanes and lines of code share on a laptop's screen; that of a lane, and of a line.
+HEIGHT, LANE, LINE = 435, 31, 15
+MOST_ZOOM = 1.35
 
-def graph_view(traces: Sequence[Trace], explain: bool) -> dict[str, Any]:
-    """Return what graph.html shows: a legend and the pictures of each version, or a message if they are too large."""
+
+def graph_view(traces: Sequence[Trace], explain: bool, *, lines_above: int = 0) -> dict[str, Any]:
+    """Return what graph.html shows: the pictures of each version and their size, or a message if they are too large.
+
+    lines_above: how many lines of code and calls are above the pictures. They grow to fill the rest of a screen.
+    """
     graphs = [StateGraph(trace) for trace in traces]
     if message := too_large(graphs):
         return {"message": message}
+    comparison = Comparison(graphs, explain)
     versions = []
-    for graph in graphs:
-        drawing = Drawing(graph, explain)
-        pictures = [(Markup(svg), description(graph, k, explain)) for k, svg in enumerate(frames(drawing))]
-        versions.append({"drawing": drawing, "pictures": pictures, "limitation": limitation(graph)})
-    return {"versions": versions, "legend": LEGEND}
+    for graph, drawing in zip(graphs, comparison.drawings):
+        pictures = []
+        for k, svg in enumerate(frames(drawing)):
+            pictures.append((Markup(svg), description(graph, k, explain)))
+        versions.append({"captions": drawing.captions, "pictures": pictures, "limitation": limitation(graph)})
+    room = HEIGHT - LANE * len(traces[0].replicas) - LINE * lines_above
+    zoom = min(max(room / comparison.height, 1), MOST_ZOOM)
+    return {"versions": versions, "legend": comparison.legend, "size": comparison, "zoom": round(zoom, 2)}
 
 
 class GraphFigure:

@@ -6,8 +6,10 @@ The files are indented for readability. `shrink` and `Unindent` remove that whit
 from __future__ import annotations
 
 import re
+from collections.abc import Iterable, Iterator
 from functools import cache
 from hashlib import sha256
+from itertools import groupby
 from pathlib import Path
 
 from jinja2 import Environment, FileSystemLoader
@@ -15,6 +17,7 @@ from jinja2.ext import Extension
 from markupsafe import Markup, escape
 
 from ...base.words import isolate
+from ...types.notation import Field
 
 HERE = Path(__file__).with_name("templates")
 # What stays as it is in a style sheet: a string, an address without quotes, an escaped character.
@@ -76,6 +79,12 @@ def marked_up(text: str) -> Markup:
     return text if isinstance(text, Markup) else Markup(re.sub("`([^`]+)`", r"<code>\1</code>", str(escape(text))))
 
 
+def grouped(boxes: Iterable[tuple[str, str, str]]) -> Iterator[tuple[str, Iterator[Field]]]:
+    """Group a row of `Family.picture`: the "cells" of a vector, the dots of each zone, and other boxes under ""."""
+    fields = (Field(*box) for box in boxes)
+    return groupby(fields, key=lambda field: "cells" if field.has("cell") else field.zone)
+
+
 def environment(*folders: Path) -> Environment:
     """Return an environment for the templates in some folders. They put their own CSS into `{% filter shrink %}`."""
     made = Environment(loader=FileSystemLoader(folders), autoescape=True, trim_blocks=True, extensions=[Unindent])
@@ -87,6 +96,7 @@ PAGES = environment(HERE)
 PAGES.finalize = isolate
 PAGES.globals["scope"] = SCOPE
 PAGES.filters["marked_up"] = marked_up
+PAGES.filters["grouped"] = grouped
 
 
 @cache

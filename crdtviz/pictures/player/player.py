@@ -19,6 +19,7 @@ from ..timeline import LABEL, Timeline, check_picture, neighbours
 from .graph import graph_view
 from .pages import PAGES, css
 from .quiz import question
+from .rules import Rules
 from .screens import attributes, screen, storage, transfer
 
 EXPLAINS = ("nothing", "convergence", "faults", "storage")
@@ -53,6 +54,9 @@ class Player:
     clocks: which replicas have a wrong clock, as for `Trace`.
     graph: True adds the merge graph of each version, and a switch between graphs and phones. With "offered", the page
         has the same switch, but opens with the phones. Boxes show stored data if `explain` includes the faults.
+    code: True shows the rule of each version above its column: its source, in which the lines that differ stand out,
+        and its call in the current step, with the result. The call of a step at fault stays in view. With "calls", the
+        source is left out. The calls of a class of your own are shown only if it adds a rule to the data type's class.
 
     Raises ScheduleError for a malformed or impossible schedule, and for an unknown data type, version, question or
     explanation.
@@ -70,8 +74,10 @@ class Player:
         clocks: Mapping[str, Any] | None = None,
         *,
         graph: bool | Literal["offered"] = False,
+        code: bool | Literal["calls"] = False,
     ):
         self.graph = pick(graph, (False, True, "offered"), "value of graph")
+        self.code = pick(code, (False, True, "calls"), "value of code")
         asked = question(ask) if ask else {}
         given = {"family": family, "schedule": schedule, "replicas": replicas, "versions": versions, "explain": explain}
         scene: dict[str, Any] = USUAL | asked | {name: value for name, value in given.items() if value is not None}
@@ -96,8 +102,10 @@ class Player:
         known = all(self.family.knows(trace.version) for trace in self.traces)
         self.open = explain == "storage" and self.family.open and known  # else, storage is one click away
         self.letters = [states(trace) for trace in self.traces] if explain == "convergence" else []
-        self.timeline = Timeline(self.traces, self.faults, self.letters[0] if len(self.letters) == 1 else ())
+        letters = self.letters[0] if len(self.letters) == 1 else ()
+        self.timeline = Timeline(self.traces, self.faults, letters, names=self.versions)
         self.lanes = self.timeline.lanes
+        self.judged: dict[tuple[Trace, int], Verdict] = {}
         mentioned = [part for event in self.schedule for part in event[2:]]  # the first part is a replica
         self.order = {part: place for place, part in reversed([*enumerate(mentioned)])}  # of the first mention
 
@@ -117,9 +125,15 @@ class Player:
         more: dict[str, Any] = {"steps": steps, "words": self.words(), "style": css("page", "steps")}
         more |= {"need": need, "rows": min(max(rows, 2), 6), "below": BELOW.get(self.explain)}
         more["window"] = css("window")
-        more["view"] = {}  # of the merge graphs
+        more["view"], more["rules"] = {}, None  # the merge graphs; the code and the calls
+        lines = 0
+        if self.code:
+            rules = more["rules"] = Rules(self.traces, self.code != "calls", self.faults)
+            lines = rules.code_lines + rules.call_lines
         if self.graph:
-            more |= {"view": graph_view(self.traces, self.faults), "style": css("page", "steps", "graph")}
+            more["view"] = graph_view(self.traces, self.faults, lines_above=lines)
+        if self.graph or self.code:
+            more["style"] = css("page", "steps", "graph")
         return PAGES.get_template("page.html").render(vars(self) | more)
 
     def save_html(self, file: str | Path) -> None:
@@ -203,7 +217,9 @@ class Player:
 
     def verdict(self, trace: Trace, k: int) -> Verdict:
         """Return how a version did after k events, with as much explanation as this player gives."""
-        return verdict(trace, k, self.faults)
+        if (trace, k) not in self.judged:
+            self.judged[trace, k] = verdict(trace, k, self.faults)
+        return self.judged[trace, k]
 
     def verdicts(self, k: int) -> Iterator[tuple[str, str, str, str]]:
         """Yield a verdict for each group of neighbouring versions that fare alike: (versions, status, text, cause)."""

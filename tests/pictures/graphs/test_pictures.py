@@ -3,6 +3,7 @@
 import re
 import subprocess
 import sys
+from dataclasses import replace
 from html import unescape
 from itertools import combinations
 
@@ -14,11 +15,14 @@ from matplotlib.transforms import Bbox
 
 from crdtviz import FAMILIES, Player, Playground, Trace, Workshop, draw_merge_graph
 from crdtviz.cli.entry import main
-from crdtviz.pictures.graphs.drawing import Drawing, too_large
+from crdtviz.pictures.graphs.comparison import Comparison
 from crdtviz.pictures.graphs.model import StateGraph
-from crdtviz.pictures.graphs.shapes import LEADING, Text
+from crdtviz.pictures.graphs.shapes import Arrow, Rect, Text
 from crdtviz.pictures.player.graph import GraphFigure
 from tests import says
+from tests.notebooks.test_graphs import player_of
+from tests.notebooks.test_lessons import LESSONS
+from tests.pictures.graphs.test_model import Union
 from tests.pictures.test_figures import MILK, NAMES, STORY
 from tests.runs.test_runs import at_random
 
@@ -34,9 +38,10 @@ def random_traces(family, seed):
 
 
 def area(shape):
-    """The inside of a text or a rectangle. Shapes may touch."""
-    height = LEADING if isinstance(shape, Text) else shape.height
-    return Bbox.from_bounds(shape.x, shape.y, shape.width, height).padded(-0.1)
+    """The inside of a text or a rectangle. Shapes may touch, and digits have nothing below the line."""
+    if isinstance(shape, Text) and shape.text.isdigit():
+        return Bbox.from_bounds(shape.x, shape.y + 2, shape.width, 10)
+    return Bbox.from_bounds(shape.x, shape.y, shape.width, shape.height).padded(-0.1)
 
 
 def apart(areas):
@@ -45,29 +50,102 @@ def apart(areas):
     return not any(a[0] <= b[2] and b[0] <= a[2] and a[1] <= b[3] and b[1] <= a[3] for a, b in pairs)
 
 
+def compared(traces):
+    return Comparison([StateGraph(trace) for trace in traces])
+
+
+def styled(shapes, kind, *styles):
+    return [shape for shape in shapes if isinstance(shape, kind) and shape.style in styles]
+
+
+def check_step(comparison, drawing, k):
+    """Nothing collides after k steps, and all is inside the picture."""
+    whole = Bbox.from_bounds(comparison.x, comparison.y, comparison.width, comparison.height)
+    boxes = [*map(area, styled(drawing.shapes[k], Rect, "state", "state held", "missed"))]
+    labels = [area(shape) for shape in drawing.shapes[k] if isinstance(shape, Text)]
+    tokens = [*map(area, drawing.token_rects(k))]
+    inside = [area(shape) for shape in drawing.box_contents(k) if isinstance(shape, Text)]
+    assert apart(boxes + labels) and apart(tokens + labels + inside)
+    assert all(any(box.count_contains(text.corners()) == 4 for box in boxes) for text in inside)
+    assert all(whole.count_contains(part.corners()) == 4 for part in boxes + labels + tokens)
+    for link in drawing.links[k]:
+        points = drawing.arrow(link).points
+        line = Path(points)
+        assert not any(line.intersects_bbox(other, filled=False) for other in boxes + labels + tokens)
+        assert whole.count_contains(points) == len(points)
+        for place, point in ((link.track.start, points[0]), (link.track.end, points[-1])):
+            assert area(drawing.positions.frames[place]).padded(1).contains(*point)
+    for name, state in drawing.graph.places[k].items():
+        token, own = area(drawing.tokens[k][name].rect), area(drawing.frame(state))
+        if drawing.places[state] != drawing.dot:
+            assert [box.bounds for box in boxes if box.overlaps(token)] == [own.bounds]
+
+
 @pytest.mark.parametrize("family", FAMILIES)
-def test_no_text_overlaps_and_no_arrow_crosses_a_box_or_another_label(family):
+def test_no_text_overlaps_and_no_arrow_crosses_a_box_or_a_label(family):
     for seed in range(30):
-        for graph in map(StateGraph, random_traces(family, seed)):
-            assert not too_large([graph])
-            drawing, last = Drawing(graph), len(graph.trace)
-            whole, boxes = Bbox.from_bounds(0, 0, drawing.width, drawing.height), [*map(area, drawing.frames)]
-            routes = zip(drawing.edges.values(), drawing.layout.routes)
-            arrows = [[*drawing.arrow(moves, route, last, False)] for moves, route in routes]
-            labels = [(area(part), arrow) for arrow, *parts in arrows for part in parts if not isinstance(part, Text)]
-            assert apart(boxes + [label for label, _ in labels]), seed
-            for (start, end), (arrow, *_) in zip(drawing.edges, arrows):
-                line, others = Path(arrow.points), boxes + [label for label, of in labels if of is not arrow]
-                assert not any(line.intersects_bbox(other, filled=False) for other in others), seed
-                assert boxes[start].padded(1).contains(*arrow.points[0]), seed
-                assert boxes[end].padded(1).contains(*arrow.points[-1]), seed
-                assert whole.count_contains(arrow.points) == len(arrow.points), seed
+        comparison = compared(random_traces(family, seed))
+        for drawing in comparison.drawings:
+            last = drawing.steps[-1]
             for k in (seed % last, last):
-                tokens = {name: area(token.rect) for name, token in drawing.tokens(k).items()}
-                texts = [area(shape) for shape in drawing.shapes(k) if isinstance(shape, Text)]
-                assert apart([*texts, *tokens.values()]), seed
-                for name, place in graph.places[k].items():
-                    assert boxes[place].count_contains(tokens[name].corners()) == 4, seed
+                check_step(comparison, drawing, k)
+
+
+@pytest.mark.parametrize("lesson", LESSONS, ids=lambda path: path.stem)
+def test_the_same_holds_for_each_step_of_a_lesson_and_for_each_of_its_versions_alone(lesson):
+    traces = player_of(lesson).traces
+    for comparison in (compared(traces), *(compared([trace]) for trace in traces)):
+        for drawing in comparison.drawings:
+            for k in drawing.steps:
+                check_step(comparison, drawing, k)
+
+
+@pytest.mark.parametrize(
+    ("family", "versions"),
+    [("or_set", [Union, "fixed"]), ("playlist:1", None), (replace(FAMILIES["or_set"], stores=None), None)],
+    ids=["own class", "lines of text", "attributes"],
+)
+def test_the_same_holds_without_a_notation(family, versions):
+    for seed in range(10):
+        comparison = compared(Player(family, [*at_random("or_set", 9, seed)], [*"abc"], versions).traces)
+        for drawing in comparison.drawings:
+            check_step(comparison, drawing, 9)
+            words = " ".join(shape.text for shape in drawing.picture(9) if isinstance(shape, Text))
+            assert all(item in words for view in drawing.graph.trace.views(9) for item in view)
+
+
+@pytest.mark.parametrize("family", FAMILIES)
+def test_equal_states_have_one_place_and_each_is_above_those_it_includes(family):
+    for seed in range(30):
+        frames = {}
+        for drawing in compared(random_traces(family, seed)).drawings:
+            graph = drawing.graph
+            assert len(set(drawing.places)) == len(graph.states), seed
+            for number in range(len(graph.states)):
+                frame = drawing.frame(number)
+                assert frames.setdefault(graph.content(number), frame) == frame, seed
+                assert all(frame.y + frame.height < drawing.frame(low).y for low in graph.below(number)), seed
+
+
+@pytest.mark.parametrize("family", FAMILIES)
+def test_a_step_number_is_next_to_its_arrow(family):
+    for seed in range(30):
+        for drawing in compared(random_traces(family, seed)).drawings:
+            for link in drawing.all_links:
+                if link.style == "past":
+                    near = area(drawing.number(link)).padded(20)
+                    assert Path(drawing.arrow(link).points).intersects_bbox(near, filled=False), seed
+
+
+@pytest.mark.parametrize("family", FAMILIES)
+def test_a_column_marks_one_fault_at_most_and_the_fixed_version_none(family):
+    for seed in range(30):
+        for drawing in compared(random_traces(family, seed)).drawings:
+            for k, caption in enumerate(drawing.captions):
+                shapes = drawing.picture(k)
+                assert len(styled(shapes, Arrow, "fault")) == bool(caption.step), seed
+                assert len(styled(shapes, Rect, "missed")) <= bool(caption.step), seed
+                assert not (caption.step and drawing.graph.trace.name == "fixed"), seed
 
 
 @pytest.mark.parametrize("family", FAMILIES)
@@ -99,8 +177,8 @@ def test_a_page_and_a_figure_have_the_same_words():
 
 def test_the_fault_and_the_wrong_replica_have_a_sign_and_not_only_a_colour():
     broken, fixed = ([text.get_text() for text in draw_merge_graph(trace).texts] for trace in MILK)
-    assert "ana ✗" in broken and any(says(text, "! … 4 … merge") for text in broken)
-    assert "ana" in fixed and not any(says(text, "! … 4") for text in fixed)
+    assert "ana ✗" in broken and "4!" in broken
+    assert "ana" in fixed and "4!" not in fixed
 
 
 def test_a_player_that_explains_nothing_shows_no_stored_data_and_blames_no_step():
@@ -115,8 +193,10 @@ def test_names_stay_text():
     assert "<script" not in page and name in written(page)
 
 
-def test_an_empty_schedule_is_one_box():
-    assert "nothing" in [text.get_text() for text in draw_merge_graph(Trace("or_set", "fixed", [], ["a"])).texts]
+def test_an_empty_schedule_is_a_dot_with_the_replicas():
+    (drawing,) = compared([Trace("or_set", "fixed", [], ["a"])]).drawings
+    (dot,) = drawing.picture(0)
+    assert dot.width == dot.height and list(drawing.tokens[0]) == ["a"]
 
 
 @pytest.mark.parametrize(("schedule", "size"), [("add a x\n" * 20, "21 states"), ("merge a b\n" * 31, "31 steps")])
@@ -130,8 +210,8 @@ def test_a_graph_that_is_too_large_gets_a_message_and_the_timeline(schedule, siz
 
 
 def is_open(page):
-    (switch,) = re.findall(r'<input [^>]*role="switch"[^>]*>', page)
-    return "checked" in switch
+    (choice,) = re.findall(r'<input [^>]*value="graph"[^>]*>', page)
+    return "checked" in choice
 
 
 def test_a_counterexample_offers_the_graph():

@@ -12,6 +12,7 @@ from crdtviz.pictures.player.player import EXPLAINS
 from crdtviz.pictures.player.screens import storage, transfer
 from crdtviz.runs.trace import Trace
 from crdtviz.types import FAMILIES
+from crdtviz.types.notation import Field
 from tests import says
 from tests.runs.test_runs import at_random
 
@@ -285,16 +286,21 @@ def boxes(family, schedule, name, names=("ana", "ben"), versions=("broken", "att
     """What `name` stores in the end: for each version its rows, each as: label, and its boxes in words."""
     player = Player(family, schedule, names, versions)
     behind = [storage(trace, len(player.schedule))[[*player.lanes].index(name)] for trace in player.traces]
-    return [[(label, *(f"{text} {word}".strip() for text, _, word in row)) for label, row in rows] for rows in behind]
+    return [[(label, *map(in_words, row)) for label, row in rows] for rows in behind]
+
+
+def in_words(box):
+    """A box as text: in brackets if it is struck through, and after the name of its zone if it is a dot."""
+    field = Field(*box)
+    text = field.text + field.note if field.has("cell") else f"{field.zone} {field.text} {field.note}".strip()
+    return f"[{text}]" if field.has("removed") else text
 
 
 def test_what_each_one_stores_is_told_in_words():
     assert boxes("lww_element_set", SHOPPING, "ben", versions=["fixed"]) == [
-        [("added", "eggs (time 1)", "milk (time 1)"), ("removed", "milk (time 2)")]
+        [("", "eggs", "t=1"), ("", "[milk]", "t=1", "rem t=2")]
     ]
-    assert boxes("lww_element_set", "add ana tea 1", "ana", versions=["fixed"]) == [
-        [("added", "tea (time 1)"), ("removed", "nothing")]
-    ]
+    assert boxes("lww_element_set", "rem ana tea 1", "ana", versions=["fixed"]) == [[("", "[tea]", "rem t=1")]]
     theirs = type("Theirs", (), {"__init__": lambda self, me, members: None, "view": lambda self: []})
     theirs.add = lambda self, element: setattr(self, "items", [element])
     assert boxes("or_set", "add ana tea", "ana", versions=[theirs]) == [[("items", "tea")]]
@@ -302,79 +308,83 @@ def test_what_each_one_stores_is_told_in_words():
 
 def test_a_jumped_gap_is_seen_beside_one_that_is_kept():
     story = "add ana tea\nadd ana cake\ndelta ana ben 2"
-    broken, attempt, fixed = (str(rows) for rows in boxes("causal_context", story, "ben"))
-    assert says(broken, "from ana … tea missing … counts as seen', 'cake'")
-    assert says(attempt, "from ana … tea, cake have the same number, 1")
-    assert says(fixed, "from ana … tea not here yet', 'cake … early")
-    story += "\nmerge ana ben\nmerge ben ana"
-    assert boxes("causal_context", story, "ana")[0] == [("its own", "tea lost", "cake")]
-    assert boxes("causal_context", "add ana tea", "ana")[1] == [("its own", "tea in the cloud")]
-    assert boxes("causal_context", "add ana tea\nrem ana tea", "ana")[2] == [("its own", "tea was removed")]
+    assert boxes("causal_context", story, "ben") == [
+        [("", "[vector A1 tea]", "vector A2 cake"), ("", "tea missing, but not removed")],
+        [("", "cloud A1 cake"), ("", "2 adds share a dot")],
+        [("", "gap A1", "cloud A2 cake")],
+    ]
+    assert boxes("causal_context", "add ana tea\nrem ana tea", "ana")[2] == [("", "[vector A1 tea]")]
+
+
+def test_adds_of_one_element_are_told_apart_by_their_dots():
+    (rows,) = boxes("causal_context", "add ana pills\n" * 3, "ana", versions="fixed")
+    assert rows == [("", "vector A1 pills", "vector A2 pills", "vector A3 pills")]
 
 
 def test_who_is_waited_for_is_seen_beside_who_is_forgotten():
     gone = "add ana lamp\nrem ana lamp\npurge ana"
+    purged, kept = [("", "empty"), ("", "A2", "B0")], [("", "[lamp]", "tombstone"), ("", "A2", "B0")]
     assert boxes("tombstone_gc", gone, "ana") == [
-        [("forgets that lamp was removed", "ben is not waited for")],
-        [("knows that lamp was removed", "ben has not acknowledged")],
-        [("knows that lamp was removed", "ben has not acknowledged")],
+        [*purged, ("removal of lamp", "ben is not waited for")],
+        [*kept, ("removal of lamp", "ben has not acknowledged")],
+        [*kept, ("removal of lamp", "ben has not acknowledged")],
     ]
-    assert boxes("tombstone_gc", f"{gone}\ndepart ben\npurge ana", "ana")[1:] == [
-        [("forgets that lamp was removed", "ben has left")],
-        [("forgets that lamp was removed", "ben has left")],
-    ]
+    left = boxes("tombstone_gc", f"{gone}\ndepart ben\npurge ana", "ana")
+    assert left[1] == left[2] == [*purged, ("removal of lamp", "ben has left")]
     reported = "add ana lamp\nmerge ana ben\nack ben ana\nrem ana lamp\ndepart ben\npurge ana"
     (rows,) = boxes("tombstone_gc", reported, "ana", versions="attempt")
-    assert says(str(rows), "knows that lamp was removed … ben has left, but")
-    assert boxes("tombstone_gc", reported, "ben", versions="attempt") == [[("does not know that lamp was removed",)]]
+    assert says(str(rows), "tombstone … removal of lamp … ben has left, but")
+    (rows,) = boxes("tombstone_gc", reported, "ben", versions="attempt")
+    assert rows == [("", "lamp"), ("", "A1", "B0"), ("", "lamp removal not known")]
 
 
 def test_a_tag_that_two_adds_share_is_marked():
     assert boxes("or_set", "add ana tea\nadd ben rye\nrem ana tea", "ana") == [
-        [("", "removed: tag 1, used twice")],
-        [("", "removed: tag (tea, 1)")],
-        [("", "removed: tag (ana, 1)")],
+        [("", "[tag 1]"), ("", "tag 1 used twice")],
+        [("", "[(tea, 1)]")],
+        [("", "[(ana, 1)]")],
     ]
     assert boxes("or_set", "add ana tea\nmerge ana ben\nadd ben tea", "ben") == [
-        [("", "tea tag 1, used twice")],
-        [("", "tea tag (tea, 1), used twice")],
-        [("", "tea tag (ana, 1)", "tea tag (ben, 1)")],
+        [("", "tea", "tag 1"), ("", "tag 1 used twice")],
+        [("", "tea", "(tea, 1)"), ("", "(tea, 1) used twice")],
+        [("", "tea", "(ana, 1)", "(ben, 1)")],
     ]
 
 
 def test_a_value_stands_beside_its_version_vector():
     story = "write ana tea\nwrite ben oat\nmerge ben ana\nwrite ana cake"
     assert boxes("mv_register", story, "ana") == [
-        [("", "cake {ana:\xa02}")],
-        [("", "cake {ana:\xa02}")],
-        [("", "cake {ana:\xa02, ben:\xa01}")],
+        [("", "cake", "A2", "B0")],
+        [("", "cake", "A2", "B0")],
+        [("", "cake", "A2", "B1")],
     ]
 
 
 def test_rows_and_boxes_stand_in_the_order_of_names_whoever_came_first():
     adds = [("add", name, f"{name}{k}") for k in (1, 2) for name in "dbca"]
-    merges = [("merge", name, "a") for name in "dbc"]
+    merges = [("merge", name, "a") for name in "cbd"]
     names = ["e", "d", "b", "a", "c"]
     assert boxes("causal_context", [*adds, ("add", "e", "e1"), *merges], "a", names, "fixed") == [
-        [("its own", "a1, a2"), *((f"from {name}", f"{name}1, {name}2") for name in "bcd")]
+        [("", f"vector {name.upper()}1 {name}1", f"vector {name.upper()}2 {name}2") for name in names[1:]]
     ]
     story = [("add", "ana", name) for name in "dbac4213"] + [("rem", "ana", name) for name in "4213"]
-    held = [f"{name} tag (ana, {k})" for name, k in zip("abcd", (3, 2, 4, 1))]
-    buried = [f"removed: tag (ana, {k})" for k in (5, 6, 7, 8)]
-    assert boxes("or_set", story, "ana", versions="fixed") == [[("", *held, *buried)]]
+    held = [("", name, f"(ana, {k})") for name, k in zip("abcd", (3, 2, 4, 1))]
+    buried = [f"[(ana, {k})]" for k in (5, 6, 7, 8)]
+    assert boxes("or_set", story, "ana", versions="fixed") == [[*held, ("", *buried)]]
     story = [(kind, "e", name) for kind in ("add", "rem") for name in "zxwy"] + [("observe", "guest", "e")]
     waits = [f"{name} has not acknowledged" for name in "abcd"]
-    assert boxes("tombstone_gc", story, "e", names, "fixed") == [
-        [("knows that w, x, y and z were removed", *waits, "guest is not waited for")]
-    ]
+    ((*tombstones, _, acks),) = boxes("tombstone_gc", story, "e", names, "fixed")
+    assert tombstones == [("", f"[{name}]", "tombstone") for name in "wxyz"]
+    assert acks == ("removal of w, x, y and z", *waits, "guest is not waited for")
     assert Trace("tombstone_gc", "fixed", story, names).drawn(9, "e") == ["†w", "†x", "†y", "†z"]
 
 
 def test_a_rule_that_asks_nobody_yet_can_be_looked_at():
     unwritten = type("Unwritten", (FAMILIES["tombstone_gc"].base,), {"acknowledgers": lambda *_: None})
-    assert boxes("tombstone_gc", "add ana tea\nrem ana tea\npurge ana", "ana", versions=[unwritten]) == [
-        [("knows that tea was removed", "ben is not waited for")]
-    ]
+    schedule = "add ana tea\nrem ana tea\npurge ana"
+    (rows,) = boxes("tombstone_gc", schedule, "ana", versions=[unwritten])
+    assert rows[-1] == ("removal of tea", "ben is not waited for")
+    assert Player("tombstone_gc", schedule, ["ana", "ben"], unwritten, graph=True, code=True).html()
 
 
 def test_a_change_that_is_sent_by_itself_says_what_it_holds_and_what_did_not_arrive():

@@ -1,0 +1,173 @@
+"""What is in the box of a state: its rows of fields, and their shapes."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Sequence
+from itertools import groupby
+
+from ...base.words import shown
+from ...types.notation import EMPTY, Field, Notation, Position, Row, detail, has_subject, item
+from .model import StateGraph
+from .shapes import LEADING, Rect, Shape, Text, extent, shortened, text_width, wrap
+
+WIDEST = 195  # the width at which a row wraps
+MOST_LINES = 12
+SPACE = 4  # between fields
+ZONE_PAD = 3  # around the dots of a zone
+LINE = LEADING + 2
+FrozenRows = tuple[tuple[Field, ...], ...]
+
+
+def shown_rows(graph: StateGraph, number: int) -> list[Row]:
+    """Return what a state shows, without what it stores."""
+    shows = graph.states[number].shows
+    if not shows:
+        return [[detail("nothing")]]
+    return [[item(shown(one)) for one in shows]]
+
+
+def stored_rows(graph: StateGraph, number: int) -> list[Row]:
+    """Return a state in the notation of its data type. Without one, return what it shows and its lines of text."""
+    state = graph.states[number]
+    notation = graph.trace.family.stores
+    if graph.exact and isinstance(notation, Notation):
+        rows = notation.rows(graph.trace.worlds[state.step], state.replica)
+        return list(rows) or [[EMPTY]]
+    return shown_rows(graph, number) + [[detail(line)] for line in state.stores]
+
+
+class Content:
+    """Some rows as `shapes`, with their top left corner at (0, 0), and their `width` and `height`."""
+
+    def __init__(self, rows: FrozenRows):
+        self.shapes: list[Shape] = []
+        self.areas: list[tuple[Position, Rect]] = []  # of the fields; one that wraps has several
+        self.width, self.height = 0.0, 0.0
+        subjects = [row[0] for row in rows if has_subject(row)]
+        self.indent = max(map(field_width, subjects), default=0)  # so that their details are in one column
+        lines = [line for number, row in enumerate(rows) for line in flowed(number, row)]
+        if len(lines) > MOST_LINES:
+            rest = detail(f"… and {len(lines) - MOST_LINES + 1} more lines")
+            lines[MOST_LINES - 1 :] = [[((-1, -1), rest)]]
+        for line in lines:
+            self.add_line(line)
+
+    def add_line(self, line: list[tuple[Position, Field]]) -> None:
+        """Add a line below the others. The dots of each zone are in a frame with its name."""
+        fields = [field for _, field in line]
+        top, x = self.height, 0.0
+        y = top + LINE if fields[0].zone else top + 1
+        for zone, group in groupby(line, key=lambda entry: entry[1].zone):
+            if zone:
+                x = self.add_zone(zone, list(group), x, y) + ZONE_PAD
+            else:
+                x = self.add_fields(list(group), x, y, self.indent if has_subject(fields) else 0) + ZONE_PAD
+        self.width = max(self.width, x - ZONE_PAD)
+        self.height = y + LINE + 1 if fields[0].zone else top + LINE
+
+    def add_zone(self, zone: str, dots: list[tuple[Position, Field]], left: float, y: float) -> float:
+        """Add the dots of a zone, with its frame and its name. Return the x at which it ends."""
+        title = Text(left + ZONE_PAD, y - LINE, zone, "quiet")
+        first_shape = len(self.shapes)
+        right = self.add_fields(dots, left + ZONE_PAD, y)
+        right = max(right, title.x + title.width) + ZONE_PAD
+        frame = Rect(left, title.y, right - left, LINE + LEADING + ZONE_PAD, f"zone {zone}", radius=4)
+        self.shapes[first_shape:first_shape] = [title] if zone == "gap" else [frame, title]
+        return right
+
+    def add_fields(self, fields: list[tuple[Position, Field]], x: float, y: float, indent: float = 0) -> float:
+        """Add fields from left to right; the first takes at least the width `indent`. Return the x where they end."""
+        previous = None
+        for position, field in fields:
+            if previous:
+                if field.has("item"):
+                    self.shapes.append(Text(x, y, ","))
+                x += space_between(previous, field)
+            width = field_width(field)
+            self.shapes += field_shapes(field, x, y)
+            self.areas.append((position, Rect(x, y, width, LEADING, "")))
+            x += width if previous else max(width, indent)
+            previous = field
+        return x
+
+    def outlines(self, positions: Iterable[Position], style: str) -> Iterator[Rect]:
+        """Yield a frame around the fields at some positions. Neighbours in a line share one."""
+        marked = set(positions)
+        for (is_marked, _), run in groupby(self.areas, key=lambda area: (area[0] in marked, area[1].y)):
+            if is_marked:
+                x, y, width, height, *_ = extent(rect for _, rect in run)
+                yield Rect(x - 2, y - 1, width + 4, height + 2, style, radius=3)
+
+
+def flowed(number: int, row: Sequence[Field]) -> list[list[tuple[Position, Field]]]:
+    """Break row `number` into lines, and a long field into several."""
+    lines: list[list[tuple[Position, Field]]] = []
+    room = 0.0
+    for index, field in enumerate(row):
+        for text in wrap(field.text, WIDEST) or [""]:
+            piece = Field(text, field.state, shortened(field.note, 24))
+            width = field_width(piece)
+            if not lines or width > room:
+                lines.append([])
+                room = WIDEST
+            lines[-1].append(((number, index), piece))
+            room -= width + SPACE
+    return lines
+
+
+def space_between(left: Field, right: Field) -> int:
+    """Return the space between two fields: cells touch, and a comma fits before an item."""
+    if left.has("cell") and right.has("cell"):
+        return 1
+    if right.has("item") or right.has("dot"):
+        return 2 * SPACE
+    if left.has("detail"):
+        return SPACE + 2
+    return SPACE
+
+
+def badge_width(field: Field) -> int:
+    """Return the width of a cell, or of a dot without its element."""
+    if field.has("dot"):
+        return text_width(field.text) + 6
+    return text_width(field.text) + text_width(field.note, True) + 2
+
+
+def field_width(field: Field) -> int:
+    """Return the width of a field."""
+    bold = not field.has("removed")
+    if field.has("dot") and field.note:
+        return badge_width(field) + 2 + text_width(field.note, bold)
+    if field.has("dot") or field.has("cell"):
+        return badge_width(field)
+    return text_width(field.text, bold and field.has("item"))
+
+
+def field_shapes(field: Field, x: float, y: float) -> list[Shape]:
+    """Return the shapes of a field."""
+    removed = field.has("removed")
+    if not field.has("dot") and not field.has("cell"):
+        return words(field.text, x, y, field.has("item"), removed)
+    width = badge_width(field)
+    if field.has("gap"):
+        style, ink = "badge absent", "quiet"
+    elif field.has("zero"):
+        style, ink = "badge zero", "quiet"
+    else:
+        style, ink = "badge", "light"
+    if field.has("cell"):  # with its number in bold, N0 does not look like a word
+        initial = Text(x + 1, y, field.text, ink)
+        number = Text(x + initial.width + 1, y, field.note, f"bold {ink}")
+        return [Rect(x, y, width, LEADING, style, radius=2), initial, number]
+    shapes: list[Shape] = [Rect(x, y, width, LEADING, style, radius=7), Text(x + 3, y, field.text, ink)]
+    if field.note:
+        shapes += words(field.note, x + width + 2, y, True, removed)
+    return shapes
+
+
+def words(text: str, x: float, y: float, is_item: bool, removed: bool) -> list[Shape]:
+    """Return a text: in bold if a screen shows it, and struck through if it was removed."""
+    if not removed:
+        return [Text(x, y, text, "bold" if is_item else "")]
+    struck = Text(x, y, text, "quiet")
+    return [struck, Rect(x - 1, y + LEADING / 2, struck.width + 2, 1, "strike", radius=0)]

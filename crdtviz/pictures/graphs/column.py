@@ -1,0 +1,180 @@
+"""What the graph of one version shows after each step: its boxes, its arrows and its fault, but not where they are."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from typing import NamedTuple
+
+from ...types.notation import ZONES, Notation, Position, detail, differing
+from .boxes import FrozenRows, shown_rows, stored_rows
+from .captions import captions
+from .grid import Grid, Node, alike, comparable
+from .model import Move, StateGraph
+from .shapes import shortened
+
+
+class Track(NamedTuple):
+    """The way from one place of the grid to another. Arrows that must not cover each other have different lanes."""
+
+    start: int
+    end: int
+    lane: int = 0
+
+
+class Link(NamedTuple):
+    """An arrow: its track, its style as in `Arrow`, and the move that it stands for."""
+
+    track: Track
+    style: str
+    move: Move
+
+
+class Fault(NamedTuple):
+    """A step at fault.
+
+    move: the move to mark: that of the replica where the step happens, unless the step moves another one.
+    missed: a move that does not end where it does in the fixed version, if there is one.
+    right: the state of the fixed version in which that move should end.
+    wrong_fields: the wrong fields of the state in which it does end.
+    missing_fields: if that has none, the fields of the right state that it lacks.
+    """
+
+    move: Move
+    missed: Move | None = None
+    right: Node | None = None
+    wrong_fields: Sequence[Position] = ()
+    missing_fields: Sequence[Position] = ()
+
+
+class Column:
+    """The graph of one version, with its `captions` after each step, and its `faults` by step.
+
+    fixed: the graph of the fixed version, if it is at hand.
+    explain: whether to mark the step at fault, and to show what is stored.
+    """
+
+    def __init__(self, graph: StateGraph, fixed: StateGraph | None, explain: bool):
+        self.graph, self.explain = graph, explain
+        self.captions = captions(graph, explain)
+        self.lasting = lasting_moves(graph)
+        self.faults: dict[int, Fault] = {}
+        for caption in self.captions:
+            if caption.step and caption.step not in self.faults:
+                fixed = fixed or StateGraph(graph.trace.twin)
+                self.faults[caption.step] = find_fault(graph, fixed, caption.step)
+        self.fixed = fixed
+
+    def fault(self, k: int) -> Fault | None:
+        """Return the one fault that is marked after k steps."""
+        return self.faults.get(self.captions[k].step)
+
+    def rows(self, state: int) -> FrozenRows:
+        """Return the rows in the box of a state."""
+        rows = stored_rows if self.explain else shown_rows
+        return tuple(map(tuple, rows(self.graph, state)))
+
+    def missed_rows(self, right: Node) -> FrozenRows:
+        """Return the rows of a state that a replica missed, without data that this version could not have stored."""
+        if comparable(self.graph):
+            return tuple(map(tuple, stored_rows(*right)))
+        (items,) = shown_rows(*right)
+        notation = self.graph.trace.family.stores
+        if self.graph.exact and isinstance(notation, Notation) and notation.withheld:
+            items.append(detail(notation.withheld))
+        return (tuple(items),)
+
+    def directions(self, fault: Fault, k: int) -> str:
+        """Return the words at a missed state after k steps. By then, the replica may be there, or belong elsewhere."""
+        assert fault.missed and fault.right
+        name, step = fault.missed.replica, fault.move.step
+        belongs_there = fault.right.graph.places[k][name] == fault.right.state
+        arrived = k > step and alike(Node(self.graph, self.graph.places[k][name]), fault.right)
+        if belongs_there and not arrived:
+            return f"{shortened(name, 15)} should be here"
+        return f"step {step} should end here"
+
+    def links(self, k: int, grid: Grid) -> list[Link]:
+        """Return the arrows after k steps, from back to front."""
+        fault = self.fault(k)
+        moves = [move for move in self.lasting if move.step < k]
+        moves += [move for move in self.graph.moves if move.step == k and move.start != move.end]
+        solid: dict[Track, Link] = {}  # the arrow of the current step replaces an earlier one on its track
+        for move in moves:
+            if not fault or move != fault.move:
+                track = self.track(move, grid)
+                solid[track] = Link(track, "now" if move.step == k else "past", move)
+        marked = [*self.fault_links(fault, grid)] if fault else []
+        taken = {*solid, *(link.track for link in marked)}
+        steps = {move.step for move in moves}
+        dotted: dict[Track, Link] = {}
+        for move in self.graph.inputs:
+            track = self.track(move, grid)
+            if move.step in steps and track not in taken:
+                dotted[track] = Link(track, "dotted", move)
+        return [*dotted.values(), *solid.values(), *marked]
+
+    def fault_links(self, fault: Fault, grid: Grid) -> Iterator[Link]:
+        """Yield the arrow that a replica should have taken, and that of the fault."""
+        faulty = self.track(fault.move, grid)
+        others = {self.track(move, grid) for move in self.graph.moves if move != fault.move}
+        if fault.missed and fault.right:
+            start, end, _ = self.track(fault.missed, grid)
+            right = Track(start, grid.place(*fault.right))
+            if right.end not in (start, end):
+                lane = 2 if right in others or right == faulty else 0
+                yield Link(right._replace(lane=lane), "missed", fault.missed)
+        lane = 1 if faulty in others and faulty.start != faulty.end else 0
+        yield Link(faulty._replace(lane=lane), "fault", fault.move)
+
+    def track(self, move: Move, grid: Grid) -> Track:
+        """Return the track of a move."""
+        return Track(grid.place(self.graph, move.start), grid.place(self.graph, move.end))
+
+
+def find_fault(graph: StateGraph, fixed: StateGraph, step: int) -> Fault:
+    """Compare a step at fault with the same step of the fixed version."""
+    _, at = graph.trace.family.parties(graph.trace.schedule[step - 1])
+    moves = [move for move in graph.moves if move.step == step]
+    moves.sort(key=lambda move: move.replica != at)
+    # such a step can leave a replica with the right screen, and yet in the wrong state
+    wrong_tag = not comparable(graph) and graph.trace.violations[step]
+    for move in moves:
+        right = Node(fixed, fixed.places[step][move.replica])
+        if wrong_tag or not alike(Node(graph, move.end), right):
+            wrong = wrong_fields(graph, move, right)
+            missing = [] if wrong else missing_fields(graph, move, right)
+            return Fault(moves[-1], move, right, wrong, missing)
+    return Fault(moves[-1])
+
+
+def wrong_fields(graph: StateGraph, move: Move, right: Node) -> list[Position]:
+    """Return the wrong fields of the state in which a move ends. A state that the fixed version has too has none."""
+    if not graph.exact:
+        return differing(shown_rows(graph, move.end), shown_rows(*right))
+    right_states = range(len(right.graph.states))
+    if graph.content(move.end) in map(right.graph.content, right_states):
+        return []
+    rows, right_rows = stored_rows(graph, move.end), stored_rows(*right)
+    if not comparable(graph):  # all its tags differ from the right ones, so only the new ones count
+        return differing(rows, right_rows + stored_rows(graph, move.start))
+    return differing(rows, right_rows, ZONES) or differing(rows, right_rows)
+
+
+def missing_fields(graph: StateGraph, move: Move, right: Node) -> list[Position]:
+    """Return the fields of the right state that are not in the state in which a move ends."""
+    if not comparable(graph):
+        return []
+    return differing(stored_rows(*right), stored_rows(graph, move.end), ["removed"])
+
+
+def lasting_moves(graph: StateGraph) -> list[Move]:
+    """Return the moves whose arrows stay after their step: those that no path of earlier arrows leads along."""
+    reachable = [{state} for state in range(len(graph.states))]
+    lasting = []
+    for move in graph.moves:
+        if move.end not in reachable[move.start]:
+            lasting.append(move)
+            for states in reachable:
+                if move.start in states:
+                    states |= reachable[move.end]
+    return lasting

@@ -1,0 +1,101 @@
+"""The merge graphs of several versions on one grid: where their boxes, arrows and step numbers are."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from functools import cache
+from math import ceil, dist, floor
+
+from .boxes import Content
+from .captions import legend
+from .column import Column, Track
+from .drawing import Drawing, Positions
+from .grid import Grid
+from .labels import add_labels
+from .layout import ROOM, Box, Edge, Layout
+from .model import StateGraph
+from .shapes import Arrow, Point, Shape, extent
+from .space import Bounds, Space
+
+MARGIN = 1  # for the width of lines
+
+
+class Comparison:
+    """The `drawings` of some graphs of one schedule, and their `legend`.
+
+    Each drawing is inside the same rectangle, which has the corner (`x`, `y`), a `width` and a `height`.
+
+    explain: whether to mark the step at fault, and to show what is stored.
+    """
+
+    def __init__(self, graphs: Sequence[StateGraph], explain: bool = True):
+        self.legend = legend(graphs, explain)
+        fixed = next((graph for graph in graphs if graph.trace.version is graph.trace.family.fixed), None)
+        columns, missed = [], {}
+        for graph in graphs:
+            column = Column(graph, fixed, explain)
+            columns.append(column)
+            fixed = column.fixed
+            missed[graph] = [fault.right for fault in column.faults.values() if fault.right]
+        self.grid = Grid(sorted(graphs, key=lambda graph: graph is not fixed), missed)
+        content = cache(Content)  # most boxes are the same in all versions
+        self.drawings = [Drawing(column, self.grid, content) for column in columns]
+        positions = self.positions()
+        for drawing in self.drawings:
+            drawing.draw(positions)
+        add_labels(self.drawings)
+        whole = extent({shape for drawing in self.drawings for shape in drawing.everything()})
+        self.x, self.y = floor(whole.x) - MARGIN, floor(whole.y) - MARGIN
+        self.width = ceil(whole.x + whole.width) + MARGIN - self.x
+        self.height = ceil(whole.y + whole.height) + MARGIN - self.y
+
+    def positions(self) -> Positions:
+        """Place all that any version draws in any step."""
+        edges = self.edges()
+        boxes = [self.box(place) for place in range(len(self.grid.rows))]
+        layout = Layout(boxes, list(edges.values()))
+        lines = {track: tuple(line) for track, line in zip(edges, layout.lines)}
+        token_rooms = [layout.token_room(place) for place in range(len(boxes))]
+        shapes: list[Shape] = [*layout.frames, *token_rooms]
+        shapes += [Arrow(line, "") for line in lines.values()]
+        bounds = Bounds(extent(shapes), ROOM)
+        space = Space(shapes, bounds)
+        numbers: dict[Track, Point] = {}
+        steps = self.numbered()
+        for track in sorted(steps, key=lambda track: dist(lines[track][0], lines[track][-1])):  # short ones first
+            numbers[track] = space.number_spot(steps[track], lines[track])
+        return Positions(layout.frames, token_rooms, lines, numbers, bounds)
+
+    def edges(self) -> dict[Track, Edge]:
+        """Return an edge for each track that has an arrow at any time. One that never stays has little weight."""
+        versions: dict[Track, set[int]] = {}
+        lasting = set()
+        for version, drawing in enumerate(self.drawings):
+            for link in drawing.all_links:
+                versions.setdefault(link.track, set()).add(version)
+                if link.style != "now" or link.move in drawing.column.lasting:
+                    lasting.add(link.track)
+        edges = {}
+        for track, drawn_by in versions.items():
+            weight = 1 if track in lasting else 0.01
+            edges[track] = Edge(track.start, track.end, weight, frozenset(drawn_by))
+        return edges
+
+    def numbered(self) -> dict[Track, int]:
+        """Return the tracks on which a step number stays, each with its highest one."""
+        steps: dict[Track, int] = {}
+        for drawing in self.drawings:
+            for link in drawing.all_links:
+                if link.style == "past":
+                    steps[link.track] = max(link.move.step, steps.get(link.track, 0))
+        return steps
+
+    def box(self, place: int) -> Box:
+        """Return the room that a place needs in the version that needs most."""
+        needs = [need for drawing in self.drawings if (need := drawing.box(place))]
+        return needs[0]._replace(
+            width=max(need.width for need in needs),
+            height=max(need.height for need in needs),
+            tokens=max(need.tokens for need in needs),
+            headroom=max(need.headroom for need in needs),
+        )

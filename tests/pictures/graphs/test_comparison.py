@@ -1,0 +1,168 @@
+"""What the comparison of versions draws, and what it leaves out."""
+
+import re
+from colorsys import rgb_to_hsv
+from dataclasses import replace
+
+import pytest
+from matplotlib.colors import to_rgb
+
+from crdtviz import FAMILIES, Player, Trace
+from crdtviz.pictures.colours import replica_colours
+from crdtviz.pictures.graphs.shapes import Arrow, Rect, Text
+from crdtviz.pictures.timeline import PEOPLE
+from tests import says
+from tests.notebooks.test_graphs import player_of
+from tests.notebooks.test_lessons import LESSONS
+from tests.pictures.graphs.test_pictures import area, compared, styled, written
+
+
+def lesson(number):
+    """The drawings of the broken, the attempted and the fixed version."""
+    return compared(player_of(LESSONS[number - 1]).traces).drawings
+
+
+def drawing_of(family, version, schedule, replicas="ab"):
+    (drawing,) = compared([Trace(family, version, schedule.replace("; ", "\n"), [*replicas])]).drawings
+    return drawing
+
+
+def texts(drawing, k, within=None):
+    """The words after k steps, or those in a rectangle."""
+    found = [shape for shape in drawing.picture(k) if isinstance(shape, Text)]
+    if within:
+        found = [text for text in found if area(within).contains(text.x + 2, text.y + 7)]
+    return " ".join(text.text for text in found).replace("\xa0", " ")
+
+
+def framed(drawing, k, style):
+    return [texts(drawing, k, frame) for frame in styled(drawing.picture(k), Rect, style)]
+
+
+@pytest.mark.parametrize("number", range(1, 6))
+def test_the_three_graphs_of_a_lesson_have_at_most_80_words(number):
+    """A word has two letters or more, so `t=1` and the cell `M1` are none."""
+    drawings = lesson(number)
+    for k in drawings[0].steps:
+        names = [token.text.text for drawing in drawings for token in drawing.tokens[k].values()]
+        everything = " ".join([*names, *(texts(drawing, k) for drawing in drawings)])
+        assert len(re.findall(r"[A-Za-z]{2,}", everything)) <= 80
+
+
+@pytest.mark.parametrize("number", range(1, 6))
+def test_the_columns_of_a_lesson_have_the_same_arrows_and_boxes_until_the_first_fault(number):
+    broken, attempt, fixed = lesson(number)
+    for drawing in (broken, attempt):
+        for k in range(drawing.captions[-1].step):
+            assert (drawing.shapes[k], drawing.tokens[k]) == (fixed.shapes[k], fixed.tokens[k])
+
+
+def test_the_join_that_a_merge_misses_is_dashed_where_the_fixed_version_has_it():
+    broken, _, fixed = lesson(1)
+    (dashed,) = styled(broken.picture(6), Rect, "missed")
+    join = fixed.frame(fixed.graph.places[6]["ana"])
+    assert dashed[:4] == join[:4] and texts(broken, 6, dashed) == texts(fixed, 6, join)
+    assert "ana should be here" in texts(broken, 6) and framed(broken, 6, "lacking") == ["rem t=4"]
+    assert not styled(broken.picture(5), Rect, "missed")
+
+
+def test_a_right_state_is_not_marked_because_the_wrong_replica_is_in_it():
+    _, attempt, _ = lesson(1)
+    assert not styled(attempt.picture(6), Rect, "wrong", "lacking", "missed")
+    assert says(texts(attempt, 6), "moves ben") and "ana should be here" in texts(attempt, 6)
+
+
+@pytest.mark.parametrize(
+    ("number", "fields"), [(2, ["tag 1", "(lake, 1)"]), (3, ["M 0", "M 0 N 0"]), (4, ["A1 pills", "A1 pills"])]
+)
+def test_the_wrong_field_stays_marked(number, fields):
+    for drawing, field in zip(lesson(number), fields):
+        for k in drawing.steps[drawing.captions[-1].step :]:
+            assert framed(drawing, k, "wrong") == [field]
+
+
+def test_a_dashed_state_has_no_tag_of_the_fixed_version():
+    for drawing in lesson(2)[:2]:
+        (words,) = framed(drawing, 3, "missed")
+        assert "lake" in words and "nora" not in words
+
+
+def test_a_replica_should_be_in_a_missed_state_only_until_it_should_move_on():
+    broken, _, _ = lesson(4)
+    assert "ben should be here" in texts(broken, 3)
+    assert "ben should be here" not in texts(broken, 4) and says(texts(broken, 4), "step 3 should … end here")
+
+
+def test_a_purge_says_who_had_acknowledged():
+    broken, attempt, fixed = lesson(5)
+    assert says(texts(broken, 4), "purges … ack: door … no ack: laptop")
+    assert says(texts(attempt, 8), "no change … waits for laptop")
+    assert says(texts(fixed, 8), "purges … ack: door … all members") and "laptop" not in texts(fixed, 8)
+    assert says(texts(fixed, 6), "laptop acks D1")
+
+
+def test_of_several_tombstones_a_purge_names_the_one_at_fault():
+    schedule = "add a x; rem a x; merge a b; ack b a; add a y; rem a y; merge a c; ack c a; purge a"
+    assert says(texts(drawing_of("tombstone_gc", "broken", schedule, "abcd"), 9), "for x … ack: a, b, c … no ack: d")
+
+
+def test_a_replica_that_has_left_has_another_token():
+    *_, fixed = lesson(5)
+    before, after = (fixed.tokens[k]["laptop"] for k in (6, 7))
+    assert before.rect.style != after.rect.style and before.text.text != after.text.text
+
+
+def test_a_step_that_changes_nothing_leaves_no_mark():
+    drawing = drawing_of("or_set", "fixed", "add a x; merge b a; rem b y")
+    assert drawing.picture(2) == drawing.picture(3) and len(styled(drawing.picture(3), Arrow, "past", "now")) == 1
+
+
+def test_a_replica_that_follows_a_path_has_an_arrow_only_during_that_step():
+    drawing = drawing_of("or_set", "fixed", "add a x; add a y; merge a b; add a z")
+    assert [len(styled(drawing.picture(k), Arrow, "past", "now")) for k in range(5)] == [0, 1, 2, 3, 3]
+    assert "merges" in texts(drawing, 3) and "merges" not in texts(drawing, 4) and "adds z" in texts(drawing, 4)
+
+
+def test_a_causal_context_shows_its_vector_its_gap_and_its_cloud():
+    schedule = "add a x; add a y; add a z; delta a b 1; delta a b 3"
+    drawing = drawing_of("causal_context", "fixed", schedule)
+    frame = drawing.frame(drawing.graph.places[5]["b"])
+    assert texts(drawing, 5, frame) == "vector A1 x gap A2 cloud A3 z"
+
+
+@pytest.mark.parametrize(
+    ("family", "schedule"),
+    [
+        ("lww_element_set", "add a x 1; rem a x 2"),
+        ("or_set", "add a x; rem a x"),
+        ("causal_context", "add a x; rem a x"),
+        ("tombstone_gc", "add a x; rem a x"),
+        ("lww_map", "set a x red 1; rem a x 2"),
+    ],
+)
+def test_what_is_removed_is_struck_through_in_a_box_and_under_a_phone(family, schedule):
+    drawing = drawing_of(family, "fixed", schedule)
+    assert [len(styled(drawing.picture(k), Rect, "strike")) for k in (1, 2)] == [0, 1]
+    _, _, added, removed = Player(family, schedule.replace("; ", "\n"), ["a"], "fixed").html().split('name="step"')
+    assert [bool(re.search(r'class="[a-z ]*removed', step)) for step in (added, removed)] == [False, True]
+
+
+def test_replicas_with_the_same_initial_have_different_cells():
+    for replicas in (["mia", "max"], ["node1", "node2"], ["a", "A"], ["server-eu-1", "server-us-1"]):
+        drawing = drawing_of("mv_register", "fixed", f"write {replicas[0]} x", replicas)
+        _, first, _, second, _ = texts(drawing, 1, drawing.frame(1)).split()
+        assert first != second
+
+
+def test_a_data_type_can_replace_the_lines_of_a_box_or_the_picture_under_a_phone_alone():
+    lines = replace(FAMILIES["or_set"], stores=lambda replica: [f"{len(replica.live)} alive"])
+    assert "1 alive" in written(Player(lines, "add a x", ["a"], graph=True).html())
+    picture = replace(FAMILIES["or_set"], picture=lambda worlds, name: [("mine", [("box", "yes", "note")])])
+    page = Player(picture, "add a x", ["a"], graph=True).html()
+    assert "(a, 1)" in written(page) and says(page, "mine … box … note")
+
+
+def test_each_replica_has_its_own_colour_and_none_is_red_or_green():
+    colours = set(replica_colours([f"r{number}" for number in range(PEOPLE)]).values())
+    hues = [360 * rgb_to_hsv(*to_rgb(colour))[0] for colour in colours]
+    assert len(colours) == PEOPLE and all(25 < hue < 60 or 185 < hue < 325 for hue in hues)
