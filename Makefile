@@ -30,7 +30,7 @@ install it (on Debian and Ubuntu: sudo apt install python3-venv) and run make ag
 endef
 
 .DEFAULT_GOAL := help
-.PHONY: help lab test test-all fuzz site handouts slides worksheets links notebooks bench mutants check clean stale
+.PHONY: help lab test test-all fuzz site handouts slides worksheets links notebooks pictures bench mutants check clean stale
 
 # `make lab -- --no-browser` works too: make treats words after `--` as goals, and words with a `=` as
 # variables. Both are passed on, and these goals do nothing.
@@ -83,6 +83,9 @@ links: ## Print the links that open the lessons on Binder; with ARGS=https://…
 
 notebooks: $(STAMP) ## Execute every notebook again, in place
 	@$(BIN) -m tests.notebooks.execute $(ARGS_ALL)
+
+pictures: $(STAMP) ## Take the pictures of the README again; needs Chromium
+	@$(BIN) -m tests.tools.pictures
 
 bench: $(STAMP) ## Compare costs, and write them into tests/README.md
 	@$(BIN) -m tests.tools.benchmark $(ARGS_ALL)

@@ -43,12 +43,12 @@ def timeline(traces: Trace | list[Trace], ax: Axes | None = None) -> Axes:
 
 
 def draw_merge_graph(trace: Trace | list[Trace], ax: Axes | None = None) -> Axes:
-    """Draw a merge graph: a box for each different state, above those that it includes, and an arrow for each step.
+    """Draw a merge graph: a box for each different state, above those that it includes, and arrows between them.
 
     >>> trace = Trace("or_set", "fixed", [("add", "ana", "milk"), ("merge", "ana", "ben")], ["ana", "ben"])
     >>> save(draw_merge_graph(trace), "states.pdf")
 
-    trace: the run of one version, or a list of runs of the same schedule, which are drawn side by side.
+    trace: the run of one version, or a list of runs of the same schedule, which are drawn side by side on one grid.
     ax: the matplotlib Axes to draw on, as in `timeline`.
 
     Returns the Axes; `get_label()` is its alt text. If a graph has more than 20 states or 30 steps, the picture says so

@@ -9,12 +9,11 @@ from crdtviz.pictures.graphs.model import StateGraph
 from crdtviz.pictures.player.pages import css
 from tests import says
 from tests.browser.lab import step_through
-from tests.browser.test_player import THEMES, document, shown
+from tests.browser.test_player import MOST_WITH_CODE, THEMES, document, shown
 from tests.notebooks.test_graphs import player_of
 from tests.notebooks.test_lessons import LESSONS
 
 each_lesson = pytest.mark.parametrize("path", LESSONS, ids=lambda path: path.stem)
-MOST = 645  # pixels: all that JupyterLab leaves of a screen of 768
 # For each graph, the number of the box that is nearest to each token.
 PLACES = """all => all.map(svg => {
   const boxes = [...svg.querySelectorAll('.state')].map(box => box.getBoundingClientRect());
@@ -54,7 +53,7 @@ def test_a_lesson_steps_through_code_result_and_graph_of_three_versions_without_
     assert steps.count() == len(graphs[0].places)
     for k, height in step_through(player):
         assert player.locator(".say svg:visible").evaluate_all(PLACES) == [graph.places[k] for graph in graphs]
-        assert height <= MOST
+        assert height <= MOST_WITH_CODE
     assert player.locator(".version:visible").all_inner_texts() == ["broken", "attempt", "fixed"]
     assert player.locator(".lane:visible").count() == len(graphs[0].trace.replicas)
     assert player.evaluate(SMALLEST) >= 12
@@ -63,7 +62,7 @@ def test_a_lesson_steps_through_code_result_and_graph_of_three_versions_without_
     expect(player.locator(".phones:visible")).to_have_count(3)
     assert steps.last.is_checked() and not player.locator(".say svg:visible").count()
     assert player.locator(".listing:visible").count() == 3 and player.locator(".at-fault:visible").count() == 2
-    assert player.bounding_box()["height"] <= MOST
+    assert player.bounding_box()["height"] <= MOST_WITH_CODE
 
 
 @each_lesson
@@ -73,7 +72,7 @@ def test_next_to_the_list_of_files_the_columns_are_side_by_side_and_fit(plain, p
     plain.get_by_label(view, exact=True).check()
     plain.locator("[name=step]").last.check(force=True)
     player = plain.locator(".crdtviz")
-    assert player.bounding_box()["height"] <= MOST and player.evaluate(SMALLEST) >= 12
+    assert player.bounding_box()["height"] <= MOST_WITH_CODE and player.evaluate(SMALLEST) >= 12
     code, below = (player.locator(parts).all() for parts in (".listing:visible", ":is(.plot, .world):visible"))
     assert len({part.bounding_box()["y"] for part in below}) == 1
     for listing, part in zip(code, below, strict=True):
@@ -129,7 +128,7 @@ def test_the_style_sheets_of_later_cells_do_not_change_a_player(plain, width, vi
 @pytest.mark.parametrize("replicas", [2, 3, 4, 8])
 def test_on_a_narrow_page_a_phone_has_room_for_a_word(plain, replicas):
     names = ["door", "laptop", *"cdefgh"][:replicas]
-    plain.set_content(document([Player("or_set", "add door x\ndoor -> laptop", names, end=True)], 254))
+    plain.set_content(document([Player("or_set", "add door x\ndoor -> laptop", names, "fixed", end=True)], 254))
     phones = [phone.bounding_box() for phone in plain.locator(".phone:visible").all()]
     assert len(phones) == replicas and all(phone["width"] >= 65 for phone in phones)
 

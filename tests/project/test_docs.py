@@ -9,10 +9,12 @@ from importlib import import_module
 from pathlib import Path
 
 import pytest
+from PIL import Image
 
 import crdtviz
 from crdtviz.cli.entry import main
-from tests import REPOSITORY
+from tests import README, REPOSITORY
+from tests.tools import pictures
 
 PAGES = ["README.md", "crdtviz/README.md", "binder/README.md", "tests/README.md", "CONTRIBUTING.md", "CHANGELOG.md"]
 PAGES += ["notebooks/TEACHING.md"]
@@ -69,6 +71,14 @@ def test_every_public_name_has_an_example():
     exempt = {"run", "Found", "Family", "Replica"}  # a former name, and types that users do not call
     missing = [name for name in {*crdtviz.__all__} - exempt if not re.search(rf"\b{name}\b", code)]
     assert missing == []
+
+
+def test_the_pictures_of_the_readme_show_todays_players():
+    pages = pictures.pages()
+    assert set(re.findall(r'<img src="notebooks/pictures/(.*?)"', README.read_text(encoding="utf-8"))) == set(pages)
+    for name, page in pages.items():
+        with Image.open(pictures.FOLDER / name) as picture:
+            assert picture.info["page"] == pictures.fingerprint(page), "run: make pictures"
 
 
 def anchor(heading: str) -> str:

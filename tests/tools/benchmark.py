@@ -40,15 +40,17 @@ from tests.browser.conftest import CHROMIUM, FLAGS
 from tests.browser.lab import Lab, LabPage
 from tests.notebooks.execute import NOTEBOOKS, client
 from tests.search.test_hunt import enumerated
-from tests.tools import faults, long_use, visits
+from tests.tools import build_times, faults, long_use, visits
 from tests.tools.long_use import memory, opened, story
 
 TABLE = """
 | | |
 |---|---|
 | a step | `interact`, where the kernel draws the same picture again, takes {} times as long as a player. |
-| a merge graph | From key to screen, a step takes {} ms with the graph and {} ms without; a frame lasts 17 ms. With \
-the graph, a player takes {} times as long to build. |
+| a merge graph | From key to screen, a step takes {} ms with graph and code, and {} ms without; a frame lasts 17 \
+ms. With the graph, a player takes {} times as long to build. |
+| since 09b4ad3 | A player takes {} times as long to build as with that commit, and {} times with the graph. The \
+comparison of a lesson, which had no code then, takes {} times as long. |
 | a picture | Matplotlib takes {} times as long to draw one as a player with all its steps takes to build. |
 | a hunt | Hypothesis's `find` takes {} times as long, and finds the shortest schedule for {} of our {} types. |
 | a stateful test | Hypothesis's `RuleBasedStateMachine` takes {} times as long as a hunt, and finds a fault in {} of \
@@ -159,7 +161,7 @@ def step() -> list[float]:
     family, events, names = story("or_set")
     player = f"from crdtviz.player import Player\nPlayer({family!r}, {events}, {names})"
     redraw = f"lambda step=0: Player({family!r}, {events}[:step], {names}, end=True)"
-    graph = f"Player({family!r}, {events}, {names}, graph=True)"
+    graph = f"Player({family!r}, {events}, {names}, graph=True, code=True)"
     chance, found = Random(1), []
     with opened(player, f"from ipywidgets import interact\ninteract({redraw}, step=(0, 10));", graph) as page:
         for cell, focus in ((1, "[name=step]"), (2, "[role=slider]"), (3, "[name=step]")):
@@ -184,6 +186,7 @@ def main() -> None:
         graphs,
         phones,
         times(partial(build, graph=True), build),
+        *build_times.ratios(),
         times(lambda family: image(timeline(Player(*story(family)).traces).figure), build),
         times(ask, hunted),
         sum(ask(family) == hunted(family) for family in FAMILIES),
@@ -202,7 +205,7 @@ def main() -> None:
     rounded = [f"**{round(figure, figure < 10):g}**" for figure in figures]
     table = TABLE.format(*rounded)
     write_figures("bench", table)
-    write_figures("bench", HEADLINE.format(rounded[7], *rounded[5:7]), README)
+    write_figures("bench", HEADLINE.format(rounded[10], *rounded[8:10]), README)
     print(table)
     faults.main()
 

@@ -192,8 +192,9 @@ def marked(state, *run):
 
 
 def acknowledged(*run):
-    """The state of each device in the rows about removals."""
-    return [{text: state for text, state, _ in boxes} for label, boxes in stored(*run) if label]
+    """The state of each device, a or b, in the rows about removals."""
+    rows = [boxes for _, boxes in stored(*run) if boxes[0].text in ("a", "b")]
+    return [{text: state for text, state, _ in boxes} for boxes in rows]
 
 
 def test_the_times_that_an_event_changes_are_marked():
@@ -207,14 +208,14 @@ def test_who_has_confirmed_a_removal_is_stored_where_it_can_be_purged():
     no, yes, off = ([{"b": state}] for state in ("no", "yes", "off"))
     assert [acknowledged(*run, "a", k) for k in (2, 3, 4, 5, 6, 7)] == [[], no, no, yes, yes, []]
     assert [acknowledged(*run, "b", k) for k in (2, 3, 4, 7)] == [[], [], [], []]
-    assert [marked("no", *run, "b", k) for k in (2, 3, 4)] == [[], ["x"], []]
+    assert ["does not know" in str(stored(*run, "b", k)) for k in (2, 3, 4)] == [False, True, False]
     heard = "tombstone_gc", "fixed", "add a x\nmerge a b\nrem a x\nmerge a b\nack a b\ndepart a\npurge b"
     assert [acknowledged(*heard, "b", k) for k in (5, 7)] == [[{"a": "yes"}], [{"a": "off"}]]
     alone = "tombstone_gc", "fixed", "add a x\nrem a x\nmerge a b\ndepart a\npurge b"
     assert acknowledged(*alone, "b", 5) == [{"a": "off"}]
     lost = "tombstone_gc", "broken", "add a x\nmerge a b\nrem a x\npurge a\nmerge b a"
     assert [acknowledged(*lost, "a", k) for k in (3, 4, 5)] == [off, off, []]
-    assert marked("no", *lost, "a", 5) == ["x"]
+    assert "does not know" in str(stored(*lost, "a", 5))
 
 
 def test_a_shared_number_is_marked_only_where_it_arrived():

@@ -156,8 +156,8 @@ def field_shapes(field: Field, x: float, y: float) -> list[Shape]:
     else:
         style, ink = "badge", "light"
     if field.has("cell"):  # with its number in bold, N0 does not look like a word
-        initial = Text(x + 1, y, field.text, ink)
-        number = Text(x + initial.width + 1, y, field.note, f"bold {ink}")
+        initial = Text(x + 0.5, y, field.text, ink)
+        number = Text(x + initial.width + 1.5, y, field.note, f"bold {ink}")
         return [Rect(x, y, width, LEADING, style, radius=2), initial, number]
     shapes: list[Shape] = [Rect(x, y, width, LEADING, style, radius=7), Text(x + 3, y, field.text, ink)]
     if field.note:

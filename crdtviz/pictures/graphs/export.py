@@ -31,7 +31,7 @@ def merge_graph(trace: Trace, *, nodes: str = "events") -> networkx.DiGraph:
 
     shows, stores: what it shows, as text, and what it stores, as lines of text.
     includes: the other states that add nothing to it in a correct merge.
-    row: its height in a drawing.
+    row: its height in a drawing of this version's states alone.
     replicas, wrong: the replicas that end there, and those of them that should show something else.
 
     A step that changes nothing is an edge from a state to itself. Edges have:

@@ -88,10 +88,15 @@ def current_labels(drawing: Drawing, k: int) -> Iterator[Shape]:
         says = f"{k}\xa0{action(drawing.graph.trace, move)}"
         verb = says.partition(" ")[0]
         anchors = along(drawing.positions.lines[track])
-        label = space.place(forms(drawing, move, says, "own"), anchors, far=False)
+        words = forms(drawing, move, says, "own")
+        label = space.place(words, anchors, far=False)
         if not label:  # the heading of the step has all its words
             label = space.place(forms(drawing, move, verb, "own"), anchors, far=False)
-        yield from label or space.place(forms(drawing, move, str(k), "own"), anchors)
+        if not label:
+            label = space.place([[Text(0, 0, str(k), "bold own", drawing.colours[move.replica])]], anchors)
+            if evidence_of(drawing, k):
+                label += space.place(words, anchors)
+        yield from label
 
 
 def free_space(drawing: Drawing, steps: list[int]) -> Space:

@@ -325,17 +325,17 @@ def test_who_is_waited_for_is_seen_beside_who_is_forgotten():
     gone = "add ana lamp\nrem ana lamp\npurge ana"
     purged, kept = [("", "empty"), ("", "A2", "B0")], [("", "[lamp]", "tombstone"), ("", "A2", "B0")]
     assert boxes("tombstone_gc", gone, "ana") == [
-        [*purged, ("removal of lamp", "ben is not waited for")],
-        [*kept, ("removal of lamp", "ben has not acknowledged")],
-        [*kept, ("removal of lamp", "ben has not acknowledged")],
+        [*purged, ("", "ben is not waited for")],
+        [*kept, ("", "ben has not acknowledged")],
+        [*kept, ("", "ben has not acknowledged")],
     ]
     left = boxes("tombstone_gc", f"{gone}\ndepart ben\npurge ana", "ana")
-    assert left[1] == left[2] == [*purged, ("removal of lamp", "ben has left")]
+    assert left[1] == left[2] == [*purged, ("", "ben has left")]
     reported = "add ana lamp\nmerge ana ben\nack ben ana\nrem ana lamp\ndepart ben\npurge ana"
     (rows,) = boxes("tombstone_gc", reported, "ana", versions="attempt")
-    assert says(str(rows), "tombstone … removal of lamp … ben has left, but")
+    assert says(str(rows), "tombstone … ben has left, but")
     (rows,) = boxes("tombstone_gc", reported, "ben", versions="attempt")
-    assert rows == [("", "lamp"), ("", "A1", "B0"), ("", "lamp removal not known")]
+    assert rows == [("", "lamp"), ("", "A1", "B0"), ("", "does not know that lamp was removed")]
 
 
 def test_a_tag_that_two_adds_share_is_marked():
@@ -383,7 +383,7 @@ def test_a_rule_that_asks_nobody_yet_can_be_looked_at():
     unwritten = type("Unwritten", (FAMILIES["tombstone_gc"].base,), {"acknowledgers": lambda *_: None})
     schedule = "add ana tea\nrem ana tea\npurge ana"
     (rows,) = boxes("tombstone_gc", schedule, "ana", versions=[unwritten])
-    assert rows[-1] == ("removal of tea", "ben is not waited for")
+    assert rows[-1] == ("", "ben is not waited for")
     assert Player("tombstone_gc", schedule, ["ana", "ben"], unwritten, graph=True, code=True).html()
 
 
