@@ -135,7 +135,7 @@ class Timeline:
                 flags.append("")
         return flags
 
-    def whose(self, marks: list[dict[str, Any]]) -> list[tuple[str, str]]:
+    def whose(self, marks: list[dict]) -> list[tuple[str, str]]:
         """Return whose the flags of a column are, as (flag, name of a version). One version needs no name."""
         if len(self.traces) == 1:
             return []

@@ -21,15 +21,16 @@ class Call(NamedTuple):
 def rule_calls(trace: Trace) -> list[list[Call]]:
     """Return the calls that each event made, by its number from 1. Each event runs again, on copies of the replicas."""
     family, freezer = trace.family, Freezer()
-    rule = getattr(trace.version, family.rule)
     calls: list[list[Call]] = [[]]
 
     def recorded(replica: Any, *arguments: Any) -> Any:
-        result = rule(replica, *arguments)
+        rule = getattr(super(recording, replica), family.rule)
+        result = rule(*arguments)
         calls[-1].append(Call(arguments, result))
         return result
 
-    recording = type(trace.version.__name__, (trace.version,), {family.rule: recorded})
+    members = {family.rule: recorded, "__slots__": ()}
+    recording: Any = type(trace.version.__name__, (trace.version,), members)
     network = Network(family, freezer, trace.schedule, trace.members)
     for k, event in enumerate(trace.schedule, 1):
         calls.append([])

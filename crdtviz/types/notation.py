@@ -2,14 +2,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any, NamedTuple
 
 from ..schedules.events import Event
+from .family import previous
 from .replica import World
 
 ZONES = "vector", "gap", "cloud"  # the parts of a causal context
+ABBREVIATIONS = (1, 0), (2, 0), (1, 1), (2, 2)  # how many of its first and last characters may stand for a name
 
 
 class Field(NamedTuple):
@@ -40,6 +42,8 @@ class Field(NamedTuple):
 
 Row = list[Field]
 Position = tuple[int, int]  # the number of a row, and of a field in it
+Rows = Sequence[Row]
+RowsOf = Callable[[World, str], Iterable[Row]]  # given the replicas, and the name of one
 EMPTY = Field("empty", "none")
 
 
@@ -56,7 +60,7 @@ class Notation:
     """
 
     lines: Callable[[Any], Iterable[str]]
-    rows: Callable[[World, str], Iterable[Row]]
+    rows: RowsOf
     legend: str
     evidence: Callable[[Event, World, World], list[str]] | None = None
     withheld: str = ""
@@ -91,7 +95,7 @@ def initials(world: World, others: Iterable[str] = ()) -> dict[str, str]:
     """
     names = [name for name in world if isinstance(name, str)]
     names += sorted(set(others) - set(names), key=str)
-    for first, last in ((1, 0), (2, 0), (1, 1), (2, 2)):
+    for first, last in ABBREVIATIONS:
         labels = {name: abbreviated(str(name), first, last) for name in names}
         if len(set(labels.values())) == len(names):
             return labels
@@ -108,7 +112,7 @@ def abbreviated(name: str, first: int, last: int) -> str:
     return short.capitalize() + name[len(stem) :] + separator
 
 
-def differing(rows: Sequence[Row], others: Sequence[Row], ignored: Collection[str] = ()) -> list[Position]:
+def differing(rows: Rows, others: Rows, ignored: Sequence = ()) -> list[Position]:
     """Return where `rows` have a field that `others` lack. Words of a state that are `ignored` do not count."""
     known = {fact for _, fact in facts(others, ignored)}
     return [position for position, fact in facts(rows, ignored) if fact not in known]
@@ -116,10 +120,12 @@ def differing(rows: Sequence[Row], others: Sequence[Row], ignored: Collection[st
 
 def has_subject(row: Sequence[Field]) -> bool:
     """Return whether a row is one item and what is stored with it."""
-    return len(row) > 1 and row[0].has("item") and not row[1].has("item")
+    if len(row) < 2:
+        return False
+    return row[0].has("item") and not row[1].has("item")
 
 
-def facts(rows: Sequence[Row], ignored: Collection[str]) -> Iterator[tuple[Position, tuple]]:
+def facts(rows: Rows, ignored: Sequence) -> Iterator[tuple[Position, tuple]]:
     """Yield the position of each field and what it says, and about which item."""
     for row_number, row in enumerate(rows):
         subject = row[0].text if has_subject(row) else ""
@@ -129,13 +135,12 @@ def facts(rows: Sequence[Row], ignored: Collection[str]) -> Iterator[tuple[Posit
                 yield (row_number, number), (subject, field.text, field.note, *words)
 
 
-def picture_of(
-    rows: Callable[[World, str], Iterable[Row]], worlds: Sequence[World], me: str
-) -> Iterator[tuple[str, Row]]:
+def picture_of(rows: RowsOf, worlds: Sequence[World], me: str) -> Iterator[tuple]:
     """Yield the rows of a replica for `Family.picture`. Fields that the last event changed also have the word "new"."""
     now = list(rows(worlds[-1], me))
-    if len(worlds) > 1 and worlds[-2][me] is not worlds[-1][me]:
-        for row_number, number in differing(now, list(rows(worlds[-2], me))):
+    before = previous(worlds)
+    if before[me] is not worlds[-1][me]:
+        for row_number, number in differing(now, list(rows(before, me))):
             field = now[row_number][number]
             now[row_number][number] = field._replace(state=f"{field.state} new")
     for row in now:

@@ -244,8 +244,9 @@ class Workshop:
         beside = [] if family.telling else ["fixed"]
         name = "yours" if family.knows(version) else version.__name__
         versions = {name: version} | {other: other for other in beside}
-        code: Literal["calls", False] = "calls" if family.knows(version) else False  # no source: one is the solution
-        player = Player(self.family, found.schedule, found.replicas, versions, end=True, graph="offered", code=code)
+        code: Literal["calls", False] = "calls" if family.knows(version) else False  # the fixed rule stays hidden
+        scene = self.family, found.schedule, found.replicas, versions
+        player = Player(*scene, end=True, graph="offered", code=code)
         self.page, self.words = player.html(), player.words()
         if any(family.roles(event).get("timestamp") == 0 for event in found.schedule):
             self.said.append("(A phone whose clock was never set says time 0.)")

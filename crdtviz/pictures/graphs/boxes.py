@@ -16,6 +16,7 @@ SPACE = 4  # between fields
 ZONE_PAD = 3  # around the dots of a zone
 LINE = LEADING + 2
 FrozenRows = tuple[tuple[Field, ...], ...]
+Line = list[tuple[Position, Field]]  # fields, with their positions in the rows
 
 
 def shown_rows(graph: StateGraph, number: int) -> list[Row]:
@@ -52,30 +53,31 @@ class Content:
         for line in lines:
             self.add_line(line)
 
-    def add_line(self, line: list[tuple[Position, Field]]) -> None:
+    def add_line(self, line: Line) -> None:
         """Add a line below the others. The dots of each zone are in a frame with its name."""
         fields = [field for _, field in line]
         top, x = self.height, 0.0
         y = top + LINE if fields[0].zone else top + 1
+        indent = self.indent if has_subject(fields) else 0
         for zone, group in groupby(line, key=lambda entry: entry[1].zone):
             if zone:
                 x = self.add_zone(zone, list(group), x, y) + ZONE_PAD
             else:
-                x = self.add_fields(list(group), x, y, self.indent if has_subject(fields) else 0) + ZONE_PAD
+                x = self.add_fields(list(group), x, y, indent) + ZONE_PAD
         self.width = max(self.width, x - ZONE_PAD)
         self.height = y + LINE + 1 if fields[0].zone else top + LINE
 
-    def add_zone(self, zone: str, dots: list[tuple[Position, Field]], left: float, y: float) -> float:
+    def add_zone(self, zone: str, dots: Line, left: float, y: float) -> float:
         """Add the dots of a zone, with its frame and its name. Return the x at which it ends."""
         title = Text(left + ZONE_PAD, y - LINE, zone, "quiet")
         first_shape = len(self.shapes)
-        right = self.add_fields(dots, left + ZONE_PAD, y)
+        right = self.add_fields(dots, left + ZONE_PAD, y, indent=0)
         right = max(right, title.x + title.width) + ZONE_PAD
         frame = Rect(left, title.y, right - left, LINE + LEADING + ZONE_PAD, f"zone {zone}", radius=4)
         self.shapes[first_shape:first_shape] = [title] if zone == "gap" else [frame, title]
         return right
 
-    def add_fields(self, fields: list[tuple[Position, Field]], x: float, y: float, indent: float = 0) -> float:
+    def add_fields(self, fields: Line, x: float, y: float, indent: float) -> float:
         """Add fields from left to right; the first takes at least the width `indent`. Return the x where they end."""
         previous = None
         for position, field in fields:
@@ -93,15 +95,26 @@ class Content:
     def outlines(self, positions: Iterable[Position], style: str) -> Iterator[Rect]:
         """Yield a frame around the fields at some positions. Neighbours in a line share one."""
         marked = set(positions)
-        for (is_marked, _), run in groupby(self.areas, key=lambda area: (area[0] in marked, area[1].y)):
-            if is_marked:
-                x, y, width, height, *_ = extent(rect for _, rect in run)
-                yield Rect(x - 2, y - 1, width + 4, height + 2, style, radius=3)
+        run: list[Rect] = []
+        for position, area in self.areas:
+            if run and (position not in marked or area.y != run[0].y):
+                yield outline(run, style)
+                run = []
+            if position in marked:
+                run.append(area)
+        if run:
+            yield outline(run, style)
 
 
-def flowed(number: int, row: Sequence[Field]) -> list[list[tuple[Position, Field]]]:
+def outline(areas: list[Rect], style: str) -> Rect:
+    """Return a frame around some fields."""
+    x, y, width, height = extent(areas)[:4]
+    return Rect(x - 2, y - 1, width + 4, height + 2, style, radius=3)
+
+
+def flowed(number: int, row: Sequence[Field]) -> list[Line]:
     """Break row `number` into lines, and a long field into several."""
-    lines: list[list[tuple[Position, Field]]] = []
+    lines: list[Line] = []
     room = 0.0
     for index, field in enumerate(row):
         for text in wrap(field.text, WIDEST) or [""]:
@@ -147,7 +160,8 @@ def field_shapes(field: Field, x: float, y: float) -> list[Shape]:
     """Return the shapes of a field."""
     removed = field.has("removed")
     if not field.has("dot") and not field.has("cell"):
-        return words(field.text, x, y, field.has("item"), removed)
+        weight = "bold" if field.has("item") else ""
+        return words(Text(x, y, field.text, weight), removed)
     width = badge_width(field)
     if field.has("gap"):
         style, ink = "badge absent", "quiet"
@@ -159,15 +173,18 @@ def field_shapes(field: Field, x: float, y: float) -> list[Shape]:
         initial = Text(x + 0.5, y, field.text, ink)
         number = Text(x + initial.width + 1.5, y, field.note, f"bold {ink}")
         return [Rect(x, y, width, LEADING, style, radius=2), initial, number]
-    shapes: list[Shape] = [Rect(x, y, width, LEADING, style, radius=7), Text(x + 3, y, field.text, ink)]
+    shapes: list[Shape] = [Rect(x, y, width, LEADING, style, radius=7)]
+    shapes.append(Text(x + 3, y, field.text, ink))
     if field.note:
-        shapes += words(field.note, x + width + 2, y, True, removed)
+        shapes += words(Text(x + width + 2, y, field.note, "bold"), removed)
     return shapes
 
 
-def words(text: str, x: float, y: float, is_item: bool, removed: bool) -> list[Shape]:
-    """Return a text: in bold if a screen shows it, and struck through if it was removed."""
+def words(text: Text, removed: bool) -> list[Shape]:
+    """Return a text as it is or, if it was removed, struck through."""
     if not removed:
-        return [Text(x, y, text, "bold" if is_item else "")]
-    struck = Text(x, y, text, "quiet")
-    return [struck, Rect(x - 1, y + LEADING / 2, struck.width + 2, 1, "strike", radius=0)]
+        return [text]
+    text = text._replace(style="quiet")
+    middle = text.y + LEADING / 2
+    line = Rect(text.x - 1, middle, text.width + 2, 1, "strike", radius=0)
+    return [text, line]

@@ -43,7 +43,8 @@ def legend(graphs: Sequence[StateGraph], explain: bool = True) -> str:
     if not isinstance(notation, Notation) or not any(graph.exact for graph in graphs):
         return f"{LEGEND} {MARKS}"
     name = trace.replicas[0]
-    key = notation.legend.format(name=name, initial=initials(trace.worlds[0])[name])
+    initial = initials(trace.worlds[0])[name]
+    key = notation.legend.format(name=name, initial=initial)
     return f"{LEGEND} {key} {MARKS}"
 
 
@@ -84,7 +85,8 @@ def evidence(graph: StateGraph, k: int) -> list[str]:
     trace = graph.trace
     notation = trace.family.stores
     if graph.exact and isinstance(notation, Notation) and notation.evidence:
-        return notation.evidence(trace.schedule[k - 1], trace.worlds[k - 1], trace.worlds[k])
+        before, after = trace.worlds[k - 1 : k + 1]
+        return notation.evidence(trace.schedule[k - 1], before, after)
     return []
 
 

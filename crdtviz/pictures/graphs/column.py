@@ -88,7 +88,8 @@ class Column:
         assert fault.missed and fault.right
         name, step = fault.missed.replica, fault.move.step
         belongs_there = fault.right.graph.places[k][name] == fault.right.state
-        arrived = k > step and alike(Node(self.graph, self.graph.places[k][name]), fault.right)
+        now = Node(self.graph, self.graph.places[k][name])
+        arrived = k > step and alike(now, fault.right)
         if belongs_there and not arrived:
             return f"{shortened(name, 15)} should be here"
         return f"step {step} should end here"
@@ -97,7 +98,7 @@ class Column:
         """Return the arrows after k steps, from back to front."""
         fault = self.fault(k)
         moves = [move for move in self.lasting if move.step < k]
-        moves += [move for move in self.graph.moves if move.step == k and move.start != move.end]
+        moves += [move for move in self.graph.moves_in(k) if move.start != move.end]
         solid: dict[Track, Link] = {}  # the arrow of the current step replaces an earlier one on its track
         for move in moves:
             if not fault or move != fault.move:
@@ -116,7 +117,8 @@ class Column:
     def fault_links(self, fault: Fault, grid: Grid) -> Iterator[Link]:
         """Yield the arrow that a replica should have taken, and that of the fault."""
         faulty = self.track(fault.move, grid)
-        others = {self.track(move, grid) for move in self.graph.moves if move != fault.move}
+        other_moves = set(self.graph.moves) - {fault.move}
+        others = {self.track(move, grid) for move in other_moves}
         if fault.missed and fault.right:
             start, end, _ = self.track(fault.missed, grid)
             right = Track(start, grid.place(*fault.right))
@@ -128,14 +130,14 @@ class Column:
 
     def track(self, move: Move, grid: Grid) -> Track:
         """Return the track of a move."""
-        return Track(grid.place(self.graph, move.start), grid.place(self.graph, move.end))
+        start = grid.place(self.graph, move.start)
+        return Track(start, grid.place(self.graph, move.end))
 
 
 def find_fault(graph: StateGraph, fixed: StateGraph, step: int) -> Fault:
     """Compare a step at fault with the same step of the fixed version."""
     _, at = graph.trace.family.parties(graph.trace.schedule[step - 1])
-    moves = [move for move in graph.moves if move.step == step]
-    moves.sort(key=lambda move: move.replica != at)
+    moves = sorted(graph.moves_in(step), key=lambda move: move.replica != at)
     # such a step can leave a replica with the right screen, and yet in the wrong state
     wrong_tag = not comparable(graph) and graph.trace.violations[step]
     for move in moves:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from functools import cache
-from math import ceil, dist, floor
+from math import ceil, floor
 
 from .boxes import Content
 from .captions import legend
@@ -15,7 +15,7 @@ from .labels import add_labels
 from .layout import ROOM, Box, Edge, Layout
 from .model import StateGraph
 from .shapes import Arrow, Point, Shape, extent
-from .space import Bounds, Space
+from .space import Bounds, Space, length
 
 MARGIN = 1  # for the width of lines
 
@@ -30,7 +30,8 @@ class Comparison:
 
     def __init__(self, graphs: Sequence[StateGraph], explain: bool = True):
         self.legend = legend(graphs, explain)
-        fixed = next((graph for graph in graphs if graph.trace.version is graph.trace.family.fixed), None)
+        by_version = {graph.trace.version: graph for graph in graphs}
+        fixed = by_version.get(graphs[0].trace.family.fixed)
         columns, missed = [], {}
         for graph in graphs:
             column = Column(graph, fixed, explain)
@@ -46,8 +47,8 @@ class Comparison:
         add_labels(self.drawings)
         whole = extent({shape for drawing in self.drawings for shape in drawing.everything()})
         self.x, self.y = floor(whole.x) - MARGIN, floor(whole.y) - MARGIN
-        self.width = ceil(whole.x + whole.width) + MARGIN - self.x
-        self.height = ceil(whole.y + whole.height) + MARGIN - self.y
+        self.width = ceil(whole.right) + MARGIN - self.x
+        self.height = ceil(whole.bottom) + MARGIN - self.y
 
     def positions(self) -> Positions:
         """Place all that any version draws in any step."""
@@ -62,7 +63,7 @@ class Comparison:
         space = Space(shapes, bounds)
         numbers: dict[Track, Point] = {}
         steps = self.numbered()
-        for track in sorted(steps, key=lambda track: dist(lines[track][0], lines[track][-1])):  # short ones first
+        for track in sorted(steps, key=lambda track: length(lines[track])):  # a short arrow has the least choice
             numbers[track] = space.number_spot(steps[track], lines[track])
         return Positions(layout.frames, token_rooms, lines, numbers, bounds)
 
@@ -85,9 +86,9 @@ class Comparison:
         """Return the tracks on which a step number stays, each with its highest one."""
         steps: dict[Track, int] = {}
         for drawing in self.drawings:
-            for link in drawing.all_links:
-                if link.style == "past":
-                    steps[link.track] = max(link.move.step, steps.get(link.track, 0))
+            for track, style, move in drawing.all_links:
+                if style == "past":
+                    steps[track] = max(move.step, steps.get(track, 0))
         return steps
 
     def box(self, place: int) -> Box:

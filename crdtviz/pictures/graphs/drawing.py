@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from itertools import chain
 from typing import NamedTuple
 
@@ -13,7 +13,7 @@ from .column import Column, Link, Track
 from .grid import Grid
 from .layout import DOT, GAP, Box
 from .model import StateGraph
-from .shapes import LEADING, Arrow, Point, Rect, Shape, Text, shifted, shortened, text_width
+from .shapes import LEADING, Arrow, Point, Rect, Shape, Text, moved, shortened, text_width
 from .space import Bounds
 
 MOST_STATES, MOST_STEPS = 20, 30
@@ -40,7 +40,8 @@ class Token(NamedTuple):
 
 def too_large(graphs: Sequence[StateGraph]) -> str:
     """Return a message if the graphs of a schedule would be too large to read, or else ""."""
-    states, steps = max(len(graph.states) for graph in graphs), len(graphs[0].trace)
+    states = max(len(graph.states) for graph in graphs)
+    steps = len(graphs[0].trace)
     if states > MOST_STATES:
         size = f"{states} states, and the limit is {MOST_STATES}"
     elif steps > MOST_STEPS:
@@ -64,9 +65,11 @@ class Drawing:
         self.steps = range(len(self.captions))
         self.links = [column.links(k, grid) for k in self.steps]
         self.all_links = list(dict.fromkeys(chain(*self.links)))
-        self.places = [grid.place(self.graph, state) for state in range(len(self.graph.states))]
+        states = range(len(self.graph.states))
+        self.places = [grid.place(self.graph, state) for state in states]
         self.names = [self.names_by_place(k) for k in self.steps]
-        self.contents = {place: content(column.rows(state)) for state, place in enumerate(self.places)}
+        rows = map(column.rows, states)
+        self.contents = dict(zip(self.places, map(content, rows)))
         self.missed: dict[int, Content] = {}  # by place
         self.marked: set[int] = set()  # those with a dashed frame inside their own, which needs more room
         for fault in column.faults.values():
@@ -75,7 +78,8 @@ class Drawing:
                 self.missed[place] = content(column.missed_rows(fault.right))
                 if fault.missing_fields:
                     self.marked.add(place)
-        self.dot = None if self.graph.states[0].shows else self.places[0]
+        self.dot = self.places[0] if grid.is_empty_start(self.places[0]) else None
+        self.inside: dict[int, list[Shape]] = {}  # the contents where they are drawn
         self.shapes: list[list[Shape]] = []
         self.tokens: list[dict[str, Token]] = []
 
@@ -99,7 +103,8 @@ class Drawing:
         if not contents:
             return None
         row = self.grid.rows[place]
-        together = [list(names.get(place, {}).values()) for names in self.names]
+        occupied = [names[place] for names in self.names if place in names]
+        together = [list(texts.values()) for texts in occupied]
         if place == self.dot:
             widest_half = max(tokens_width(half) for texts in together for half in halves(texts))
             return Box(row, DOT, DOT, widest_half, rank=0, headroom=HEADROOM, is_dot=True)
@@ -107,14 +112,17 @@ class Drawing:
         width = max(content.width for content in contents) + 2 * pad
         height = max(content.height for content in contents) + pad + 2
         headroom = HEADROOM if place in self.missed else 0
-        return Box(row, width, height, max(map(tokens_width, together)), self.grid.rank(place), headroom)
+        tokens = max(map(tokens_width, together), default=0)
+        return Box(row, width, height, tokens, self.grid.rank(place), headroom)
 
     def draw(self, positions: Positions) -> None:
         """Find the shapes and the tokens after each step."""
         self.positions = positions
         self.tokens = [self.tokens_after(k) for k in self.steps]
-        self.inside = {place: self.centred(place, content) for place, content in self.contents.items()}
-        self.shapes = [[*self.arrows(k), *self.frames(k)] for k in self.steps]
+        for place, content in self.contents.items():
+            self.inside[place] = centred(positions.frames[place], content, content.shapes)
+        for k in self.steps:
+            self.shapes.append([*self.arrows(k), *self.frames(k)])
 
     def picture(self, k: int) -> list[Shape]:
         """Return all that is drawn after k steps except the tokens, from back to front."""
@@ -154,7 +162,8 @@ class Drawing:
     def token(self, k: int, name: str, text: str, corner: Point) -> Token:
         """Return the token of a replica. That of one which has left is only an outline."""
         x, y = corner
-        rect = Rect(x + 1, y, tokens_width([text]) - 2, LEADING + 1, "token", self.colours[name], radius=7)
+        width, colour = tokens_width([text]) - 2, self.colours[name]
+        rect = Rect(x + 1, y, width, LEADING + 1, "token", colour, radius=7)
         if gone(self.graph.trace.worlds[k][name]):
             return Token(rect._replace(style="departed"), Text(rect.x + PAD, y, text, "bold quiet"))
         return Token(rect, Text(rect.x + PAD, y, text, "bold light"))
@@ -167,7 +176,8 @@ class Drawing:
     def number(self, link: Link) -> Text:
         """Return the step number of an arrow."""
         x, y = self.positions.numbers[link.track]
-        return Text(x, y, str(link.move.step), "bold own", self.colours[link.move.replica])
+        colour = self.colours[link.move.replica]
+        return Text(x, y, str(link.move.step), "bold own", colour)
 
     def arrows(self, k: int) -> Iterator[Shape]:
         """Yield the arrows after k steps, with the numbers of earlier steps."""
@@ -178,7 +188,8 @@ class Drawing:
 
     def reached(self, k: int) -> list[int]:
         """Return the places of the states that have occurred in the first k steps."""
-        return [place for place, state in zip(self.places, self.graph.states) if state.step <= k]
+        count = sum(state.step <= k for state in self.graph.states)
+        return self.places[:count]
 
     def dashed_place(self, k: int) -> int | None:
         """Return the place of the state that a replica missed, unless a replica has reached it after k steps."""
@@ -206,19 +217,19 @@ class Drawing:
             return
         landing = self.places[fault.missed.end]
         if landing != self.dot:
-            content = self.contents[landing]
-            yield from self.centred(landing, content, content.outlines(fault.wrong_fields, "wrong"))
+            frame, content = self.positions.frames[landing], self.contents[landing]
+            yield from centred(frame, content, content.outlines(fault.wrong_fields, "wrong"))
         if (dashed := self.dashed_place(k)) is not None:
-            content = self.missed[dashed]
-            yield from self.centred(dashed, content)
-            yield from self.centred(dashed, content, content.outlines(fault.missing_fields, "lacking"))
+            frame, content = self.positions.frames[dashed], self.missed[dashed]
+            yield from centred(frame, content, content.shapes)
+            yield from centred(frame, content, content.outlines(fault.missing_fields, "lacking"))
 
-    def centred(self, place: int, content: Content, shapes: Iterator[Rect] | None = None) -> list[Shape]:
-        """Return the shapes of a content, or other shapes that belong to it, in the middle of a box."""
-        frame = self.positions.frames[place]
-        dx = frame.x + (frame.width - content.width) / 2
-        dy = frame.y + (frame.height - content.height) / 2 + 0.5
-        return [shifted(shape, dx, dy) for shape in (content.shapes if shapes is None else shapes)]
+
+def centred(frame: Rect, content: Content, shapes: Iterable[Shape]) -> list[Shape]:
+    """Return shapes that belong to a content, moved so that the content is in the middle of a frame."""
+    dx = frame.x + (frame.width - content.width) / 2
+    dy = frame.y + (frame.height - content.height) / 2 + 0.5
+    return moved(shapes, dx, dy)
 
 
 def tokens_width(texts: list[str]) -> int:

@@ -19,6 +19,11 @@ class Node(NamedTuple):
     graph: StateGraph
     state: int
 
+    @property
+    def shows(self) -> list:
+        """What the state shows."""
+        return self.graph.states[self.state].shows
+
 
 class Grid:
     """The places of the states of some graphs, numbered from 0, and the `rows` of these places.
@@ -29,7 +34,8 @@ class Grid:
 
     def __init__(self, graphs: Sequence[StateGraph], missed: dict[StateGraph, list[Node]]):
         extra = [node for nodes in missed.values() for node in nodes]
-        self.graphs = list(dict.fromkeys([*(node.graph for node in extra), *graphs]))
+        fixed = [node.graph for node in extra]
+        self.graphs = list(dict.fromkeys([*fixed, *graphs]))
         self.missed = missed
         self.nodes = nodes_of(self.graphs)
         self.content = {node: node.graph.content(node.state) for node in self.nodes}
@@ -49,6 +55,11 @@ class Grid:
         """Return the number of the place of a state."""
         first = self.sharing[Node(graph, state)][0]
         return self.numbers[first]
+
+    def is_empty_start(self, place: int) -> bool:
+        """Return whether a place has only states in which replicas start, and which show nothing."""
+        nodes = self.sharing[list(self.numbers)[place]]
+        return all(node.state == 0 and not node.shows for node in nodes)
 
     def rank(self, place: int) -> int:
         """Return the number of the replica that first gets to a place."""
@@ -72,7 +83,9 @@ class Grid:
     def share(self, one: Node, other: Node) -> None:
         """Give two states one place, if nothing else in their places and no order of rows prevents that."""
         for first, second in product(self.sharing[one], self.sharing[other]):
-            if first.graph is second.graph or self.hides(first, second) or self.hides(second, first):
+            if first.graph is second.graph:
+                return
+            if self.hides(first, second) or self.hides(second, first):
                 return
         if self.order.align(one, other):
             together = self.sharing[one] + self.sharing[other]
@@ -106,4 +119,4 @@ def alike(node: Node, right: Node) -> bool:
     """Return whether a state can stand for a state of the fixed version."""
     if comparable(node.graph):
         return node.graph.content(node.state) == right.graph.content(right.state)
-    return node.graph.states[node.state].shows == right.graph.states[right.state].shows
+    return node.shows == right.shows

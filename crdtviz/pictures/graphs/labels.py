@@ -6,14 +6,15 @@ from collections.abc import Iterator, Sequence
 from itertools import chain
 
 from .captions import action, evidence, remark
-from .column import Fault
+from .column import Fault, Link
 from .drawing import Drawing
 from .model import Move
-from .shapes import LEADING, Rect, Shape, Text, extent, shifted, shortened, text_width, wrap
+from .shapes import LEADING, Arrow, Rect, Shape, Text, extent, moved, shifted, shortened, text_width, wrap
 from .space import Space, along, beside, sides
 
 WIDTHS = 140, 78, 54  # words wrap at a smaller one if that brings them nearer to what they describe
 Form = list[Shape]  # one way to write a label, with its top left corner at (0, 0)
+FormByStep = dict[int, Form]
 
 
 def add_labels(drawings: Sequence[Drawing]) -> None:
@@ -33,27 +34,26 @@ def add_labels(drawings: Sequence[Drawing]) -> None:
 def add_fault(drawing: Drawing, fault: Fault) -> None:
     """Add the labels of a fault to the steps in which it is marked. They have one spot that is free in all of them."""
     steps = [k for k in drawing.steps if drawing.column.fault(k) is fault]
-    space = free_space(drawing, steps)
-    move = fault.move
+    space, move = free_space(drawing, steps), fault.move
+    link = drawing.links[steps[0]][-1]
+    on_arrow = along(drawing.positions.lines[link.track])
     says = remark(drawing.graph, move) or action(drawing.graph.trace, move)
-    number = Text(3, 0, f"{move.step}!", "bold light")
-    badge: Form = [Rect(0, 0, number.width + 6, LEADING, "fault", radius=3), number]
-    line = drawing.positions.lines[drawing.links[steps[0]][-1].track]
-    words = forms(drawing, move, says, "wrong")
-    label = space.place([with_badge(badge, form) for form in words], along(line), far=False)
-    alone = [] if label else space.place([badge], along(line))
+    badge, words = fault_badge(move.step), forms(drawing, move, says, "wrong")
+    together = [with_badge(badge, form) for form in words]
+    label = space.place_near(together, on_arrow)
+    alone = [] if label else space.place([badge], on_arrow)
     directions = directions_by_step(drawing, fault, steps, space)
     if alone:
         anchors = beside(extent(alone))
         start, end = drawing.frame(move.start), drawing.frame(move.end)
-        if start.y + start.height == end.y + end.height:  # in one row, there is little room next to an arrow
-            anchors += [*sides(end), (end.x + end.width / 2, end.y + end.height)]
+        if start.bottom == end.bottom:  # in one row, there is little room next to an arrow
+            anchors += [*sides(end), (end.x + end.width / 2, end.bottom)]
         label = alone + space.place(words, anchors)
     for k in steps:
         drawing.shapes[k] += label + directions.get(k, [])
 
 
-def directions_by_step(drawing: Drawing, fault: Fault, steps: list[int], space: Space) -> dict[int, Form]:
+def directions_by_step(drawing: Drawing, fault: Fault, steps: list[int], space: Space) -> FormByStep:
     """Return the words at the state that a fault missed, for some steps. They change, but stay in one spot."""
     if not fault.missed or not fault.right:
         return {}
@@ -63,40 +63,40 @@ def directions_by_step(drawing: Drawing, fault: Fault, steps: list[int], space: 
     texts = {k: drawing.column.directions(fault, k) for k in steps}
     choices = []
     for width in WIDTHS:
-        choices.append({text: centred_lines(text, width) for text in set(texts.values())})
+        choices.append({text: centred_lines(text, width) for text in texts.values()})
     areas = [extent(chain(*lines.values())) for lines in choices]
-    choice, corner = space.claim(areas, beside(frame))
-    assert corner
-    dx, dy = corner[0] - areas[choice].x, corner[1]
-    found = {}
-    for k, text in texts.items():
-        found[k] = [shifted(line, dx, dy) for line in choices[choice][text]]
-    return found
+    choice, dx, dy = space.claim(areas, beside(frame))
+    chosen = choices[choice]
+    return {k: moved(chosen[texts[k]], dx, dy) for k in steps}
 
 
 def current_labels(drawing: Drawing, k: int) -> Iterator[Shape]:
     """Yield the labels of step k, unless it is the fault. If it has no arrow, only evidence gets one, near its box."""
     links = [link for link in drawing.links[k] if link.style == "now"]
-    if not links:
-        if drawing.captions[k].step != k and evidence_of(drawing, k):
-            move = next(move for move in drawing.graph.moves if move.step == k)
-            words = forms(drawing, move, f"{k}\xa0no change", "own")
-            yield from free_space(drawing, [k]).place(words, beside(drawing.frame(move.end)), far=False)
-        return
-    space = free_space(drawing, [k])
-    for track, _, move in links:
-        says = f"{k}\xa0{action(drawing.graph.trace, move)}"
-        verb = says.partition(" ")[0]
-        anchors = along(drawing.positions.lines[track])
-        words = forms(drawing, move, says, "own")
-        label = space.place(words, anchors, far=False)
-        if not label:  # the heading of the step has all its words
-            label = space.place(forms(drawing, move, verb, "own"), anchors, far=False)
-        if not label:
-            label = space.place([[Text(0, 0, str(k), "bold own", drawing.colours[move.replica])]], anchors)
-            if evidence_of(drawing, k):
-                label += space.place(words, anchors)
-        yield from label
+    if links:
+        space = free_space(drawing, [k])
+        for link in links:
+            yield from arrow_label(drawing, link, space)
+    elif drawing.captions[k].step != k and evidence_of(drawing, k):
+        move = drawing.graph.moves_in(k)[0]
+        words = forms(drawing, move, f"{k}\xa0no change", "own")
+        anchors = beside(drawing.frame(move.end))
+        yield from free_space(drawing, [k]).place_near(words, anchors)
+
+
+def arrow_label(drawing: Drawing, link: Link, space: Space) -> Form:
+    """Return the label of a current arrow. Where it is crowded, it has fewer words: the heading of the step has all."""
+    move, anchors = link.move, along(drawing.positions.lines[link.track])
+    says = f"{move.step}\xa0{action(drawing.graph.trace, move)}"
+    verb = says.partition(" ")[0]
+    for text in (says, verb):
+        if label := space.place_near(forms(drawing, move, text, "own"), anchors):
+            return label
+    number = Text(0, 0, str(move.step), "bold own", drawing.colours[move.replica])
+    label = space.place([[number]], anchors)
+    if evidence_of(drawing, move.step):
+        label += space.place(forms(drawing, move, says, "own"), anchors)
+    return label
 
 
 def free_space(drawing: Drawing, steps: list[int]) -> Space:
@@ -107,6 +107,8 @@ def free_space(drawing: Drawing, steps: list[int]) -> Space:
             if isinstance(shape, Text) or shape.style == "token":
                 x, y, width, height = extent([shape])[:4]
                 shape = Rect(x - 7, y, width + 14, height, "")
+            elif isinstance(shape, Arrow) and shape.style == "missed":  # it has no label, and must not seem to
+                taken |= dict.fromkeys(shifted(shape, dx, 0) for dx in (-8, 8))
             taken[shape] = None
     return Space(taken, drawing.positions.bounds)
 
@@ -119,7 +121,9 @@ def evidence_of(drawing: Drawing, k: int) -> list[str]:
 def forms(drawing: Drawing, move: Move, says: str, ink: str) -> list[Form]:
     """Return the ways to wrap the words of a move. Its evidence follows them."""
     colour = drawing.colours[move.replica] if ink == "own" else ""
-    below = [line for text in evidence_of(drawing, move.step) for line in wrap(text, WIDTHS[0])]
+    below = []
+    for text in evidence_of(drawing, move.step):
+        below += wrap(text, WIDTHS[0])
     found: list[Form] = []
     for width in WIDTHS:
         form: Form = []
@@ -132,10 +136,16 @@ def forms(drawing: Drawing, move: Move, says: str, ink: str) -> list[Form]:
     return found
 
 
+def fault_badge(step: int) -> Form:
+    """Return the number of a step at fault, with the sign that it has on the timeline."""
+    number = Text(3, 0, f"{step}!", "bold light")
+    return [Rect(0, 0, number.width + 6, LEADING, "fault", radius=3), number]
+
+
 def with_badge(badge: Form, words: Form) -> Form:
     """Return a badge with words on its right."""
     dx = extent(badge).width + 3
-    return badge + [shifted(line, dx, 0) for line in words]
+    return badge + moved(words, dx, 0)
 
 
 def centred_lines(text: str, width: int) -> Form:

@@ -23,6 +23,7 @@ RISE = 12  # how far tokens reach above their box
 DOT = 10  # the size of the start
 
 Range = tuple[float, float]  # the least and the greatest x
+Gate = tuple[float, Range]  # a y, and where an arrow may pass there
 
 
 class Box(NamedTuple):
@@ -100,8 +101,12 @@ class Layout:
     """The `frames` of some boxes and the `lines` of some edges, in the order of the arguments."""
 
     def __init__(self, boxes: Sequence[Box], edges: Sequence[Edge]):
-        self.rows: list[list[Slot]] = [[] for _ in range(max(box.row for box in boxes) + 1)]
-        self.slots = [self.add(Slot(box.row, box.rank, box, box.width)) for box in boxes]
+        top_row = max(box.row for box in boxes)
+        self.rows: list[list[Slot]] = [[] for _ in range(top_row + 1)]
+        self.slots = []
+        for box in boxes:
+            slot = Slot(box.row, box.rank, box, box.width)
+            self.slots.append(self.add(slot))
         self.routes = [self.route(edge) for edge in edges]
         self.order()
         self.flatten()
@@ -132,7 +137,8 @@ class Layout:
         passed = []
         for row in range(start.row + way, end.row, way):
             slot = self.add(Slot(row, (start.rank + end.rank) / 2))
-            slot.pulls = [(start, abs(end.row - row)), (end, abs(row - start.row))]
+            rows_behind, rows_ahead = abs(row - start.row), abs(end.row - row)
+            slot.pulls = [(start, rows_ahead), (end, rows_behind)]
             passed.append(slot)
         slots = [start, *passed, end]
         if start.row != end.row:
@@ -141,7 +147,8 @@ class Layout:
             for one, other in pairwise(slots):
                 one.neighbours.append((other, edge))
                 other.neighbours.append((one, edge))
-        return Route(End(start, slots[1]), passed, End(end, slots[-2]))
+        first, last = End(start, slots[1]), End(end, slots[-2])
+        return Route(first, passed, last)
 
     def order(self) -> None:
         """Order the rows for few crossings: sweep up and down, sorting slots by where their neighbours are."""
@@ -190,8 +197,8 @@ class Layout:
         """Make room on each box for its tokens and the ends of its arrows."""
         for slot in self.slots:
             assert slot.box
-            on_top = PORT * len(self.ends.get((slot, True), []))
-            below = PORT * len(self.ends.get((slot, False), []))
+            on_top = PORT * len(self.ends_of(slot, on_top=True))
+            below = PORT * len(self.ends_of(slot, on_top=False))
             if slot.box.is_dot:
                 slot.width = DOT + 2 * (GAP + slot.box.tokens)
             else:
@@ -228,14 +235,21 @@ class Layout:
         """Return the room for the tokens of a box. That of the dot has the dot in its middle."""
         slot, frame = self.slots[place], self.frames[place]
         assert slot.box
+        height = LEADING + 1
         if slot.box.is_dot:
-            return Rect(side(slot, -1), frame.y + 1, slot.width, LEADING + 1, "")
-        return Rect(slot.tokens_x - slot.box.tokens / 2, frame.y - RISE, slot.box.tokens, LEADING + 1, "")
+            return Rect(side(slot, -1), frame.y + 1, slot.width, height, "")
+        width = slot.box.tokens
+        return Rect(slot.tokens_x - width / 2, frame.y - RISE, width, height, "")
+
+    def ends_of(self, slot: Slot, on_top: bool) -> list[End]:
+        """Return the ends of arrows on the top or the bottom edge of a box, from left to right."""
+        ends = self.ends.get((slot, on_top), [])
+        return sorted(ends, key=lambda end: end.toward.x)
 
     def place_top_ends(self, slot: Slot) -> None:
         """Share the top edge of a box: arrows to the left, then the tokens, then arrows to the right."""
         assert slot.box
-        ends = sorted(self.ends.get((slot, True), []), key=lambda end: end.toward.x)
+        ends = self.ends_of(slot, on_top=True)
         if slot.box.is_dot:
             for index, end in enumerate(ends):
                 end.x = slot.x + DOT * ((index + 0.5) / len(ends) - 0.5)
@@ -259,12 +273,12 @@ class Layout:
 
     def place_bottom_ends(self, slot: Slot) -> None:
         """Spread the arrows on the bottom edge of a box. One from the box directly below is vertical if it can be."""
-        ends = sorted(self.ends.get((slot, False), []), key=lambda end: end.toward.x)
+        ends = self.ends_of(slot, on_top=False)
         items = []
         for end in ends:
             wish = preferred_x(end)
             if abs(end.toward.x - slot.x) < GAP:
-                lower_ends = self.ends.get((end.toward, True), [])
+                lower_ends = self.ends_of(end.toward, on_top=True)
                 wish = next((lower.x for lower in lower_ends if lower.toward is slot), wish)
             items.append(Wish(wish, PORT, 1))
         for end, x in zip(ends, spread(items, slot.x, slot.width - PORT)):
@@ -282,7 +296,8 @@ class Layout:
         if route.is_horizontal:
             way = 1 if last.slot.x > first.slot.x else -1
             y = self.bottoms[first.slot.row] - 11
-            return [(side(first.slot, way), y), (side(last.slot, -way), y)]
+            start_x, end_x = side(first.slot, way), side(last.slot, -way)
+            return [(start_x, y), (end_x, y)]
         start, goal = self.point(first), self.point(last)
         if first.slot.row == last.slot.row:
             turn = self.tops[first.slot.row] - 5
@@ -293,7 +308,8 @@ class Layout:
                 gates.append((self.tops[end.slot.row], end.gate))
         for slot in route.passed:
             gate = corridor(self.rows[slot.row], slot)
-            gates += [(self.tops[slot.row], gate), (self.bottoms[slot.row], gate)]
+            top, bottom = self.tops[slot.row], self.bottoms[slot.row]
+            gates += [(top, gate), (bottom, gate)]
         gates.sort(reverse=start[1] > goal[1])
         return [start, *corners(start, gates, goal), goal]
 
@@ -343,7 +359,8 @@ def channel_above(row: list[Slot]) -> float:
     for slot in row:
         for upper, _ in neighbours_in(slot, slot.row + 1):
             arrows += 1
-            across = max(across, abs(upper.x - slot.x) - (upper.width + slot.width) / 2)
+            between_centres = abs(upper.x - slot.x)
+            across = max(across, between_centres - (upper.width + slot.width) / 2)
     for_numbers = 5 * max(arrows - 4, 0)
     headroom = max(slot.box.headroom for slot in row if slot.box)
     return CHANNEL + headroom + min(across / 6 + for_numbers, 3 * CHANNEL)
@@ -356,7 +373,8 @@ def move_slots(row: list[Slot], wishes: Sequence[float], room: float) -> None:
     items = []
     for slot, wish in zip(row, wishes):
         weight = 1 if slot.box else 0.01
-        items.append(Wish(wish + slot.margin / 2, slot.width + slot.margin + gap, weight))
+        width = slot.width + slot.margin + gap
+        items.append(Wish(wish + slot.margin / 2, width, weight))
     for slot, x in zip(row, spread(items, 0, room + gap)):
         slot.x = x - slot.margin / 2
 
@@ -366,23 +384,30 @@ def corridor(row: list[Slot], slot: Slot) -> Range:
     index = row.index(slot)
     left, right = -inf, inf
     if index > 0:
-        other = row[index - 1]
-        left = side(other, 1) + GAP - 1 if other.box else (other.x + slot.x) / 2 + 2
+        left = limit(slot, row[index - 1], 1)
     if index + 1 < len(row):
-        other = row[index + 1]
-        right = side(other, -1) - GAP + 1 if other.box else (other.x + slot.x) / 2 - 2
+        right = limit(slot, row[index + 1], -1)
     return left, right
 
 
-def corners(start: Point, gates: list[tuple[float, Range]], goal: Point) -> list[Point]:
+def limit(slot: Slot, neighbour: Slot, way: int) -> float:
+    """Return how near the arrow of a slot may come to its neighbour, on whose left (-1) or right (1) it is."""
+    if neighbour.box:
+        return side(neighbour, way) + way * (GAP - 1)
+    return (neighbour.x + slot.x) / 2 + 2 * way
+
+
+def corners(start: Point, gates: list[Gate], goal: Point) -> list[Point]:
     """Return the corners of the shortest line from `start` to `goal` through gates, each a y and a range of x."""
-    slope = (goal[0] - start[0]) / (goal[1] - start[1]) if gates else 0
+    if not gates:
+        return []
+    slope = (goal[0] - start[0]) / (goal[1] - start[1])
     misses = []
     for index, (y, (left, right)) in enumerate(gates):
         straight = start[0] + slope * (y - start[1])
         nearest = min(max(straight, left), right)
         misses.append((abs(straight - nearest), index, (nearest, y)))
-    if not misses or max(misses)[0] < 0.5:
+    if max(misses)[0] < 0.5:
         return []
     _, index, corner = max(misses)
     before = corners(start, gates[:index], corner)

@@ -138,7 +138,12 @@ class StateGraph:
 
     def level_moves(self) -> list[Move]:
         """Return the moves that go neither up nor down."""
-        return [move for move in self.moves if self.direction(move.start, move.end) in ("sideways", "equivalent")]
+        level = "sideways", "equivalent"
+        return [move for move in self.moves if self.direction(move.start, move.end) in level]
+
+    def moves_in(self, k: int) -> list[Move]:
+        """Return the moves of step k."""
+        return [move for move in self.moves if move.step == k]
 
     @cached_property
     def rows(self) -> list[int]:

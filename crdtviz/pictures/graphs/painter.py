@@ -70,7 +70,8 @@ def paint_text(ax: Axes, shape: Text, scale: float) -> None:
     ink: Any = INKS.get(shape.style.removeprefix("bold").strip(), INK)
     if shape.colour:
         ink = dark(shape.colour)
-    ax.text(shape.x, shape.baseline, text, size=size, weight=weight, color=ink, parse_math=False, usetex=False)
+    written = ax.text(shape.x, shape.baseline, text, parse_math=False, usetex=False)
+    written.set(size=size, weight=weight, color=ink)
 
 
 def paint_rect(ax: Axes, shape: Rect, scale: float) -> None:
@@ -81,7 +82,8 @@ def paint_rect(ax: Axes, shape: Rect, scale: float) -> None:
         fill, border, width, dashes = RECTS[shape.style]
     corners = f"round,pad=0,rounding_size={min(shape.radius, shape.width / 2)}"
     patch = FancyBboxPatch((shape.x, shape.y), shape.width, shape.height, corners)
-    patch.set(fc=fill, ec=border, lw=width * scale, ls=dashes, zorder=2)
+    patch.set(fc=fill, ec=border, zorder=2)
+    patch.set(lw=width * scale, ls=dashes)
     ax.add_artist(patch)
 
 
@@ -90,5 +92,7 @@ def paint_arrow(ax: Axes, shape: Arrow, scale: float) -> None:
     line, head = shape.parts()
     colour, width, dashes = ARROWS[shape.style]
     colour = shape.colour or colour
-    ax.plot(*zip(*line), color=colour, lw=width * scale, ls=dashes, zorder=1)
+    xs, ys = zip(*line)
+    width *= scale
+    ax.plot(xs, ys, color=colour, lw=width, ls=dashes, zorder=1)
     ax.add_artist(Polygon(head, fc=colour, lw=0, zorder=1))

@@ -30,6 +30,16 @@ class Rect(NamedTuple):
     colour: str = ""
     radius: float = 6
 
+    @property
+    def right(self) -> float:
+        """The x of its right side."""
+        return self.x + self.width
+
+    @property
+    def bottom(self) -> float:
+        """The y of its lower side."""
+        return self.y + self.height
+
 
 class Text(NamedTuple):
     """A line of text, by its top left corner.
@@ -85,6 +95,11 @@ def shifted(shape: Shape, dx: float, dy: float) -> Shape:
     return shape._replace(x=shape.x + dx, y=shape.y + dy)
 
 
+def moved(shapes: Iterable[Shape], dx: float, dy: float) -> list[Shape]:
+    """Return some shapes at another place."""
+    return [shifted(shape, dx, dy) for shape in shapes]
+
+
 def extent(shapes: Iterable[Shape]) -> Rect:
     """Return the smallest rectangle around some shapes."""
     points: list[Point] = []
@@ -92,7 +107,8 @@ def extent(shapes: Iterable[Shape]) -> Rect:
         if isinstance(shape, Arrow):
             points += shape.points
         else:
-            points += [(shape.x, shape.y), (shape.x + shape.width, shape.y + shape.height)]
+            points.append((shape.x, shape.y))
+            points.append((shape.x + shape.width, shape.y + shape.height))
     xs, ys = zip(*points)
     left, top = min(xs), min(ys)
     return Rect(left, top, max(xs) - left, max(ys) - top, "")

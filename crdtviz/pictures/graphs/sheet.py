@@ -10,7 +10,7 @@ from .captions import limitation
 from .comparison import Comparison
 from .drawing import Drawing
 from .model import StateGraph
-from .shapes import LEADING, Rect, Shape, Text, shifted, text_width, wrap
+from .shapes import LEADING, Rect, Shape, Text, moved, text_width, wrap
 
 MARGIN, NARROWEST = 10, 260  # wide enough for the longest piece of a word
 SIGNS = {"good": "✓", "soon": "!", "bad": "✗"}
@@ -32,8 +32,9 @@ class Sheet:
             bottom = max(bottom, self.add_column(drawing, left, width))
             left += width + 2 * MARGIN
         self.width = left - MARGIN
-        legend_end = self.write(self.comparison.legend, MARGIN, bottom + MARGIN, self.width - 2 * MARGIN, "quiet")
-        self.height = legend_end + MARGIN
+        room = self.width - 2 * MARGIN
+        bottom = self.write(self.comparison.legend, MARGIN, bottom + MARGIN, room, "quiet")
+        self.height = bottom + MARGIN
         self.alt = "\n".join(self.said)
 
     def add_column(self, drawing: Drawing, left: int, width: int) -> int:
@@ -46,8 +47,8 @@ class Sheet:
             self.shapes.append(Rect(left - MARGIN, MARGIN, 1, floor - MARGIN, "divider"))
         dx = left + (width - comparison.width) / 2 - comparison.x
         tokens = [part for token in drawing.tokens[-1].values() for part in token]
-        for shape in [*drawing.picture(len(graph.trace)), *tokens]:
-            self.shapes.append(shifted(shape, dx, top - comparison.y))
+        shapes = [*drawing.picture(len(graph.trace)), *tokens]
+        self.shapes += moved(shapes, dx, top - comparison.y)
         remarks = f"{caption.fault} {limitation(graph)}".strip()
         states = amount(len(graph.states), "state")
         self.said.append(f"{graph.trace.name}: {states}. {caption.result} {remarks}".strip())

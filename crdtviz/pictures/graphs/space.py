@@ -4,16 +4,24 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import chain, count, pairwise, product
-from math import dist
+from math import dist, fsum
 from typing import NamedTuple
 
-from .shapes import Arrow, Point, Rect, Shape, extent, shifted, text_width
+from .shapes import Arrow, Point, Rect, Shape, extent, moved, text_width
 
 CLEARANCE = 2
 NEAR = 3, 6, 10  # the distances at which a label plainly belongs to something
 DIGITS = 10  # the height of a number, which has nothing below the line
-# Where a label lies from a point, as (x, y): beside it, diagonally, above or below.
-DIRECTIONS = (1, 0), (-1, 0), (1, 1), (-1, 1), (1, -1), (-1, -1), (0, -1), (0, 1)
+Points = Sequence[Point]
+Forms = Sequence[list[Shape]]  # the ways to write a label
+
+
+class Spot(NamedTuple):
+    """Where a label goes: which of its forms, and how far that has to move."""
+
+    choice: int
+    dx: float
+    dy: float
 
 
 class Obstacle(NamedTuple):
@@ -30,17 +38,14 @@ class Bounds:
     """The part of a picture that is in use. Labels may widen it, on either side, until it is `widest`."""
 
     def __init__(self, used: Rect, widest: float):
-        self.left, self.right = used.x, used.x + used.width
-        self.top, self.bottom = used.y - 6, used.y + used.height  # for words above a box
+        self.left, self.right = used.x, used.right
+        self.top, self.bottom = used.y - 6, used.bottom  # with room for words above a box
         self.widest = max(widest, used.width)
 
-    def has_room(self, top: float, height: float) -> bool:
-        """Return whether a label leaves the height of the picture as it is."""
-        return self.top <= top and top + height <= self.bottom
-
-    def include(self, area: Obstacle) -> None:
-        """Widen it for a label."""
-        self.left, self.right = min(self.left, area.left), max(self.right, area.right)
+    def inside(self, left: float, width: float) -> float:
+        """Return the x nearest to `left` at which a label does not make the picture too wide."""
+        least, most = self.right - self.widest, self.left + self.widest - width
+        return max(least, min(left, most))
 
 
 class Space:
@@ -50,61 +55,71 @@ class Space:
         self.bounds = bounds
         self.obstacles = [obstacle for shape in shapes for obstacle in obstacles(shape)]
 
-    def place(self, forms: Sequence[list[Shape]], anchors: Sequence[Point], *, far: bool = True) -> list[Shape]:
-        """Return the shapes of a label in a free spot near some points, in the one of its forms that gets nearest.
+    def place(self, forms: Forms, anchors: Points) -> list[Shape]:
+        """Return the shapes of a label in a free spot near some points, in the one of its forms that gets nearest."""
+        choice, dx, dy = self.claim([*map(extent, forms)], anchors)
+        return moved(forms[choice], dx, dy)
 
-        far: whether it may be further away than NEAR, or make the picture higher. If not, the result can be empty.
-        """
-        areas = [extent(shapes) for shapes in forms]
-        choice, corner = self.claim(areas, anchors, far=far)
-        if not corner:
-            return []
-        dx, dy = corner[0] - areas[choice].x, corner[1] - areas[choice].y
-        return [shifted(shape, dx, dy) for shape in forms[choice]]
+    def place_near(self, forms: Forms, anchors: Points) -> list[Shape]:
+        """Return a label as `place` does, or nothing if it would not be NEAR or would make the picture higher."""
+        if spot := self.claim_near([*map(extent, forms)], anchors):
+            return moved(forms[spot.choice], spot.dx, spot.dy)
+        return []
 
-    def number_spot(self, number: int, line: Sequence[Point]) -> Point:
+    def number_spot(self, number: int, line: Points) -> Point:
         """Return where to write a number, in bold, next to the line of an arrow."""
-        area = Rect(0, 0, text_width(str(number), True), DIGITS, "")
-        _, corner = self.claim([area], along(line))
-        assert corner
-        return corner[0], corner[1] - 2
+        area = Rect(0, 2, text_width(str(number), True), DIGITS, "")
+        _, x, y = self.claim([area], along(line))
+        return x, y
 
-    def claim(self, areas: Sequence[Rect], anchors: Sequence[Point], *, far: bool = True) -> tuple[int, Point | None]:
-        """Take the nearest free spot for one of some areas. Return its number, and the top left corner of the spot.
+    def claim_near(self, areas: Sequence[Rect], anchors: Points) -> Spot | None:
+        """Take the nearest free spot for one of some areas, if one is NEAR and leaves the height as it is."""
+        for choice, area in self.free_spots(areas, anchors, NEAR):
+            if self.bounds.top <= area.y and area.bottom <= self.bounds.bottom:
+                return self.take(areas, choice, area)
+        return None
 
-        At the same distance, earlier areas and earlier anchors are preferred.
-        """
-        too_high = None  # the nearest free spot that would make the picture higher
-        distances = chain(NEAR, count(NEAR[-1] + 6, 8)) if far else NEAR
+    def claim(self, areas: Sequence[Rect], anchors: Points) -> Spot:
+        """Take a spot as `claim_near` does or, if there is none, the nearest free one anywhere."""
+        if spot := self.claim_near(areas, anchors):
+            return spot
+        distances = chain(NEAR, count(NEAR[-1] + 6, 8))
+        choice, area = next(self.free_spots(areas, anchors, distances))
+        return self.take(areas, choice, area)
+
+    def take(self, areas: Sequence[Rect], choice: int, area: Rect) -> Spot:
+        """Keep later labels away from the area to which one of some areas has moved."""
+        self.obstacles += obstacles(area)
+        self.bounds.left = min(self.bounds.left, area.x)
+        self.bounds.right = max(self.bounds.right, area.right)
+        before = areas[choice]
+        return Spot(choice, area.x - before.x, area.y - before.y)
+
+    def free_spots(
+        self,
+        areas: Sequence[Rect],
+        anchors: Points,
+        distances: Iterable[int],
+    ) -> Iterator[tuple[int, Rect]]:
+        """Yield the number of an area and a free spot for it: by distance, then by area, then by anchor."""
         for distance in distances:
             for choice, area in enumerate(areas):
-                for left, top in self.around(area, anchors, distance):
-                    spot = left, top, left + area.width, top + area.height
-                    if not self.is_free(*spot):
-                        continue
-                    if distance > NEAR[-1] or self.bounds.has_room(top, area.height):
-                        return self.take(choice, Obstacle(*spot))
-                    too_high = too_high or (choice, Obstacle(*spot))
-            if far and too_high and distance == NEAR[-1]:
-                return self.take(*too_high)
-        return 0, None
+                for anchor in anchors:
+                    for x, y in self.around(area, anchor, distance):
+                        if self.is_free(x, y, x + area.width, y + area.height):
+                            yield choice, area._replace(x=x, y=y)
 
-    def take(self, choice: int, spot: Obstacle) -> tuple[int, Point]:
-        """Keep later labels away from a spot, and return the result of `claim`."""
-        self.obstacles.append(spot)
-        self.bounds.include(spot)
-        return choice, (spot.left, spot.top)
-
-    def around(self, area: Rect, anchors: Sequence[Point], distance: float) -> Iterator[Point]:
-        """Yield the top left corners of the spots at a distance from some points, moved sideways into the bounds."""
-        least = self.bounds.right - self.bounds.widest
-        most = self.bounds.left + self.bounds.widest - area.width
-        for x, y in anchors:
-            wishes = x - area.width / 2, x + distance, x - distance - area.width
-            tops = y - area.height / 2, y + distance, y - distance - area.height
-            lefts = [max(least, min(left, most)) for left in wishes]
-            for way_x, way_y in DIRECTIONS:
-                yield lefts[way_x], tops[way_y]
+    def around(self, area: Rect, anchor: Point, distance: float) -> list[Point]:
+        """Return the top left corners of the spots at a distance from a point: beside it, diagonally, above, below."""
+        (x, y), width, height = anchor, area.width, area.height
+        right = self.bounds.inside(x + distance, width)
+        left = self.bounds.inside(x - distance - width, width)
+        centre = self.bounds.inside(x - width / 2, width)
+        level, below, above = y - height / 2, y + distance, y - distance - height
+        at_sides = []
+        for top in (level, below, above):
+            at_sides += [(right, top), (left, top)]
+        return [*at_sides, (centre, above), (centre, below)]
 
     def is_free(self, left: float, top: float, right: float, bottom: float) -> bool:
         """Return whether a rectangle keeps clear of all obstacles."""
@@ -113,7 +128,7 @@ class Space:
         for index, other in enumerate(self.obstacles):
             if other.top >= bottom or other.bottom <= top or other.left >= right or other.right <= left:
                 continue
-            if not other.line or separates(other.line, left, top, right, bottom):
+            if not other.line or separates(other.line, (left, top), (right, bottom)):
                 if index:
                     self.obstacles.insert(0, self.obstacles.pop(index))  # it will probably block the next spot too
                 return False
@@ -123,49 +138,59 @@ class Space:
 def obstacles(shape: Shape) -> Iterator[Obstacle]:
     """Yield the room that a shape takes."""
     if not isinstance(shape, Arrow):
-        yield Obstacle(shape.x, shape.y, shape.x + shape.width, shape.y + shape.height)
+        x, y = shape.x, shape.y
+        yield Obstacle(x, y, x + shape.width, y + shape.height)
         return
     for line in pairwise(shape.points):
         xs, ys = zip(*line)
         yield Obstacle(min(xs), min(ys), max(xs), max(ys), line)
-    xs, ys = zip(*shape.parts()[1])
-    yield Obstacle(min(xs) + 1, min(ys) + 1, max(xs) - 1, max(ys) - 1)
+    _, head = shape.parts()
+    xs, ys = zip(*head)
+    left, top = min(xs) + 1, min(ys) + 1
+    yield Obstacle(left, top, max(xs) - 1, max(ys) - 1)
 
 
-def separates(line: tuple[Point, Point], left: float, top: float, right: float, bottom: float) -> bool:
+def separates(line: tuple[Point, Point], corner: Point, opposite: Point) -> bool:
     """Return whether a line, if it had no ends, would pass between the corners of a rectangle."""
     (x, y), (end_x, end_y) = line
     dx, dy = end_x - x, end_y - y
-    across = dy * (left - x), dy * (right - x)
-    down = dx * (top - y), dx * (bottom - y)
+    across = dy * (corner[0] - x), dy * (opposite[0] - x)
+    down = dx * (corner[1] - y), dx * (opposite[1] - y)
     return min(across) < max(down) and min(down) < max(across)
 
 
-def along(points: Sequence[Point]) -> list[Point]:
+def length(points: Points) -> float:
+    """Return the length of the line of an arrow."""
+    return fsum(dist(*line) for line in pairwise(points))
+
+
+def along(points: Points) -> list[Point]:
     """Return some points on the line of an arrow, from its middle outwards."""
-    lengths = [dist(*line) for line in pairwise(points)]
-    found: list[Point] = []
-    for share in (0.5, 0.35, 0.65, 0.2, 0.8):
-        rest = share * sum(lengths)
-        index = 0
-        while rest > lengths[index]:
-            rest -= lengths[index]
-            index += 1
-        (x, y), (end_x, end_y) = points[index : index + 2]
-        part = rest / lengths[index]
-        found.append((round(x + part * (end_x - x)), round(y + part * (end_y - y))))
-    return found
+    whole = length(points)
+    return [point_at(points, share * whole) for share in (0.5, 0.35, 0.65, 0.2, 0.8)]
+
+
+def point_at(points: Points, distance: float) -> Point:
+    """Return the point of a line that is some distance from its start."""
+    for start, end in pairwise(points):
+        part = distance / dist(start, end)
+        if part <= 1:
+            break
+        distance -= dist(start, end)
+    x = start[0] + part * (end[0] - start[0])
+    y = start[1] + part * (end[1] - start[1])
+    return round(x), round(y)
 
 
 def sides(frame: Rect) -> list[Point]:
     """Return the middle of the right and of the left side of a rectangle."""
     middle = frame.y + frame.height / 2
-    return [(frame.x + frame.width, middle), (frame.x, middle)]
+    return [(frame.right, middle), (frame.x, middle)]
 
 
 def beside(frame: Rect) -> list[Point]:
     """Return points on the edges of a box: the middle of each, and then its corners."""
-    left, top, width, height = frame[:4]
-    middle, right, bottom = left + width / 2, left + width, top + height
-    corners = product((right, left), (top, bottom))
-    return [(middle, top), *sides(frame), (middle, bottom), *corners]
+    middle = frame.x + frame.width / 2
+    corners = product((frame.right, frame.x), (frame.y, frame.bottom))
+    top, bottom = (middle, frame.y), (middle, frame.bottom)
+    return [top, *sides(frame), bottom, *corners]

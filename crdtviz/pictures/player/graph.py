@@ -22,7 +22,12 @@ HEIGHT, LANE, LINE = 435, 31, 15
 MOST_ZOOM = 1.35
 
 
-def graph_view(traces: Sequence[Trace], explain: bool, *, lines_above: int = 0) -> dict[str, Any]:
+def graph_view(
+    traces: Sequence[Trace],
+    explain: bool,
+    *,
+    lines_above: int = 0,
+) -> dict[str, Any]:
     """Return what graph.html shows: the pictures of each version and their size, or a message if they are too large.
 
     lines_above: how many lines of code and calls are above the pictures. They grow to fill the rest of a screen.

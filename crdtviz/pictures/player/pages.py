@@ -79,7 +79,7 @@ def marked_up(text: str) -> Markup:
     return text if isinstance(text, Markup) else Markup(re.sub("`([^`]+)`", r"<code>\1</code>", str(escape(text))))
 
 
-def grouped(boxes: Iterable[tuple[str, str, str]]) -> Iterator[tuple[str, Iterator[Field]]]:
+def grouped(boxes: Iterable[tuple]) -> Iterator[tuple[str, Iterator[Field]]]:
     """Group a row of `Family.picture`: the "cells" of a vector, the dots of each zone, and other boxes under ""."""
     fields = (Field(*box) for box in boxes)
     return groupby(fields, key=lambda field: "cells" if field.has("cell") else field.zone)

@@ -4,7 +4,8 @@ from __future__ import annotations
 
 import ast
 import inspect
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
+from functools import lru_cache
 from math import ceil
 from textwrap import dedent
 from typing import Any, NamedTuple
@@ -39,6 +40,10 @@ class ShownCall(NamedTuple):
     at_fault: bool = False
 
 
+Calls = list[ShownCall]
+CallByStep = dict[int, ShownCall]
+
+
 class Rules:
     """The `listings` of some versions, and their `calls` after 0, 1, … steps.
 
@@ -48,21 +53,21 @@ class Rules:
 
     def __init__(self, traces: Sequence[Trace], source: bool, faults: bool):
         self.listings = listings(traces) if source else [[] for _ in traces]
-        fixed = next((trace for trace in traces if trace.version is trace.family.fixed), None)
-        made = {trace: calls_as_text(trace) for trace in traces}
-        right = made[fixed] if fixed else calls_as_text(traces[0].twin)
-        decisive = [decisive_calls(made[trace], right) for trace in traces]
-        self.calls: list[list[list[ShownCall]]] = []  # by step, then by version
+        made = {trace.version: calls_as_text(trace) for trace in traces}
+        right = made.get(traces[0].family.fixed) or calls_as_text(traces[0].twin)
+        decisive = [decisive_calls(made[trace.version], right) for trace in traces]
         blamed = [root_faults(trace) if faults else [] for trace in traces]
+        self.calls: list[list[Calls]] = []  # by step, then by version
         for k in range(len(traces[0]) + 1):
             steps = [found[k][0] if found else 0 for found in blamed]
-            compared = max(steps)
-            self.calls.append([in_view(calls, k, step, compared) for calls, step in zip(decisive, steps)])
+            self.calls.append([])
+            for calls, step in zip(decisive, steps):
+                self.calls[k].append(in_view(calls, k, step, max(steps)))
         self.call_lines = max(lines_of(calls) for versions in self.calls for calls in versions)
         self.code_lines = max(sum(map(wrapped_lines, listing)) for listing in self.listings)
 
 
-def in_view(calls: dict[int, ShownCall], k: int, at_fault: int, compared: int) -> list[ShownCall]:
+def in_view(calls: CallByStep, k: int, at_fault: int, compared: int) -> Calls:
     """Return the calls to show after k steps: that of the step at fault, and that of step k.
 
     A version without a fault shows its call in the step `compared`, in which another version is at fault.
@@ -71,28 +76,31 @@ def in_view(calls: dict[int, ShownCall], k: int, at_fault: int, compared: int) -
     return [calls[step]._replace(at_fault=step == at_fault) for step in steps if step in calls]
 
 
-def decisive_calls(made: list[list[ShownCall]], right: list[list[ShownCall]]) -> dict[int, ShownCall]:
+def decisive_calls(made: list[Calls], right: list[Calls]) -> CallByStep:
     """Choose a call for each step that has any: the first that the fixed version does not make too, or the first."""
     chosen = {}
     for k, calls in enumerate(made):
+        different = [call for call in calls if call not in right[k]]
         if calls:
-            chosen[k] = next((call for call in calls if call not in right[k]), calls[0])
+            chosen[k] = (different or calls)[0]
     return chosen
 
 
-def calls_as_text(trace: Trace) -> list[list[ShownCall]]:
+def calls_as_text(trace: Trace) -> list[Calls]:
     """Return the calls of each step. Those of a user's own class are not known."""
-    family, steps = trace.family, range(len(trace) + 1)
-    if not family.knows(trace.version):
-        return [[] for _ in steps]
-    if family.rule == "merge":
-        return [[merge_as_text(trace, k)] if k and is_merge(trace, k) else [] for k in steps]
-    found: list[list[ShownCall]] = []
+    rule = trace.family.rule
+    found: list[Calls] = [[] for _ in trace.worlds]
+    if not trace.family.knows(trace.version):
+        return found
+    if rule == "merge":
+        for k in range(1, len(found)):
+            if is_merge(trace, k):
+                found[k].append(merge_as_text(trace, k))
+        return found
     for k, calls in enumerate(rule_calls(trace)):
-        found.append([])
         for call in calls:
             arguments = ", ".join(map(as_text, call.arguments))
-            found[k].append(ShownCall(k, f"{family.rule}({arguments}) →", as_text(call.result)))
+            found[k].append(ShownCall(k, f"{rule}({arguments}) →", as_text(call.result)))
     return found
 
 
@@ -101,8 +109,8 @@ def merge_as_text(trace: Trace, k: int) -> ShownCall:
     source, at = trace.family.parties(trace.schedule[k - 1])
     changed = []
     for name in (at, source):
-        before, after = vars(trace.worlds[k - 1][name]), vars(trace.worlds[k][name])
-        for attribute, value in after.items():
+        before = vars(trace.worlds[k - 1][name])
+        for attribute, value in vars(trace.worlds[k][name]).items():
             if steady(value) != steady(before.get(attribute)):
                 changed.append(f"{name}.{attribute}")
     return ShownCall(k, f"{at}.merge({source}) changes", series(changed) if changed else "nothing")
@@ -114,6 +122,8 @@ def as_text(value: Any) -> str:
         text = f"{{{shown(value)}}}" if value else "{}"
     elif isinstance(value, list):
         text = f"[{shown(value)}]" if value else "[]"
+    elif isinstance(value, Iterator):  # its text would have an address
+        text = f"<{type(value).__name__}>"
     else:
         text = shown(value) or '""'
     return shortened(text, LONGEST_VALUE)
@@ -135,6 +145,7 @@ def listings(traces: Sequence[Trace]) -> list[list[Line]]:
     return found
 
 
+@lru_cache(maxsize=20)
 def source_lines(rule: Any) -> list[str]:
     """Return the source of a rule without its docstring, or []. Its first line is left out if it names only `self`."""
     try:
@@ -160,6 +171,7 @@ def wrapped_lines(line: Line) -> int:
     return ceil((line.indent / 2 + len(line.text)) / COLUMNS)
 
 
-def lines_of(calls: list[ShownCall]) -> int:
+def lines_of(calls: Calls) -> int:
     """Return about how many lines some calls take in a column, with their step numbers."""
-    return sum(ceil((len(call.text) + len(call.result) + 4) / COLUMNS) for call in calls)
+    lengths = [len(call.text + call.result) + 4 for call in calls]
+    return sum(ceil(length / COLUMNS) for length in lengths)

@@ -114,6 +114,18 @@ def test_the_same_holds_without_a_notation(family, versions):
             assert all(item in words for view in drawing.graph.trace.views(9) for item in view)
 
 
+def test_a_class_that_starts_with_an_item_has_a_box_at_the_start():
+    class Welcome(Union):
+        def view(self):
+            return ["welcome", *self.tags]
+
+    for versions in ([Welcome, "fixed"], ["fixed", Welcome]):
+        comparison = compared(Player("or_set", "add a x\nmerge a b", ["a", "b"], versions).traces)
+        for drawing in comparison.drawings:
+            check_step(comparison, drawing, 2)
+        assert "welcome" in [shape.text for one in comparison.drawings for shape in one.inside[one.places[0]]]
+
+
 @pytest.mark.parametrize("family", FAMILIES)
 def test_equal_states_have_one_place_and_each_is_above_those_it_includes(family):
     for seed in range(30):

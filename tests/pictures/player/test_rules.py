@@ -98,6 +98,16 @@ def test_a_rule_without_source_still_shows_its_calls_and_a_class_without_the_rul
     assert says(page, "no source … tag(a, x, 1) → … 7 … no source")
 
 
+def test_a_static_rule_and_one_that_returns_a_generator_have_their_calls_shown_without_an_address():
+    class Static(FAMILIES["tombstone_gc"].base):
+        @staticmethod
+        def acknowledgers(devices, reporters, departed):
+            return (name for name in devices)
+
+    page = Player("tombstone_gc", "add a x\nrem a x\npurge a", ["a", "b"], Static, code=True).html()
+    assert says(page, "acknowledgers({a, b}, {a}, {}) → … generator") and " at 0x" not in page
+
+
 def test_code_and_calls_stay_text():
     class Marked(OrSet):
         def tag(self, replica, element, counter):
