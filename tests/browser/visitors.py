@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 import time
+from math import dist
 from pathlib import Path
 from typing import Any, Protocol
 
@@ -57,7 +58,8 @@ class Visitor:
         """Tap the first element that has a text, or a title with it, at a part of its height."""
         point = POINT % (json.dumps(where), json.dumps(text), down)
         before, now = None, self.wait(point)
-        while now != before:  # the page still moves: after a run, it scrolls to the result
+        # After a run, the page still scrolls to the result. Firefox centres on half a pixel one way, then the other.
+        while not before or dist(before, now) > 1:
             time.sleep(0.4)
             before, now = now, self.wait(point)
         self.window.tap_at(*now)

@@ -171,7 +171,8 @@ def captions(graph: StateGraph, faults: bool = True) -> list[Caption]:
         else:
             result = right_screens(graph, k)
         explanation = fault(graph, step, cause) if step else ""
-        found.append(Caption(verdict(trace, k, faults).status, result, step, explanation))
+        status = "bad" if trace.wrong(k) else verdict(trace, k, faults).status
+        found.append(Caption(status, result, step, explanation))
     return found
 
 

@@ -153,8 +153,7 @@ def wrong_fields(graph: StateGraph, move: Move, right: Node) -> list[Position]:
     """Return the wrong fields of the state in which a move ends. A state that the fixed version has too has none."""
     if not graph.exact:
         return differing(shown_rows(graph, move.end), shown_rows(*right))
-    right_states = range(len(right.graph.states))
-    if graph.content(move.end) in map(right.graph.content, right_states):
+    if graph.contents[move.end] in right.graph.contents:
         return []
     rows, right_rows = stored_rows(graph, move.end), stored_rows(*right)
     if not comparable(graph):  # all its tags differ from the right ones, so only the new ones count

@@ -20,6 +20,11 @@ class Node(NamedTuple):
     state: int
 
     @property
+    def content(self) -> tuple:
+        """A value that is equal for equal states."""
+        return self.graph.contents[self.state]
+
+    @property
     def shows(self) -> list:
         """What the state shows."""
         return self.graph.states[self.state].shows
@@ -38,7 +43,6 @@ class Grid:
         self.graphs = list(dict.fromkeys([*fixed, *graphs]))
         self.missed = missed
         self.nodes = nodes_of(self.graphs)
-        self.content = {node: node.graph.content(node.state) for node in self.nodes}
         self.order = Rows({node: below(node) for node in self.nodes})
         self.sharing = {node: [node] for node in self.nodes}  # all nodes in the place of each
         self.match_equal_states()
@@ -69,8 +73,8 @@ class Grid:
     def match_equal_states(self) -> None:
         """Give equal states of different graphs one place."""
         first: dict[tuple, Node] = {}
-        for node, content in self.content.items():
-            self.share(first.setdefault(content, node), node)
+        for node in self.nodes:
+            self.share(first.setdefault(node.content, node), node)
 
     def match_corresponding_states(self) -> None:
         """Give each state the place of those that its replica has after the same step in the earlier graphs."""
@@ -118,5 +122,5 @@ def comparable(graph: StateGraph) -> bool:
 def alike(node: Node, right: Node) -> bool:
     """Return whether a state can stand for a state of the fixed version."""
     if comparable(node.graph):
-        return node.graph.content(node.state) == right.graph.content(right.state)
+        return node.content == right.content
     return node.shows == right.shows

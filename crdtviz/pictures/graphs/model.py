@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Hashable
+from collections.abc import Callable, Hashable, Sized
 from contextlib import suppress
 from functools import cached_property
 from typing import Any, NamedTuple
@@ -111,7 +111,7 @@ class StateGraph:
         except Exception:  # a learner's rule can store values that cannot be compared with each other
             return False
         shared = [key for key in before if key not in self.trace.family.private]
-        return all(before[key] == after[key] or steady(before[key]) == steady(after[key]) for key in shared)
+        return all(same_data(before[key], after[key]) for key in shared)
 
     @cached_property
     def includes(self) -> list[set[int]]:
@@ -155,13 +155,26 @@ class StateGraph:
         found = rows.lowest(numbers)
         return [found[number] for number in numbers]
 
-    def content(self, number: int) -> tuple:
-        """Return a value that is equal for equal states, also if they are in the graphs of different versions."""
-        shows, _, step, name = self.states[number]
-        if not self.exact:
-            return self.trace.received[step][name], *shows
-        stores = state_of(self.trace.worlds[step][name], self.trace.family)
-        return tuple(stores.items()), *shows
+    @cached_property
+    def contents(self) -> list[tuple]:
+        """For each state, a value that is equal for equal states, also in the graphs of different versions."""
+        found = []
+        for shows, _, step, name in self.states:
+            identity: Hashable = self.trace.received[step][name]
+            if self.exact:
+                stores = state_of(self.trace.worlds[step][name], self.trace.family)
+                identity = tuple(stores.items())
+            found.append((identity, *shows))
+        return found
+
+
+def same_data(one: Any, other: Any) -> bool:
+    """Return whether two values of an attribute are equal, or differ only in their order or their identity."""
+    if one == other:
+        return True
+    if isinstance(one, Sized) and isinstance(other, Sized) and len(one) != len(other):
+        return False  # and there is no need to write them as text, which is slow
+    return steady(one) == steady(other)
 
 
 def stored(family: Family, replica: Any) -> list[str]:

@@ -42,6 +42,10 @@ class Bounds:
         self.top, self.bottom = used.y - 6, used.bottom  # with room for words above a box
         self.widest = max(widest, used.width)
 
+    def is_high_enough(self, area: Rect) -> bool:
+        """Return whether a label leaves the height of the picture as it is."""
+        return self.top <= area.y and area.bottom <= self.bottom
+
     def inside(self, left: float, width: float) -> float:
         """Return the x nearest to `left` at which a label does not make the picture too wide."""
         least, most = self.right - self.widest, self.left + self.widest - width
@@ -75,16 +79,19 @@ class Space:
     def claim_near(self, areas: Sequence[Rect], anchors: Points) -> Spot | None:
         """Take the nearest free spot for one of some areas, if one is NEAR and leaves the height as it is."""
         for choice, area in self.free_spots(areas, anchors, NEAR):
-            if self.bounds.top <= area.y and area.bottom <= self.bounds.bottom:
+            if self.bounds.is_high_enough(area):
                 return self.take(areas, choice, area)
         return None
 
     def claim(self, areas: Sequence[Rect], anchors: Points) -> Spot:
         """Take a spot as `claim_near` does or, if there is none, the nearest free one anywhere."""
-        if spot := self.claim_near(areas, anchors):
-            return spot
-        distances = chain(NEAR, count(NEAR[-1] + 6, 8))
-        choice, area = next(self.free_spots(areas, anchors, distances))
+        too_high = []
+        for choice, area in self.free_spots(areas, anchors, NEAR):
+            if self.bounds.is_high_enough(area):
+                return self.take(areas, choice, area)
+            too_high.append((choice, area))
+        further = self.free_spots(areas, anchors, count(NEAR[-1] + 6, 8))
+        choice, area = next(chain(too_high, further))
         return self.take(areas, choice, area)
 
     def take(self, areas: Sequence[Rect], choice: int, area: Rect) -> Spot:

@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-from functools import cache
+from collections.abc import Callable, Iterator
 from html import escape
 
 from ...base.words import isolate
@@ -31,9 +30,12 @@ def listed(points: list[Point]) -> str:
     return " ".join(f"{x:.0f},{y:.0f}" for x, y in points)
 
 
-def frames(drawing: Drawing) -> Iterator[str]:
-    """Yield the content of the picture after 0, 1, … steps. Each token says where it comes from, to move from there."""
-    written, before = cache(element), drawing.tokens[0]
+def frames(drawing: Drawing, written: Callable = element) -> Iterator[str]:
+    """Yield the content of the picture after 0, 1, … steps. Each token says where it comes from, to move from there.
+
+    written: what to use in place of `element`, such as a cache of it.
+    """
+    before = drawing.tokens[0]
     for k, tokens in enumerate(drawing.tokens):
         parts = [*map(written, drawing.picture(k))]
         for name, (rect, text) in tokens.items():

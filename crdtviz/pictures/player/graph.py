@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from functools import cache
 from typing import Any
 
 from markupsafe import Markup
@@ -36,10 +37,11 @@ def graph_view(
     if message := too_large(graphs):
         return {"message": message}
     comparison = Comparison(graphs, explain)
+    written = cache(element)  # most shapes are the same in all steps and versions
     versions = []
     for graph, drawing in zip(graphs, comparison.drawings):
         pictures = []
-        for k, svg in enumerate(frames(drawing)):
+        for k, svg in enumerate(frames(drawing, written)):
             pictures.append((Markup(svg), description(graph, k, explain)))
         versions.append({"captions": drawing.captions, "pictures": pictures, "limitation": limitation(graph)})
     room = HEIGHT - LANE * len(traces[0].replicas) - LINE * lines_above

@@ -135,18 +135,21 @@ def test_equal_states_have_one_place_and_each_is_above_those_it_includes(family)
             assert len(set(drawing.places)) == len(graph.states), seed
             for number in range(len(graph.states)):
                 frame = drawing.frame(number)
-                assert frames.setdefault(graph.content(number), frame) == frame, seed
+                assert frames.setdefault(graph.contents[number], frame) == frame, seed
                 assert all(frame.y + frame.height < drawing.frame(low).y for low in graph.below(number)), seed
 
 
 @pytest.mark.parametrize("family", FAMILIES)
-def test_a_step_number_is_next_to_its_arrow(family):
+def test_a_step_number_is_next_to_its_arrow_except_where_arrows_crowd(family):
+    near = []
     for seed in range(30):
         for drawing in compared(random_traces(family, seed)).drawings:
             for link in drawing.all_links:
                 if link.style == "past":
-                    near = area(drawing.number(link)).padded(20)
-                    assert Path(drawing.arrow(link).points).intersects_bbox(near, filled=False), seed
+                    line, number = Path(drawing.arrow(link).points), area(drawing.number(link))
+                    near.append(line.intersects_bbox(number.padded(8), filled=False))
+                    assert line.intersects_bbox(number.padded(50), filled=False), seed
+    assert sum(near) >= 0.95 * len(near)
 
 
 @pytest.mark.parametrize("family", FAMILIES)

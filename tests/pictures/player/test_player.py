@@ -310,7 +310,7 @@ def test_a_jumped_gap_is_seen_beside_one_that_is_kept():
     story = "add ana tea\nadd ana cake\ndelta ana ben 2"
     assert boxes("causal_context", story, "ben") == [
         [("", "[vector A1 tea]", "vector A2 cake"), ("", "tea missing, but not removed")],
-        [("", "cloud A1 cake"), ("", "2 adds share a dot")],
+        [("", "cloud A1 cake"), ("", "dot reused")],
         [("", "gap A1", "cloud A2 cake")],
     ]
     assert boxes("causal_context", "add ana tea\nrem ana tea", "ana")[2] == [("", "[vector A1 tea]")]
@@ -336,6 +336,12 @@ def test_who_is_waited_for_is_seen_beside_who_is_forgotten():
     assert says(str(rows), "tombstone … ben has left, but")
     (rows,) = boxes("tombstone_gc", reported, "ben", versions="attempt")
     assert rows == [("", "lamp"), ("", "A1", "B0"), ("", "does not know that lamp was removed")]
+
+
+def test_removals_are_named_where_their_acknowledgements_differ():
+    schedule = "add ana x\nrem ana x\nana -> ben\nack ben ana\nadd ana y\nrem ana y"
+    (rows,) = boxes("tombstone_gc", schedule, "ana", versions="fixed")
+    assert rows[-2:] == [("removal of x", "ben has acknowledged"), ("removal of y", "ben has not acknowledged")]
 
 
 def test_a_tag_that_two_adds_share_is_marked():
@@ -364,9 +370,8 @@ def test_rows_and_boxes_stand_in_the_order_of_names_whoever_came_first():
     adds = [("add", name, f"{name}{k}") for k in (1, 2) for name in "dbca"]
     merges = [("merge", name, "a") for name in "cbd"]
     names = ["e", "d", "b", "a", "c"]
-    assert boxes("causal_context", [*adds, ("add", "e", "e1"), *merges], "a", names, "fixed") == [
-        [("", f"vector {name.upper()}1 {name}1", f"vector {name.upper()}2 {name}2") for name in names[1:]]
-    ]
+    dots = [f"vector {name.upper()}{k} {name}{k}" for name in names[1:] for k in (1, 2)]
+    assert boxes("causal_context", [*adds, ("add", "e", "e1"), *merges], "a", names, "fixed") == [[("", *dots)]]
     story = [("add", "ana", name) for name in "dbac4213"] + [("rem", "ana", name) for name in "4213"]
     held = [("", name, f"(ana, {k})") for name, k in zip("abcd", (3, 2, 4, 1))]
     buried = [f"[(ana, {k})]" for k in (5, 6, 7, 8)]
@@ -375,7 +380,7 @@ def test_rows_and_boxes_stand_in_the_order_of_names_whoever_came_first():
     waits = [f"{name} has not acknowledged" for name in "abcd"]
     ((*tombstones, _, acks),) = boxes("tombstone_gc", story, "e", names, "fixed")
     assert tombstones == [("", f"[{name}]", "tombstone") for name in "wxyz"]
-    assert acks == ("removal of w, x, y and z", *waits, "guest is not waited for")
+    assert acks == ("", *waits, "guest is not waited for")
     assert Trace("tombstone_gc", "fixed", story, names).drawn(9, "e") == ["†w", "†x", "†y", "†z"]
 
 
