@@ -1,5 +1,7 @@
 """Stepping through merge graphs: in the lessons as `make lab` opens them, and as a page without scripts."""
 
+from contextlib import closing
+
 import pytest
 from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import expect
@@ -8,6 +10,8 @@ from crdtviz import Player, Quiz, Workshop
 from crdtviz.pictures.graphs.model import StateGraph
 from crdtviz.pictures.player.pages import css
 from tests import says
+from tests.browser.conftest import require
+from tests.browser.firefox import FIREFOX, Firefox
 from tests.browser.lab import step_through
 from tests.browser.test_player import MOST_WITH_CODE, THEMES, document, shown
 from tests.notebooks.test_graphs import player_of
@@ -160,6 +164,16 @@ def test_on_a_projector_the_graphs_fit_side_by_side(chromium, tmp_path):
         assert page.locator("[name=step]").nth(3).is_checked()
         assert page.evaluate("document.documentElement.scrollHeight") == 720
         assert len({graph.bounding_box()["y"] for graph in page.locator(".graph:visible").all()}) == 1
+
+
+@pytest.mark.slow
+def test_firefox_puts_them_side_by_side_again_after_it_has_tried_a_larger_size(tmp_path):
+    require(FIREFOX, "apt install firefox-esr, or name a browser in FIREFOX")
+    player_of(LESSONS[4]).save_html(file := tmp_path / "talk.html")
+    with closing(Firefox(tmp_path / "profile", 1366, 768)) as window:
+        window.goto(file.as_uri())
+        tops = "[...document.querySelectorAll('.step:last-child .graph')].map(one => one.getBoundingClientRect().y)"
+        assert len(set(window.run(tops))) == 1 and window.run("parseFloat(player.style.zoom)") > 100
 
 
 def test_a_question_covers_the_graph(plain):

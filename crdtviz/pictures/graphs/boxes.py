@@ -87,7 +87,9 @@ class Content:
                 x += space_between(previous, field)
             width = field_width(field)
             self.shapes += field_shapes(field, x, y)
-            self.areas.append((position, Rect(x, y, width, LEADING, "")))
+            inset = 1.5 if field.has("cell") else 0  # a frame around it must not cover the next cell
+            area = Rect(x + inset, y, width - 2 * inset, LEADING, "")
+            self.areas.append((position, area))
             x += width if previous else max(width, indent)
             previous = field
         return x

@@ -18,7 +18,7 @@ from .space import Bounds
 
 MOST_STATES, MOST_STEPS = 20, 30
 PAD = 4  # around the text of a box or a token
-HEADROOM = 8  # above the start and above a missed state, where labels are crowded
+HEADROOM = 8  # where labels are crowded: above the start, a missed state, and the end of a purge
 
 
 class Positions(NamedTuple):
@@ -111,9 +111,15 @@ class Drawing:
         pad = PAD + 2 if place in self.marked else PAD
         width = max(content.width for content in contents) + 2 * pad
         height = max(content.height for content in contents) + pad + 2
-        headroom = HEADROOM if place in self.missed else 0
+        headroom = HEADROOM if place in self.missed or self.is_entered_from_above(place) else 0
         tokens = max(map(tokens_width, together), default=0)
         return Box(row, width, height, tokens, self.grid.rank(place), headroom)
+
+    def is_entered_from_above(self, place: int) -> bool:
+        """Return whether an arrow leads down to a place."""
+        rows = self.grid.rows
+        starts = [link.track.start for link in self.all_links if link.track.end == place]
+        return any(rows[start] > rows[place] for start in starts)
 
     def draw(self, positions: Positions) -> None:
         """Find the shapes and the tokens after each step."""

@@ -3,12 +3,19 @@ const MOVES = {ArrowRight: 1, ArrowDown: 1, PageDown: 1, ArrowLeft: -1, ArrowUp:
 
 // Zoom a part to the largest percentage at which it fits. At the least one, it may not fit.
 const enlarge = (part, most, least, fits) => {
-  const fitsAt = zoom => { part.style.zoom = zoom + "%"; return fits() };
+  const setZoom = zoom => {
+    part.style.zoom = zoom + "%";
+    // Firefox evaluates container queries again only if the part is laid out anew.
+    part.style.containerType = "normal";
+    part.getBoundingClientRect();
+    part.style.containerType = "";
+  };
+  const fitsAt = zoom => { setZoom(zoom); return fits() };
   if (most > least && fitsAt(most)) return;
   while (most - least > 3) {
     const middle = (most + least) / 2;
     if (fitsAt(middle)) least = middle;
     else most = middle;
   }
-  part.style.zoom = least + "%";
+  setZoom(least);
 };
