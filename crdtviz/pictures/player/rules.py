@@ -53,6 +53,7 @@ class Rules:
 
     def __init__(self, traces: Sequence[Trace], source: bool, faults: bool):
         self.listings = listings(traces) if source else [[] for _ in traces]
+        self.differ = any(line.differs for listing in self.listings for line in listing)
         made = {trace.version: calls_as_text(trace) for trace in traces}
         right = made.get(traces[0].family.fixed) or calls_as_text(traces[0].twin)
         decisive = [decisive_calls(made[trace.version], right) for trace in traces]
