@@ -136,7 +136,7 @@ class Timeline:
         return flags
 
     def whose(self, marks: list[dict]) -> list[tuple[str, str]]:
-        """Return whose the flags of a column are, as (flag, name of a version). One version needs no name."""
+        """Return the flags of a column with the names of their versions, or [] if there is only one version."""
         if len(self.traces) == 1:
             return []
         by_version = zip(*(mark["flags"] for mark in marks))

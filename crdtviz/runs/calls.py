@@ -29,8 +29,8 @@ def rule_calls(trace: Trace) -> list[list[Call]]:
         calls[-1].append(Call(arguments, result))
         return result
 
-    members = {family.rule: recorded, "__slots__": ()}
-    recording: Any = type(trace.version.__name__, (trace.version,), members)
+    attributes = {family.rule: recorded, "__slots__": ()}
+    recording: Any = type(trace.version.__name__, (trace.version,), attributes)
     network = Network(family, freezer, trace.schedule, trace.members)
     for k, event in enumerate(trace.schedule, 1):
         calls.append([])

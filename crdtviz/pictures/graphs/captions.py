@@ -205,11 +205,10 @@ def limitation(graph: StateGraph) -> str:
 def description(graph: StateGraph, k: int, stores: bool) -> str:
     """Describe the graph after k steps, for readers who cannot see it: who moved, and where the replicas are."""
     said = []
-    for move in graph.moves:
-        if move.step == k:
-            direction = graph.direction(move.start, move.end)
-            verb = {"same": "stays", "equivalent": "moves to an equivalent box"}.get(direction, f"moves {direction}")
-            said.append(f"{move.replica} {verb}.")
+    for move in graph.moves_in(k):
+        direction = graph.direction(move.start, move.end)
+        verb = {"same": "stays", "equivalent": "moves to an equivalent box"}.get(direction, f"moves {direction}")
+        said.append(f"{move.replica} {verb}.")
     boxes: dict[int, list[str]] = {}
     for name, place in graph.places[k].items():
         boxes.setdefault(place, []).append(name)

@@ -150,7 +150,7 @@ def find_fault(graph: StateGraph, fixed: StateGraph, step: int) -> Fault:
 
 
 def wrong_fields(graph: StateGraph, move: Move, right: Node) -> list[Position]:
-    """Return the wrong fields of the state in which a move ends. A state that the fixed version has too has none."""
+    """Return the wrong fields of the state that a move reaches. If the fixed run has that state, there are none."""
     if not graph.exact:
         return differing(shown_rows(graph, move.end), shown_rows(*right))
     if graph.contents[move.end] in right.graph.contents:
@@ -169,7 +169,7 @@ def missing_fields(graph: StateGraph, move: Move, right: Node) -> list[Position]
 
 
 def lasting_moves(graph: StateGraph) -> list[Move]:
-    """Return the moves whose arrows stay after their step: those that no path of earlier arrows leads along."""
+    """Return the moves whose arrows stay after their step, because earlier arrows do not already lead that way."""
     reachable = [{state} for state in range(len(graph.states))]
     lasting = []
     for move in graph.moves:

@@ -166,7 +166,7 @@ class Drawing:
         return {name: tokens[name] for name in self.colours}
 
     def token(self, k: int, name: str, text: str, corner: Point) -> Token:
-        """Return the token of a replica. That of one which has left is only an outline."""
+        """Return the token of a replica. If the replica has left, its token is only an outline."""
         x, y = corner
         width, colour = tokens_width([text]) - 2, self.colours[name]
         rect = Rect(x + 1, y, width, LEADING + 1, "token", colour, radius=7)
@@ -206,7 +206,7 @@ class Drawing:
         return None if place in self.reached(k) else place
 
     def frames(self, k: int) -> Iterator[Rect]:
-        """Yield the frames of the boxes after k steps. Those in which a replica is stand out."""
+        """Yield the frames of the boxes after k steps. Boxes that hold a replica stand out."""
         for place in self.reached(k):
             style = "state held" if place in self.names[k] else "state"
             yield self.positions.frames[place]._replace(style=style)

@@ -169,7 +169,7 @@ class StateGraph:
 
 
 def same_data(one: Any, other: Any) -> bool:
-    """Return whether two values of an attribute are equal, or differ only in their order or their identity."""
+    """Return whether two values of an attribute are equal, or are written as the same text."""
     if one == other:
         return True
     if isinstance(one, Sized) and isinstance(other, Sized) and len(one) != len(other):

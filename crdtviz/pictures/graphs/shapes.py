@@ -12,7 +12,6 @@ from typing import NamedTuple
 from ...base.words import printable
 
 Point = tuple[float, float]
-Size = tuple[float, float]
 FONT, LEADING = 12, 14
 # Approximate widths in a sans-serif font, in hundredths of its size. Text is fitted to them, whatever the font is.
 CLASSES = {23: "ijl'|′", 28: " \xa0ftI.,:;!/[]", 34: "r(){}-", 50: "cksvxyzJ", 72: "w", 84: "mMW%@…✗✓"}
