@@ -1,21 +1,28 @@
-"""List what a version of the package offers: its modules, the public names that they define, and their arguments.
+"""List what a version of the package offers: its exports, their documented members, and what lessons and docs import.
 
 To record a release, run this at the top of its checkout:
 
     python - < tests/earlier/surface.py > tests/earlier/names_COMMIT.txt
 
 A line is `module`, `module:name` or `module:Class.name`. Arguments follow in brackets; `=` marks an optional one.
+Attributes that only instances have are not listed: a program in this folder has to read them. The lists for 70c81d4 and
+c6a3b45 are longer, because they have every public name of every module.
 """
 
 from __future__ import annotations
 
 import ast
 import inspect
+import json
 import pkgutil
+import re
 from collections.abc import Iterator
 from importlib import import_module
+from pathlib import Path
 from types import ModuleType
 from typing import Any
+
+DOCS = ["README.md", "CONTRIBUTING.md", "crdtviz/README.md", "notebooks/TEACHING.md"]
 
 
 def arguments(held: Any) -> str:
@@ -31,8 +38,8 @@ def arguments(held: Any) -> str:
 
 
 def defined(module: ModuleType) -> set[str]:
-    """Return the public names that a module defines, or exports with `__all__` or `import name as name`."""
-    names = set(getattr(module, "__all__", ()))
+    """Return the public names that a module defines, or exports with `import name as name`."""
+    names = set()
     for node in ast.parse(inspect.getsource(module)).body:
         if isinstance(node, ast.FunctionDef | ast.ClassDef):
             names.add(node.name)
@@ -44,17 +51,44 @@ def defined(module: ModuleType) -> set[str]:
     return {name for name in names if not name.startswith("_")}
 
 
+def documented(held: type, docs: str) -> Iterator[str]:
+    """Yield the members of a class that its docstring explains, or that the docs name as `x.member`."""
+    own = inspect.getdoc(held) or ""
+    headings = " ".join(re.findall(r"^([\w, ]+):", own, re.MULTILINE))
+    named = {*re.findall(r"\w+", headings), *re.findall(r"`(\w+)[`(]", own), *re.findall(r"[\w)\]]\.(\w+)", docs)}
+    for base in held.__mro__:
+        if base.__module__.startswith("crdtviz"):
+            yield from (member for member in vars(base) if member in named and not member.startswith("_"))
+
+
+def imported(docs: str) -> Iterator[tuple[str, str]]:
+    """Yield the module and the name of everything that the lessons and the docs import from the package."""
+    lessons = [json.loads(file.read_text(encoding="utf-8")) for file in Path("notebooks").glob("*.ipynb")]
+    cells = ["".join(cell["source"]) for lesson in lessons for cell in lesson["cells"]]
+    for path, names in re.findall(r"from (crdtviz[\w.]*) import (\w+(?:, \w+)*)", "\n".join([docs, *cells])):
+        yield from ((path, name) for name in names.split(", "))
+
+
+def exported() -> Iterator[tuple[str, str]]:
+    """Yield the module and the name of every export, both in the package and where it is defined."""
+    package = import_module("crdtviz")
+    yield from (("crdtviz", name) for name in package.__all__)
+    for _, path, _ in pkgutil.walk_packages(["crdtviz"], "crdtviz."):
+        module = import_module(path)
+        for name in defined(module) & {*package.__all__}:
+            if getattr(module, name) is getattr(package, name):
+                yield path, name
+
+
 def surface() -> Iterator[str]:
     """Yield the lines for the package in the current folder."""
-    for path in ["crdtviz", *(found.name for found in pkgutil.walk_packages(["crdtviz"], "crdtviz."))]:
-        yield path
-        module = import_module(path)
-        for name in sorted(defined(module)):
-            held = getattr(module, name)
-            yield f"{path}:{name}{arguments(held)}"
-            if inspect.isclass(held) and held.__module__ == path:
-                for member in sorted(member for member in vars(held) if not member.startswith("_")):
-                    yield f"{path}:{name}.{member}{arguments(getattr(held, member))}"
+    docs = "\n".join(Path(file).read_text(encoding="utf-8") for file in DOCS)
+    for path, name in sorted({*exported(), *imported(docs)}):
+        held = getattr(import_module(path), name)
+        yield f"{path}:{name}{arguments(held)}"
+        if path == "crdtviz" and inspect.isclass(held) and held.__name__ == name:
+            for member in sorted({*documented(held, docs)}):
+                yield f"{path}:{name}.{member}{arguments(getattr(held, member))}"
 
 
 if __name__ == "__main__":

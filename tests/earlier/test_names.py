@@ -1,4 +1,4 @@
-"""Every module, public name and argument of a release is still there. `surface.py` recorded them."""
+"""Every name and argument that a release offered is still there. `surface.py` recorded them."""
 
 import inspect
 import re
@@ -11,7 +11,7 @@ from crdtviz import FAMILIES, BreakIt, Family, Player, Playground, Trace
 from tests.earlier.surface import arguments
 
 HERE = Path(__file__).parent
-RELEASES = ["70c81d4", "c6a3b45"]  # the oldest first
+RELEASES = ["70c81d4", "c6a3b45", "09b4ad3"]  # the oldest first; since the second, new arguments are keyword-only
 
 
 def lines(file):
@@ -29,7 +29,7 @@ def positional(names):
     return [name.rstrip("=") for name in names[: min(stars, default=len(names))]]
 
 
-def problem(line, newest):
+def problem(line, keyword_only):
     """Why a program that uses this name as it was released would fail, or ""."""
     name, bracket, signature = line.partition("(")
     try:
@@ -43,7 +43,7 @@ def problem(line, newest):
     order = [renamed.get(old, old) for old in positional(before)]
     if order != positional(now)[: len(order)]:
         return "has other arguments, or another order"
-    if newest and order != positional(now):
+    if keyword_only and order != positional(now):
         return "has a new argument that is not keyword-only"
     if {word for word in now if word.isidentifier()} - {renamed.get(old, old) for old in before}:
         return "needs more arguments"
@@ -55,7 +55,7 @@ def problem(line, newest):
 @pytest.mark.parametrize("release", RELEASES)
 def test_released_names_keep_their_paths_and_arguments(release):
     excepted = {line.split()[1] for line in lines("names_excepted.txt") if line.startswith(release)}
-    found = {line.partition("(")[0]: problem(line, release == RELEASES[-1]) for line in lines(f"names_{release}.txt")}
+    found = {line.partition("(")[0]: problem(line, release != RELEASES[0]) for line in lines(f"names_{release}.txt")}
     assert {name: why for name, why in found.items() if why and name not in excepted} == {}
     assert [name for name in excepted if not found[name]] == [], "these need no exception"
 
@@ -73,7 +73,7 @@ def test_released_names_keep_their_paths_and_arguments(release):
     ],
 )
 def test_each_kind_of_change_is_noticed(line):
-    assert problem(line, newest=True)
+    assert problem(line, keyword_only=True)
 
 
 @pytest.mark.parametrize("by_position", [1, 2, 3])
