@@ -30,3 +30,9 @@ def short_limits(monkeypatch):
     """For code that never ends: give up on it after a moment, not after several seconds."""
     monkeypatch.setattr("crdtviz.search.stopping.ALONE", 0.2)
     monkeypatch.setattr("crdtviz.records.cases.SECONDS", 0.2)
+
+
+@pytest.fixture
+def limit_memory(monkeypatch):
+    """A function that sets how many bytes a search may use."""
+    return lambda size: monkeypatch.setattr("crdtviz.search.exhaustive.MEMORY", size)

@@ -8,10 +8,9 @@ from random import Random
 import nbformat
 import pytest
 
-from crdtviz import FAMILIES, Player, Quiz
+from crdtviz import FAMILIES, Player, Quiz, Trace
+from crdtviz.hunt import stories
 from crdtviz.pictures.player.quiz import questions
-from crdtviz.runs.trace import Trace
-from crdtviz.search.random_runs import stories
 from crdtviz.types.causal_context import DeltaBroken, DeltaFixed
 from crdtviz.types.family import joined
 from crdtviz.types.lww_element_set import LwwFixed, LwwSet

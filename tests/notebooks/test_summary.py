@@ -9,7 +9,7 @@ import pytest
 
 from binder.shared.lessons import run
 from crdtviz import FAMILIES, Trace
-from crdtviz.search.random_runs import stories
+from crdtviz.hunt import stories
 from tests.notebooks.execute import NOTEBOOKS
 
 CELLS = {cell.id: cell.source for cell in nbformat.read(NOTEBOOKS / "06_playground.ipynb", as_version=4).cells}

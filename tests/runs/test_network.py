@@ -6,8 +6,8 @@ from random import Random
 import pytest
 
 from crdtviz import FAMILIES, Player, ScheduleError, Trace, read_schedule, show_schedule, shrink
-from crdtviz.runs.verdicts import verdict
-from crdtviz.runs.world import play
+from crdtviz.runs import play
+from crdtviz.verdicts import verdict
 from tests import says
 from tests.meaning import History, possible
 
@@ -30,6 +30,12 @@ def random_history(family, seed):
     return schedule, right
 
 
+def called_unsafe(trace):
+    """The late states whose verdict says that they are not safe, by step."""
+    late = [k for k, event in enumerate(trace.schedule, 1) if event[0] == "deliver"]
+    return [k for k in late if "safe only if" in verdict(trace, k).cause]
+
+
 @pytest.mark.parametrize("family", FAMILIES)
 def test_a_late_state_brings_what_its_sender_knew_when_it_left(family):
     for seed in range(40):
@@ -38,8 +44,8 @@ def test_a_late_state_brings_what_its_sender_knew_when_it_left(family):
         schedule, right = random_history(family, seed)
         trace = Trace(family, "fixed", schedule, NAMES)
         for k, views in enumerate(right, 1):
-            assert {name: trace.screens[k][name][1] for name in views} == views, schedule[:k]
-        assert trace.unsafe or not (trace.fails() or trace.fails("agrees")), schedule
+            assert {name: trace.right(k)[NAMES.index(name)] for name in views} == views, schedule[:k]
+        assert called_unsafe(trace) or not (trace.fails() or trace.fails("agrees")), schedule
 
 
 @pytest.mark.parametrize(
@@ -78,7 +84,7 @@ def test_such_a_state_is_not_ticked_as_right_even_if_it_does_no_harm():
     before_purge = PURGED.removesuffix("; purge a; purge b")
     trace = Trace("tombstone_gc", "fixed", f"{before_purge}; deliver b a 2; purge a", ["a", "b"])
     assert [verdict(trace, k).status for k in (6, 7, 8)] == ["good", "soon", "soon"]
-    assert not Trace("tombstone_gc", "fixed", f"{PURGED}; deliver b a 4", ["a", "b"]).unsafe
+    assert not called_unsafe(Trace("tombstone_gc", "fixed", f"{PURGED}; deliver b a 4", ["a", "b"]))
 
 
 @pytest.mark.parametrize(
@@ -87,13 +93,13 @@ def test_such_a_state_is_not_ticked_as_right_even_if_it_does_no_harm():
 )
 def test_a_late_state_is_unsafe_only_if_its_sender_changed_and_then_acknowledged(between, unsafe):
     trace = Trace("tombstone_gc", "fixed", f"add a x; {between}; deliver a b 1", ["a", "b"])
-    assert bool(trace.unsafe) == unsafe
+    assert bool(called_unsafe(trace)) == unsafe
 
 
 def test_only_the_late_state_that_brought_an_element_back_is_its_cause():
     harmless = PURGED.replace("; purge a", "; deliver b a 2; purge a")
     trace = Trace("tombstone_gc", "fixed", f"{harmless}; add a y; deliver b a 2; deliver b a 2", ["a", "b"])
-    assert [*trace.unsafe] == [7, 11, 12]
+    assert called_unsafe(trace) == [7, 11, 12]
     assert [[*trace.why(k)] for k in (7, 10, 11, 12)] == [[], [], [11], [11]]
 
 
@@ -108,13 +114,13 @@ def test_a_late_state_is_the_cause_only_from_its_arrival_until_the_tombstone_com
 def test_a_late_state_that_brings_a_new_element_is_no_cause():
     late = "add b y; rem b y; deliver b a 9; add b z; add b w; ack b a; deliver b a 12; merge b a; deliver b a 2"
     trace = Trace("tombstone_gc", "fixed", f"{PURGED}; {late}", ["a", "b"])
-    assert [*trace.unsafe] == [15, 17] and [*trace.why(17)] == [17]
+    assert called_unsafe(trace) == [15, 17] and [*trace.why(17)] == [17]
 
 
 def test_a_harmless_late_state_does_not_hide_the_mistake_of_a_rule():
     harmless = "add a y; add a z; ack a b; deliver a b 1"
     trace = Trace("tombstone_gc", "broken", f"{harmless}; rem a y; purge a; merge b a", ["a", "b"])
-    assert trace.unsafe and says(trace.why(7)[6], "purges … y … b did not acknowledge")
+    assert called_unsafe(trace) and says(trace.why(7)[6], "purges … y … b did not acknowledge")
 
 
 def test_a_state_from_before_a_reset_does_not_acknowledge_a_removal_after_it():

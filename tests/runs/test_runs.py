@@ -6,13 +6,14 @@ import tracemalloc
 
 import pytest
 
+from crdtviz import Trace
 from crdtviz.base.errors import ScheduleError
-from crdtviz.runs.possible import first_schedule, following, ticks
-from crdtviz.runs.trace import Trace
-from crdtviz.runs.world import play, views
+from crdtviz.hunt import ticks
+from crdtviz.runs import following, play, views
 from crdtviz.types import FAMILIES
 from crdtviz.types.roles import outside
 from crdtviz.types.tombstone_gc import PlainSet
+from crdtviz.user_classes import first_schedule
 from tests import says
 
 NAMES = ["c", "a", "b"]
@@ -284,7 +285,7 @@ def test_all_but_one_may_leave():
 
 def test_what_can_come_next():
     def events(family, names, **more):
-        model = Trace(family, "broken", [], names).model
+        model = Trace(family, "fixed", [], names).worlds[0]
         return [" ".join(map(str, event)) for event in following(model, family, ["x"], times=[1], **more)]
 
     assert events(LWW, ["a", "b"]) == ["add a x 1", "add b x 1", "merge a b", "merge b a"]
@@ -360,8 +361,8 @@ def test_what_a_class_raises_carries_the_schedule():
 
 def test_what_was_added_once_can_be_told_although_it_left_no_trace():
     """A hunt keeps its list of possible events for replicas that look alike: here, nothing may be added twice."""
-    gone = Trace(GC, "fixed", "add a x\nrem a x\npurge a", ["a"]).model["a"]
-    assert gone.view() == [] and outside(gone, GC) != outside(Trace(GC, "fixed", [], ["a"]).model["a"], GC)
+    gone = Trace(GC, "fixed", "add a x\nrem a x\npurge a", ["a"]).worlds[-1]["a"]
+    assert gone.view() == [] and outside(gone, GC) != outside(Trace(GC, "fixed", [], ["a"]).worlds[-1]["a"], GC)
 
 
 def test_a_set_without_tombstones_forgets_what_was_removed():

@@ -2,9 +2,9 @@
 
 import pytest
 
-from crdtviz.runs.trace import Trace
-from crdtviz.runs.verdicts import verdict
+from crdtviz import Trace
 from crdtviz.types import FAMILIES
+from crdtviz.verdicts import verdict
 from tests import says
 
 LWW = FAMILIES["lww_element_set"]

@@ -4,26 +4,35 @@ import time
 
 import pytest
 
-from crdtviz import FAMILIES, ScheduleError, Trace, hunt
+from crdtviz import FAMILIES, ScheduleError, Trace, hunt, seek
 from crdtviz.runs.merge_laws import violated_law
 from tests import says
 from tests.search.corpus import example
 
 
 @pytest.mark.parametrize(
-    ("tested", "schedule", "said"),
+    ("tested", "said"),
     [
-        (("lww_element_set", "broken"), "add a x 1; rem a x 2; merge a b", "commutative … shows x … shows nothing"),
-        (("lww_element_set", "attempt"), "rem a x 2; merge b a", "changes its source … nothing … x removed"),
-        (("or_set", "broken"), "add a x; rem a x; merge a b; add b y", "idempotent … shows y … shows nothing"),
-        (("mv_register", "attempt"), "write a x; merge a b; write b y", "step 3 … not include … y … x and y"),
-        (("causal_context", "broken"), "add a x; add a y; delta a b 2", "associative … x and y … shows y"),
-        (example("wrong_mv_twice"), "write a x; merge a b", "idempotent … shows x, … x and x"),
-        (example("more_sets:DrainsSource"), "add a x; rem a x; merge a b", "changes its source … nothing … x"),
-        (example("more_sets:TrustsSender"), "add a x; merge a b; deliver a b 0", "commutative … nothing … x"),
+        (("lww_element_set", "broken"), "commutative … shows x … shows nothing"),
+        (("mv_register", "attempt"), "step 3 … not include … y … x and y"),
+        (("causal_context", "broken"), "associative … x and y … shows y"),
+        (example("wrong_mv_twice"), "idempotent … shows x and x, … x, x and x"),
+        (example("more_sets:DrainsSource"), "changes its source … nothing … x"),
+        (example("more_sets:TrustsSender"), "commutative … nothing … x"),
     ],
 )
-def test_a_violated_law_is_named_with_both_results(tested, schedule, said):
+def test_a_violated_law_is_named_with_both_results(tested, said):
+    assert says(seek(*tested).note, said)
+
+
+@pytest.mark.parametrize(
+    ("tested", "schedule", "said"),
+    [
+        (("lww_element_set", "attempt"), "rem a x 2; merge b a", "changes its source … nothing … x removed"),
+        (("or_set", "broken"), "add a x; rem a x; merge a b; add b y", "idempotent … shows y … shows nothing"),
+    ],
+)
+def test_our_versions_are_also_compared_by_what_they_store_and_merged_with_themselves(tested, schedule, said):
     assert says(violated_law(Trace(*tested, schedule, ["a", "b"])), said)
 
 

@@ -4,9 +4,8 @@ from itertools import groupby
 
 import pytest
 
-from crdtviz import FAMILIES, hunt
-from crdtviz.search.exhaustive import deepest, shortest
-from crdtviz.search.twins import Twins
+from crdtviz import FAMILIES, hunt, seek
+from crdtviz.hunt import shortest
 from tests import says
 
 OR_SET = FAMILIES["or_set"]
@@ -40,18 +39,24 @@ def test_a_replica_without_a_name_still_has_its_own_clock():
     assert nameless.schedule == named.schedule and nameless.schedule[0] == ("add", "b", "x", 1)
 
 
-def test_the_opening_of_a_schedule_does_not_count_towards_its_length():
-    start = [("add", "b", "x"), ("add", "a", "x"), ("add", "a", "y")]
-    too_short, found = (
-        shortest(OR_SET, OR_SET.versions["broken"], "shows", ["a", "b"], ["x", "y"], more, silent, start=start)[0]
-        for more in (1, 2)
-    )
-    assert too_short is None and [*found[:3]] == start and len(found) == 5
+def test_the_steps_up_to_a_removal_do_not_count_towards_the_four_after_it():
+    class RevivesAtTheFourthPurge(FAMILIES["tombstone_gc"].fixed):
+        purges = 0
+
+        def purge(self):
+            super().purge()
+            self.purges += bool(self.tombstones and len(self.members) == 3)
+            if self.purges == 4:
+                self.live.add("x")
+
+    found = seek("tombstone_gc", RevivesAtTheFourthPurge, elements=["x"])
+    assert [event[0] for event in found.schedule[-5:]] == ["rem", *["purge"] * 4]
+    assert "random" not in found.how
 
 
 def test_a_growing_limit_stops_at_the_length_of_the_counterexample():
-    path, _, limit = deepest(OR_SET, OR_SET.versions["broken"], "shows", ["a", "b"], ["x"], silent)
-    assert len(path) == limit == 4
+    found = hunt("or_set", "broken", elements=["x"], max_events=None)
+    assert len(found.schedule) == found.most == 4
 
 
 def test_progress_goes_through_each_length_once_although_the_search_starts_again():
@@ -63,42 +68,15 @@ def test_progress_goes_through_each_length_once_although_the_search_starts_again
     assert max(done[3]) > 0
 
 
-@pytest.mark.parametrize("max_events", [None, 5])
-def test_an_interrupted_search_counts_the_schedules_of_its_last_length_too(max_events):
-    def interrupt(length, done, total):
-        if length == 3 and done == total - 1 > 0:
-            raise KeyboardInterrupt
-
-    with pytest.raises(KeyboardInterrupt) as caught:
-        hunt("or_set", "fixed", max_events=max_events, progress=interrupt)
-    assert caught.value.done == 2 and caught.value.tried > hunt("or_set", "fixed", max_events=2).tried
-
-
-def test_large_replicas_reach_the_memory_limit_sooner(monkeypatch):
+def test_large_replicas_reach_the_memory_limit_sooner(limit_memory):
     class Large(OR_SET.fixed):
         def __init__(self, me, members):
             super().__init__(me, members)
             self.padding = bytes(50_000)
 
-    monkeypatch.setattr("crdtviz.search.exhaustive.MEMORY", 10**6)
+    limit_memory(10**6)
     assert hunt("or_set", "fixed", max_events=3).error == ""
     assert says(hunt("or_set", Large, max_events=3).error, "memory")
-
-
-@pytest.mark.parametrize("size", ["SITUATION", "OBJECT"])
-def test_both_situations_and_objects_count_towards_the_memory_limit(monkeypatch, size):
-    monkeypatch.setattr(f"crdtviz.search.exhaustive.{size}", 10**8)
-    assert says(hunt("or_set", "fixed", max_events=3).error, "memory")
-
-
-def test_an_error_in_a_search_without_a_tally_has_its_schedule():
-    class Fails(OR_SET.fixed):
-        def rem(self, element):
-            raise KeyError(element)
-
-    with pytest.raises(KeyError) as caught:
-        shortest(OR_SET, Fails, "shows", ["a"], ["x"], 2, silent)
-    assert caught.value.schedule == (("add", "a", "x"), ("rem", "a", "x"))
 
 
 class ShowsNothing(OR_SET.fixed):
@@ -142,16 +120,23 @@ def test_under_the_law_agrees_people_remove_what_the_class_shows_and_not_what_th
         ("lww_map", None, {1, 2, 3}),
     ],
 )
-def test_only_a_set_with_right_clocks_is_tried_at_time_0(monkeypatch, family, clocks, times):
+def test_only_a_set_with_right_clocks_is_tried_at_time_0(family, clocks, times):
     seen = set()
 
-    def able(twins, here, now):
-        seen.update(now)
-        return original(twins, here, now)
+    class Records(FAMILIES[family].fixed):
+        def rem(self, element, timestamp):
+            seen.add(timestamp)
+            super().rem(element, timestamp)
 
-    original = Twins.able
-    monkeypatch.setattr(Twins, "able", able)
-    hunt(family, "fixed", replicas=["a"], elements=["x"], max_events=3, clocks=clocks)
+        def add(self, element, timestamp):
+            seen.add(timestamp)
+            super().add(element, timestamp)
+
+        def set(self, element, value, timestamp):
+            seen.add(timestamp)
+            super().set(element, value, timestamp)
+
+    hunt(family, Records, replicas=["a"], elements=["x"], max_events=3, clocks=clocks)
     assert seen == times
 
 

@@ -1,29 +1,22 @@
 """The hunt: its answers are the shortest there are, also for classes that mind what a search may forget."""
 
-import sys
+import re
 import time
 import zlib
 from concurrent.futures import ThreadPoolExecutor
-from dataclasses import replace
 from itertools import count, islice
 from random import Random
 
 import pytest
 import yaml
 
-from crdtviz.base.errors import ScheduleError
-from crdtviz.hunt import roam
-from crdtviz.runs.laws import LAWS
-from crdtviz.runs.possible import clock, following, ticks
-from crdtviz.runs.trace import Trace
-from crdtviz.runs.world import copied, play
-from crdtviz.schedules.reading import read_schedule
-from crdtviz.search.found import Found, mistake
-from crdtviz.search.hunt import SHORTEST, bounds, go_on, hunt, takes_four, varied
-from crdtviz.search.random_runs import fails, stories, until_wrong
-from crdtviz.search.shrink import blind, shrink, without
-from crdtviz.search.stopping import Tally
-from crdtviz.search.verify import seek
+from crdtviz import Family, Found, ScheduleError, Trace, hunt, read_schedule, seek, shrink
+from crdtviz.found import mistake
+from crdtviz.hunt import SHORTEST, clock, fails, roam, stories, ticks, until_wrong, varied
+from crdtviz.laws import LAWS
+from crdtviz.runs import copied, following, play
+from crdtviz.schedules.events import grammar
+from crdtviz.shrink import blind, without
 from crdtviz.types import FAMILIES
 from tests import says
 from tests.meaning import EVENTS, History, possible
@@ -480,14 +473,13 @@ def test_what_two_people_can_do_is_told_of_two():
     assert len(found.schedule) == 7 and not any("cem" in event for event in found.schedule)
 
 
-def test_a_longer_schedule_writes_other_values_too(few, monkeypatch):
+def test_a_longer_schedule_writes_other_values_too():
     class LosesTheSixthWrite(MV):
         def write(self, value):
             super().write(value)
             if self.siblings[0][1][self.me] > 5:
                 self.siblings = []
 
-    monkeypatch.setattr("crdtviz.search.judge.DEEP", 6)
     found = seek("mv_register", LosesTheSixthWrite, elements=["x", "y"])
     assert [event[2] for event in found.schedule] == ["x", "y", "x2", "y2", "x3", "y3"]
 
@@ -518,16 +510,7 @@ def test_long_stories_can_happen_differ_and_are_the_same_in_every_run(family):
     assert timed == bool(unseen)
 
 
-@pytest.fixture
-def few(monkeypatch):
-    monkeypatch.setattr("crdtviz.search.judge.RUNS", {30: 8})
-    monkeypatch.setattr("crdtviz.search.judge.BURSTS", {})
-    monkeypatch.setattr("crdtviz.search.judge.REPEATED", 0)
-    monkeypatch.setattr("crdtviz.compat.wrappers.STORIES", 8)
-    monkeypatch.setattr("crdtviz.search.judge.DEEP", 5)
-
-
-def test_of_what_long_stories_find_the_shortest_is_told(few):
+def test_of_what_long_stories_find_the_shortest_is_told():
     found = roam("mv_register", "broken")
     assert len(found) == 5 and Trace("mv_register", "broken", found, list("abc")).fails()
     assert roam("or_set", "fixed") is None
@@ -536,40 +519,50 @@ def test_of_what_long_stories_find_the_shortest_is_told(few):
 
 
 class Deep(OR):
-    """Does what it should up to its sixth add."""
+    """Does what it should until a replica makes its ninth add, which only random schedules reach."""
+
+    right_adds = 8
 
     def add(self, element):
         super().add(element)
-        if self.count > 5:
-            self.sixth()
+        if self.count > self.right_adds:
+            self.go_wrong()
 
 
-LosesTheSixth = type("LosesTheSixth", (Deep,), {"sixth": lambda self: self.live.clear()})
+class LosesTheNinth(Deep):
+    def go_wrong(self):
+        self.live.clear()
+
+
+class LosesTheSixth(LosesTheNinth):
+    right_adds = 5
 
 
 @pytest.mark.parametrize(
     ("family", "version", "steps", "replicas", "said"),
     [
         ("or_set", "broken", 4, 2, "after 4 steps"),
-        ("or_set", LosesTheSixth, 6, 2, "random … after 6 steps"),
+        ("or_set", LosesTheNinth, 9, 2, "random … after 9 steps"),
         ("tombstone_gc", "attempt", 5, 2, "after 5 steps"),
         ("or_set", "fixed", 0, 2, "5 steps … longer random"),
     ],
 )
-def test_whatever_breaks_a_version_is_sought_in_three_ways(few, family, version, steps, replicas, said):
+def test_whatever_breaks_a_version_is_sought_in_three_ways(family, version, steps, replicas, said):
     found = seek(family, version, elements=["x"])
     assert (len(found.schedule or ()), len(found.replicas)) == (steps, replicas)
     assert says(found.summary()[0], said) and bool(found.how) == bool(found.schedule) == bool(found.result)
     assert (found.how == SHORTEST) == (version == "broken"), "only there it is the shortest"
 
 
-def test_every_part_of_a_search_is_counted(few):
-    once = hunt("or_set", "fixed", elements=["x"]).tried
-    assert seek("or_set", "fixed", ["a", "b"], ["x"]).tried == 3 * once + 9 > 50, "three hunts, and 9 random schedules"
+def test_every_part_of_a_search_is_counted():
+    found = seek("or_set", "fixed", ["a", "b"], ["x"])
+    parts = [("shows", 5), ("shows", 7), ("own", 7)]
+    in_hunts = sum(hunt("or_set", "fixed", law, elements=["x"], max_events=most).tried for law, most in parts)
+    at_random = int(re.search(r"(\d+) longer random", found.note)[1])
+    assert in_hunts + at_random <= found.tried < in_hunts + 2 * at_random
 
 
-def test_a_longer_schedule_of_two_is_sought_before_random_ones(few, monkeypatch):
-    monkeypatch.setattr("crdtviz.search.judge.DEEP", 6)
+def test_a_longer_schedule_of_two_is_sought_before_random_ones():
     found = seek("or_set", LosesTheSixth, PEOPLE, ["x"])
     assert [event[:2] for event in found.schedule] == [("add", "ana")] * 6
     assert (found.replicas, found.how == SHORTEST) == (tuple(PEOPLE[:2]), False)
@@ -577,15 +570,17 @@ def test_a_longer_schedule_of_two_is_sought_before_random_ones(few, monkeypatch)
     assert found.tried == sum(hunt("or_set", LosesTheSixth, elements=["x"], **part).tried for part in parts)
 
 
-def test_what_lies_too_deep_for_a_hunt_ends_in_a_sentence_too(few, short_limits):
-    found = seek("or_set", type("Raises", (Deep,), {"sixth": lambda self: 1 / 0}), elements=["x"])
-    assert len(found.schedule) == 6 and "ZeroDivisionError: division by zero, in line" in found.error
-    tags = {"tag": lambda self, replica, element, counter: (replica, counter, 1 / (6 - counter))}
+def test_what_lies_too_deep_for_a_hunt_ends_in_a_sentence_too(short_limits):
+    found = seek("or_set", type("Raises", (Deep,), {"go_wrong": lambda self: 1 / 0}), elements=["x"])
+    assert len(found.schedule) == 9 and "ZeroDivisionError: division by zero, in line" in found.error
+    tags = {"tag": lambda self, replica, element, counter: (replica, counter, 1 / (9 - counter))}
     assert "ZeroDivisionError" in seek("or_set", type("Tags", (OR.__base__,), tags), elements=["x"]).error
-    found = seek("or_set", type("Sleeps", (Deep,), {"sixth": lambda self: time.sleep(99)}), elements=["x"], seconds=1)
+    found = seek(
+        "or_set", type("Sleeps", (Deep,), {"go_wrong": lambda self: time.sleep(99)}), elements=["x"], seconds=1
+    )
     assert found.schedule[-1][0] == "add" and says(found.error, "infinite loop")
     calls = count()
-    at_first = type("AtFirst", (Deep,), {"sixth": lambda self: next(calls) < 10 and self.live.clear()})
+    at_first = type("AtFirst", (Deep,), {"go_wrong": lambda self: next(calls) < 10 and self.live.clear()})
     with pytest.raises(ScheduleError, match="AtFirst"):
         seek("or_set", at_first, elements=["x"])
 
@@ -637,8 +632,8 @@ def test_a_hunt_ends_where_nothing_new_can_happen():
     assert says(found.note, "1 replica and 1 element … no new state") and found.most < 10
 
 
-def test_a_hunt_stops_before_the_memory_is_full(monkeypatch):
-    monkeypatch.setattr("crdtviz.search.exhaustive.MEMORY", 10**5)
+def test_a_hunt_stops_before_the_memory_is_full(limit_memory):
+    limit_memory(10**5)
     found = hunt("or_set", "fixed", max_events=None)
     assert 0 < found.most < 5 and says(found.note, "memory") and found.error == ""
     assert says(hunt("or_set", "fixed").error, "memory")
@@ -662,50 +657,27 @@ def test_a_hunt_without_a_greatest_length_may_take_longer_than_a_second():
     assert len(hunt("or_set", "broken", elements=["x"], max_events=None, progress=wait_once).schedule) == 4
 
 
-def test_a_hunt_that_stopped_does_not_say_what_it_tried_as_if_it_had_ended(monkeypatch):
-    monkeypatch.setattr("crdtviz.search.exhaustive.MEMORY", 10**4)
+def test_a_hunt_that_stopped_does_not_say_what_it_tried_as_if_it_had_ended(limit_memory):
+    limit_memory(10**4)
     assert "Tried with" not in hunt("or_set", "fixed").note
 
 
-def test_a_function_of_unknown_arguments_gets_three_numbers():
-    assert not takes_four(max)
+def test_progress_can_be_a_function_without_a_known_signature():
+    found = hunt("or_set", "fixed", max_events=2, progress=max)
+    assert (found.schedule, found.most, found.error) == (None, 2, "")
 
 
 def test_a_data_type_without_elements_counts_only_its_replicas():
-    counter = replace(FAMILIES["or_set"], events={"raise": ("replica",), "merge": ("source", "destination")})
-    assert bounds(counter, ["a", "b"], ["x"]) == "2 replicas"
+    counts = type("Counts", (OR,), {"count_one": lambda self: self.add("x")})
+    versions = dict.fromkeys(["broken", "fixed"], type("Fixed", (counts,), {}))
+    events = grammar("count_one: replica; merge: source, destination")
+    note = hunt(Family("Counter", events, "tag", versions, lambda *_: ()), "fixed", max_events=2).note
+    assert "2 replicas" in note and "element" not in note
 
 
 @pytest.mark.parametrize("found", [Found(None, 5, ("a",)), Found((("write", "a", "x"),), 5, ("a",), error="Stopped.")])
 def test_only_a_counterexample_without_an_error_gets_other_values(found):
     assert varied(FAMILIES["mv_register"], MV, found, ["x", "y"]) == found
-
-
-class TestGoingOn:
-    """Longer and longer schedules, after a search that found nothing."""
-
-    first = Found(None, 5, ("a", "b"), tried=900, note="All passed.")
-
-    def test_a_counterexample_replaces_what_was_known(self):
-        told = []
-        found = go_on(self.first, "or_set", "broken", 60, lambda *now: told.append(now))
-        assert len(found.schedule) == found.most == 4 and "All passed" not in found.note and told
-
-    def test_a_shorter_search_does_not_lower_what_is_known(self):
-        found = go_on(self.first, "or_set", "fixed", 1e-9, lambda *_: None)
-        assert (found.most, found.tried) == (5, 900) and says(found.note, "All passed. … were tried")
-
-    def test_an_interrupt_does_not_lower_it_either(self):
-        def interrupt(*_):
-            raise KeyboardInterrupt
-
-        with pytest.raises(KeyboardInterrupt) as caught:
-            go_on(self.first, "or_set", "fixed", 60, interrupt)
-        assert Tally.of(caught.value) == Tally(5, 900)
-
-    def test_an_error_is_not_followed_by_a_note_that_all_passed(self, monkeypatch):
-        monkeypatch.setattr(sys.modules[go_on.__module__], "hunt", lambda *_, **__: self.first._replace(error="Slow."))
-        assert go_on(self.first, "or_set", "fixed", 60, lambda *_: None).note == ""
 
 
 def test_random_schedules_stay_the_same_because_homework_earns_points_for_them():
@@ -716,16 +688,6 @@ def test_random_schedules_stay_the_same_because_homework_earns_points_for_them()
 def test_a_schedule_is_cut_where_a_class_raises_an_exception():
     story = [("add", "a", "milk"), ("add", "a", "tea"), ("merge", "a", "b")]
     assert [*until_wrong("or_set", SellsMilkAndEggs, story, ["a", "b"])] == story[:2]
-
-
-def test_an_interrupt_after_the_first_hunt_says_what_holds_for_all_elements(monkeypatch):
-    def interrupted(*_):
-        raise KeyboardInterrupt
-
-    monkeypatch.setattr("crdtviz.search.judge.Judge.random_runs", interrupted)
-    with pytest.raises(KeyboardInterrupt) as caught:
-        seek("mv_register", "fixed")
-    assert caught.value.done == 5 and caught.value.tried > hunt("mv_register", "fixed").tried
 
 
 def test_a_change_that_is_sent_may_be_anything():
@@ -742,8 +704,8 @@ def test_a_change_that_is_sent_may_be_anything():
     assert hunt("causal_context", SendsTuples, elements=["x"], max_events=2).schedule is None
 
 
-def test_a_long_story_is_told_of_those_who_were_named(few):
-    assert seek("or_set", LosesTheSixth, ["ana"], ["x"]).replicas == ("ana",)
+def test_a_long_story_is_told_of_those_who_were_named():
+    assert seek("or_set", LosesTheNinth, ["ana"], ["x"]).replicas == ("ana",)
     right = type("Right", (OR,), {})
     assert says(seek("or_set", right, ["ana"], ["x"]).note, "longer random … 1 replica")
 

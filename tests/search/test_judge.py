@@ -10,7 +10,6 @@ from crdtviz import FAMILIES, Family, ScheduleError, Trace, Workshop, hunt, mark
 from crdtviz.cli.entry import main
 from crdtviz.homework.feedback import explain
 from crdtviz.schedules.events import grammar
-from crdtviz.search.judge import Judge
 from tests import says
 from tests.search.corpus import FOLDER, example
 
@@ -153,11 +152,8 @@ def test_with_other_semantics_only_what_is_shown_is_removed():
 @pytest.mark.parametrize(
     "family", [*FAMILIES, "playlist:3", *(f"{name}:{other}" for name in FAMILIES for other in FAMILIES[name].promises)]
 )
-def test_random_runs_accept_every_fixed_version(family, law):
-    judge = Judge(family, "fixed", law)
-    for seed, (kind, length) in [*enumerate(judge.runs())][::4]:
-        trial = kind(judge.subject, judge.names, seed).run(length)
-        assert not trial.failed, trial.case
+def test_the_full_search_accepts_every_fixed_version(family, law):
+    assert "random" in verify(family, "fixed", law=law).note
 
 
 def test_counters_and_a_log_with_a_limit_are_no_growth():
@@ -183,7 +179,7 @@ def test_counters_and_a_log_with_a_limit_are_no_growth():
     ],
 )
 def test_a_class_that_waits_forever_frees_nothing(asked, event):
-    found = Judge("tombstone_gc", type("Waits", (GC,), {"acknowledgers": asked})).repeated_purges()
+    found = seek("tombstone_gc", type("Waits", (GC,), {"acknowledgers": asked}))
     assert (found.law, found.schedule[0][0]) == ("frees", event)
 
 

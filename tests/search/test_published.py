@@ -7,10 +7,8 @@ from pathlib import Path
 
 import pytest
 
-from crdtviz.runs.trace import Trace
+from crdtviz import Trace, hunt, seek
 from crdtviz.schedules.writing import plot
-from crdtviz.search.hunt import hunt
-from crdtviz.search.verify import seek
 
 PUBLISHED = Path(sys.prefix, "published")  # `make` puts them there: their own pins do not go with ours
 if not PUBLISHED.exists():

@@ -1,24 +1,63 @@
 """A search that ends early says how far it came, and tells an infinite loop from a slow class."""
 
+import json
+import re
 import time
 
 import pytest
 
-from crdtviz import FAMILIES
-from crdtviz.base.limits import TooLong
-from crdtviz.runs.trace import blame
-from crdtviz.search.found import Found
-from crdtviz.search.stopping import SLOW, STUCK, Tally, TooLarge, ends, watched
+from crdtviz import FAMILIES, hunt, seek
+from crdtviz.cli.entry import main
+from crdtviz.hunt import ends
 from tests import says
+from tests.search.test_judge import Loops, LoopsIfShared
 
 FAMILY = FAMILIES["or_set"]
-NOTHING = Found(None, 0, ("a", "b"))
-SHARING = (("add", "c", "x"), ("merge", "c", "d"), ("add", "d", "y"))
 
 
 @pytest.fixture(autouse=True)
 def short_time_for_one_schedule(monkeypatch):
     monkeypatch.setattr("crdtviz.search.stopping.ALONE", 0.3)
+
+
+@pytest.fixture
+def command(capsys, monkeypatch):
+    """Run `crdtviz hunt or_set` on a class. Return the JSON that it prints or, after a Ctrl+C, its message."""
+
+    def run(version, *options):
+        monkeypatch.setitem(globals(), "Tested", version)
+        status = main(["hunt", "or_set", f"{__name__}:Tested", "--json", *options])
+        out, err = capsys.readouterr()
+        assert status in (0, 130), err
+        return err if status else json.loads(out)
+
+    return run
+
+
+def before_each_add(action):
+    """A right class that calls `action(replica, element)` before each add."""
+
+    class Observed(FAMILY.fixed):
+        def add(self, element):
+            action(self, element)
+            super().add(element)
+
+    return Observed
+
+
+def interrupted_if(condition):
+    """A right class, in which Ctrl+C is pressed at an add for which `condition(replica, element)` holds."""
+
+    def interrupt(replica, element):
+        if condition(replica, element):
+            raise KeyboardInterrupt
+
+    return before_each_add(interrupt)
+
+
+def tried(message):
+    """The number of schedules in the message after a Ctrl+C."""
+    return int(re.search(r"([\d,]+) schedules", message)[1].replace(",", ""))
 
 
 class Waits(FAMILY.fixed):
@@ -29,73 +68,141 @@ class Waits(FAMILY.fixed):
         super().add(element)
 
 
-class WaitsIfShared(FAMILY.fixed):
-    """Keeps the list of its source. The view of c never ends once d has written into its list."""
-
-    def __init__(self, me, members):
-        super().__init__(me, members)
-        self.log = []
-
-    def add(self, element):
-        super().add(element)
-        self.log.append(self.me)
-
-    def merge(self, source):
-        super().merge(source)
-        self.log = source.log
-
-    def view(self):
-        if self.me == "c" and "d" in self.log:
+def test_a_search_that_reaches_its_time_limit_keeps_what_it_knows():
+    def wait(length, done, total):
+        if length == 3 and done:
             time.sleep(99)
-        return super().view()
+
+    found = hunt("or_set", "fixed", seconds=1, progress=wait)
+    assert (found.schedule, found.most) == (None, 2)
+    assert found.tried > hunt("or_set", "fixed", max_events=2).tried
 
 
-def stopped_by(error, version=FAMILY.fixed, schedule=(), replicas=("c", "d"), **options):
-    """The result of a search that raises an error at a schedule, after 40 schedules of up to 2 steps have passed."""
-    blame(error, schedule, replicas=replicas)
-
-    def search():
-        raise error
-
-    return watched(FAMILY, version, search, NOTHING, 60, tally=Tally(2, 40), **options)
+def test_a_search_that_reaches_its_memory_limit_keeps_what_it_knows(limit_memory):
+    limit_memory(10**5)
+    found = hunt("or_set", "fixed")
+    assert found.schedule is None and 0 < found.most < 5
+    limit_memory(10**9)
+    assert found.tried >= hunt("or_set", "fixed", max_events=found.most).tried
 
 
-@pytest.mark.parametrize("limit", [TooLong, TooLarge])
-def test_a_search_that_reaches_a_limit_keeps_what_it_knows(limit):
-    found = stopped_by(limit())
-    assert (found.schedule, found.most, found.tried) == (None, 2, 40)
+@pytest.mark.parametrize("limit", [["--max-events", "5"], ["--replicas", "2", "--seconds", "60"]])
+def test_an_interrupt_says_how_far_the_search_came_and_counts_the_schedules_of_its_last_length_too(command, limit):
+    message = command(interrupted_if(lambda replica, _: (replica.me, replica.count) == ("b", 2)), *limit)
+    assert "up to 2 steps" in message
+    assert tried(message) > hunt("or_set", "fixed", max_events=2).tried
 
 
-def test_an_interrupt_says_how_far_the_search_came():
-    with pytest.raises(KeyboardInterrupt) as caught:
-        stopped_by(KeyboardInterrupt())
-    assert says(str(Tally.of(caught.value)), "up to 2 steps … 40 schedules")
+def test_an_interrupt_after_the_first_hunt_says_what_holds_for_all_elements(command):
+    message = command(interrupted_if(lambda replica, _: replica.count == 8))
+    assert "up to 5 steps" in message
+    assert tried(message) > hunt("or_set", "fixed").tried
 
 
-def test_only_what_is_known_is_reported():
-    assert str(Tally.of(KeyboardInterrupt())) == ""
-    assert "step" not in str(Tally(0, 40)) and "tried" not in str(Tally(2, 0))
+def test_only_what_is_known_is_reported(command):
+    at_once = command(interrupted_if(lambda *_: True))
+    assert "step" not in at_once and "tried" not in at_once
+    in_the_first_step = command(interrupted_if(lambda replica, element: (replica.me, element) == ("b", "y")))
+    assert "step" not in in_the_first_step and tried(in_the_first_step) > 0
+
+
+class TestGoingOn:
+    """The command tries longer and longer schedules after a full search that found nothing."""
+
+    @pytest.fixture
+    def after_the_full_search(self, command):
+        """Return the result of the full search alone, and that of a run in which `action` is called after it."""
+
+        def run(action):
+            adds = []
+            first = command(before_each_add(lambda *_: adds.append(1)), "--law", "shows")
+            second = command(before_each_add(lambda *_: adds.pop() if adds else action()), "--seconds", "300")
+            return first, second
+
+        return run
+
+    def test_a_counterexample_replaces_what_was_known(self, command):
+        class LosesAllAfterSixUpdates(FAMILY.fixed):
+            """The updates have two elements, and random schedules are unlikely to have them in this order."""
+
+            left = ("+y", "-y", "+x", "+y", "-x", "+y")
+
+            def advance(self, update):
+                self.left = self.left[1:] if self.left and self.left[0] == update else None
+                if self.left == ():
+                    self.live = set()
+
+            def add(self, element):
+                super().add(element)
+                self.advance(f"+{element}")
+
+            def rem(self, element):
+                super().rem(element)
+                self.advance(f"-{element}")
+
+            def merge(self, source):
+                super().merge(source)
+                self.advance("merge")
+
+        found = command(LosesAllAfterSixUpdates, "--seconds", "300")
+        assert "random" not in found["note"] + found["how"]
+        assert len(found["schedule"]) == found["most"] == 6
+
+    def test_a_shorter_search_does_not_lower_what_is_known(self, after_the_full_search, limit_memory):
+        first, found = after_the_full_search(lambda: limit_memory(10**4))
+        assert (found["most"], found["tried"]) == (5, first["tried"])
+        assert says(found["note"], f"{first['note']} … were tried")
+
+    def test_an_interrupt_does_not_lower_it_either(self, after_the_full_search):
+        def interrupt():
+            raise KeyboardInterrupt
+
+        first, message = after_the_full_search(interrupt)
+        assert "up to 5 steps" in message and tried(message) == first["tried"]
 
 
 def test_a_loop_is_reported_with_the_replicas_of_its_schedule():
-    found = stopped_by(TooLong(), Waits, [("add", "c", "99")])
-    assert (found.schedule, found.replicas, found.error) == ((("add", "c", "99"),), ("c", "d"), STUCK)
+    loops_at_d = before_each_add(lambda replica, _: replica.me == "d" and time.sleep(99))
+    found = seek("or_set", loops_at_d, elements=["x"], seconds=1)
+    assert found.schedule[-1] == ("add", "d", "x")
+    assert "d" in found.replicas and "infinite loop" in found.error
 
 
-def test_a_loop_without_replicas_of_its_own_is_reported_with_those_of_the_search():
-    found = stopped_by(TooLong(), Waits, [("add", "a", "99")], replicas=())
-    assert (found.replicas, found.error) == (NOTHING.replicas, STUCK)
+def test_a_loop_in_a_hunt_is_reported_with_the_replicas_that_were_given():
+    found = hunt("or_set", Loops, replicas=["c", "d"], seconds=0.5)
+    assert found.schedule == (("add", "c", "x"), ("rem", "c", "x"))
+    assert found.replicas == ("c", "d") and "infinite loop" in found.error
 
 
 def test_a_loop_that_needs_shared_data_is_reported_as_that():
-    found = stopped_by(TooLong(), WaitsIfShared, SHARING, copied=False)
-    assert (found.schedule, found.replicas, found.error, found.law) == (SHARING, ("c", "d"), STUCK, "isolated")
-    assert says(found.note, "share data")
+    found = seek("or_set", LoopsIfShared, elements=["x"], seconds=1)
+    assert found.schedule and found.law == "isolated"
+    assert "infinite loop" in found.error and "share data" in found.note
 
 
-def test_shared_data_is_blamed_only_if_the_search_shared_it_and_it_leads_to_a_loop():
-    assert stopped_by(TooLong(), WaitsIfShared, SHARING).error == SLOW
-    assert stopped_by(TooLong(), FAMILY.fixed, SHARING, copied=False).error == SLOW
+def test_shared_data_is_not_blamed_if_the_search_did_not_share_it():
+    pauses = [99]
+
+    class PausesOnce(LoopsIfShared):
+        merges = 0
+
+        def merge(self, source):
+            self.merges += 1
+            if self.merges == 2 and pauses:
+                time.sleep(pauses.pop())
+            super().merge(source)
+
+    found = hunt("or_set", PausesOnce, seconds=1)
+    assert not pauses
+    assert found.schedule is None and "slow" in found.error
+
+
+def test_shared_data_is_not_blamed_if_it_leads_to_no_loop():
+    pauses = [99]
+    pauses_once = before_each_add(lambda replica, _: replica.count == 8 and pauses and time.sleep(pauses.pop()))
+    found = seek("or_set", pauses_once, elements=["x"], seconds=1)
+    assert not pauses
+    assert found.schedule is None and "slow" in found.error
 
 
 @pytest.mark.parametrize(

@@ -10,14 +10,11 @@ from uuid import uuid4
 
 import pytest
 
-from crdtviz import ScheduleError
+from crdtviz import ScheduleError, hunt, load, seek
+from crdtviz.hunt import MEANT
+from crdtviz.laws import knowledge
 from crdtviz.pictures.player import Player
-from crdtviz.runs.laws import knowledge
 from crdtviz.schedules.events import grammar
-from crdtviz.search.advice import MEANT
-from crdtviz.search.hunt import hunt
-from crdtviz.search.loading import load
-from crdtviz.search.verify import seek
 from crdtviz.types import FAMILIES, find
 from crdtviz.widgets.workshop import Workshop
 from tests import says

@@ -28,12 +28,10 @@ from hypothesis.errors import NoSuchExample
 from hypothesis.stateful import RuleBasedStateMachine, invariant, precondition, rule, run_state_machine_as_test
 from playwright.sync_api import sync_playwright
 
+from crdtviz import Trace, hunt
 from crdtviz.pictures.figures import image, timeline
 from crdtviz.pictures.player import Player
-from crdtviz.runs.possible import following
-from crdtviz.runs.trace import Trace
-from crdtviz.runs.world import play, views
-from crdtviz.search.hunt import hunt
+from crdtviz.runs import following, play, views
 from crdtviz.types import FAMILIES
 from tests import README, write_figures
 from tests.browser.conftest import CHROMIUM, FLAGS

@@ -11,7 +11,7 @@ from hypothesis import strategies as st
 from hypothesis.stateful import RuleBasedStateMachine, initialize, rule, run_state_machine_as_test
 
 from crdtviz import ScheduleError, hunt, verify
-from crdtviz.runs.possible import following
+from crdtviz.runs import following
 from crdtviz.search.judge import Judge
 from crdtviz.search.swarm import CLOCKS
 from crdtviz.search.trial import Trial

@@ -2,9 +2,8 @@
 
 import pytest
 
-from crdtviz import hunt
+from crdtviz import Trace, hunt
 from crdtviz.pictures.player.screens import storage
-from crdtviz.runs.trace import Trace
 from crdtviz.types import FAMILIES, lww_map
 from crdtviz.types.lww_map import LwwMap
 from crdtviz.widgets.break_it import BreakIt

@@ -9,10 +9,10 @@ from itertools import islice, permutations
 import pytest
 
 from crdtviz import ScheduleError, Trace, hunt
+from crdtviz.adapters import adapter
 from crdtviz.homework.exam import PARTS, exam, shares
 from crdtviz.homework.score import marks
-from crdtviz.search.adapters import adapter
-from crdtviz.search.random_runs import fails, stories
+from crdtviz.hunt import fails, stories
 from crdtviz.types import KNOWN, find
 from crdtviz.types.or_set import OrFixed
 from crdtviz.types.playlist import RULES, task

@@ -3,17 +3,15 @@
 import pickle
 import random
 from dataclasses import replace
-from types import SimpleNamespace
 
 import pytest
 
+from crdtviz import Trace
 from crdtviz.base.errors import ScheduleError
 from crdtviz.base.words import shown
 from crdtviz.pictures.player.screens import storage
 from crdtviz.records.cases import RECORDS, fixtures, solve
-from crdtviz.runs.possible import following
-from crdtviz.runs.trace import Trace
-from crdtviz.runs.world import play, view_of
+from crdtviz.runs import following, play
 from crdtviz.types import FAMILIES, find
 from crdtviz.types.family import joined
 from crdtviz.types.roles import OUTSIDER
@@ -272,6 +270,10 @@ def test_purges_are_tried_with_each_kind_of_remover_with_an_outsider_and_after_a
 
 
 def test_the_view_of_a_map_can_be_a_dictionary_but_only_of_visible_values():
-    assert view_of(SimpleNamespace(view=lambda: {"title": "b", "note": "a"})) == ["note: a", "title: b"]
+    def view_of(table):
+        version = type("Map", (FAMILIES["lww_map"].fixed,), {"view": lambda self: table})
+        return Trace("lww_map", version, [], ["a"]).view(0, "a")
+
+    assert view_of({"title": "b", "note": "a"}) == ["note: a", "title: b"]
     with pytest.raises(TypeError, match="visible value"):
-        view_of(SimpleNamespace(view=lambda: {"title": "b", "note": ("a", 5)}))
+        view_of({"title": "b", "note": ("a", 5)})

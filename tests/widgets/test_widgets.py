@@ -6,7 +6,7 @@ from types import SimpleNamespace
 import ipywidgets.widgets.widget as live
 import pytest
 
-from crdtviz.search.hunt import hunt
+from crdtviz import hunt
 from crdtviz.types import FAMILIES
 from crdtviz.types.family import joined
 from crdtviz.widgets.break_it import BreakIt
