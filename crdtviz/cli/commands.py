@@ -22,8 +22,9 @@ from ..records.cases import answers
 from ..runs.possible import first_schedule
 from ..runs.storage import STORAGE_LAWS
 from ..runs.trace import Trace, blamed
+from ..schedules.clocks import in_unit_of, times_in, unix_ticks
 from ..schedules.events import Event
-from ..schedules.formats import decoded, parse_with_doubts
+from ..schedules.formats import Reading, parse_with_doubts, read_text
 from ..schedules.reading import named_replicas, read_schedule
 from ..schedules.writing import plot, show_event
 from ..search.adapters import write_adapter
@@ -95,8 +96,12 @@ def do_run(options: argparse.Namespace) -> tuple[str, int]:
         return str(player), 0
     trace = player.traces[0]
     shows, right = ([each(k) for k in range(len(trace) + 1)] for each in (trace.views, trace.right))
-    answer = {"schedule": trace.schedule, "replicas": names, "shows": shows, "right": right}
-    return as_json(answer | ({"clocks": trace.family.clocks} if trace.family.clocks else {})), 0
+    answer: dict[str, Any] = {"schedule": trace.schedule, "replicas": names, "shows": shows, "right": right}
+    if trace.family.clocks:
+        answer["clocks"] = trace.family.clocks
+    if options.ticks > 1:
+        answer["ticks_per_second"] = options.ticks
+    return as_json(answer), 0
 
 
 def do_hunt(options: argparse.Namespace) -> tuple[str, int]:
@@ -173,23 +178,40 @@ def do_draw(options: argparse.Namespace) -> tuple[str, int]:
 
 
 def read(options: argparse.Namespace) -> tuple[list[Event], tuple[str, ...]]:
-    """Return the checked schedule, and its replicas: those of `--replicas`, or those that occur in it."""
-    file = options.schedule
-    if file == "-" and sys.stdin is None:
-        raise ScheduleError("there is no standard input; name a file instead of -")
-    data = sys.stdin.buffer.read() if file == "-" else Path(file).read_bytes()
-    try:
-        text = decoded(data)
-    except ScheduleError as error:
-        raise ScheduleError(f"{short(file)} is {error}") from None
-    family = find(options.family)
+    """Return the checked schedule, and its replicas: those of `--replicas`, or those that occur in it.
+
+    Sets `options.ticks` to how many of its times make a second, and converts `options.clocks` to that unit.
+    """
+    text, family = text_of(options.schedule), find(options.family)
     reading = parse_with_doubts(text, family.events)
-    options.clocks = options.clocks or reading.parsed.clocks
     with warnings_on(options.terminal, ScheduleWarning):
-        if options.replicas is not None:
-            return read_schedule(reading, [name.strip() for name in options.replicas.split(",")], family.events)
-        if names := named_replicas(reading, family.events):
-            return read_schedule(reading, names, family.events)
-    read_schedule(reading, ["a"], family.events)  # reports the first malformed event, if there is one
+        schedule, names = read_schedule(reading, replicas_of(options, reading), family.events)
+    times = times_in(schedule, family.events)
+    options.ticks = reading.ticks or unix_ticks(times)
+    if options.clocks:
+        options.clocks = in_unit_of(times, options.ticks, options.clocks)
+    else:
+        options.clocks = reading.parsed.clocks
+    return schedule, names
+
+
+def text_of(file: str) -> str:
+    """Return the text of a file, or of standard input for `-`."""
+    if file != "-":
+        with Path(file).open("rb") as stream:
+            return read_text(stream, file)
+    if sys.stdin is None:
+        raise ScheduleError("there is no standard input; name a file instead of -")
+    return read_text(sys.stdin.buffer, file)
+
+
+def replicas_of(options: argparse.Namespace, reading: Reading) -> list[str]:
+    """Return the replicas of `--replicas`, or else those that occur in a schedule."""
+    if options.replicas is not None:
+        return [name.strip() for name in options.replicas.split(",")]
+    family = find(options.family)
+    if names := named_replicas(reading, family.events):
+        return names
+    read_schedule(reading, ["a"], family.events)  # reports malformed events, if there are any
     line = show_event(first_schedule(family, ["a"])[0])
-    raise ScheduleError(f"{short(file)} contains no event; write one event per line, such as: {line}")
+    raise ScheduleError(f"{short(options.schedule)} contains no event; write one event per line, such as: {line}")

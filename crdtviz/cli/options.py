@@ -10,8 +10,8 @@ from typing import NoReturn, TypeAlias
 from .. import __version__
 from ..base.errors import ScheduleError
 from ..base.words import capitalized, short
-from ..runs.clocks import parse_clocks
 from ..runs.laws import LAWS
+from ..schedules.clocks import parse_clocks
 from ..types import KNOWN
 from .commands import OWN, SECONDS, do_check, do_draw, do_hunt, do_marks, do_new, do_run
 from .lab import open_lab
@@ -169,7 +169,8 @@ def clocks_argument(command: Parser) -> None:
         "--clocks",
         type=clocks,
         metavar="A=-5",
-        help="replicas with a wrong clock: a=-5 is behind by 5, a=-5min by 300; b=+3@8 is ahead by 3 from time 8",
+        help="replicas with a wrong clock: a=-5 is behind by 5 in the unit of the schedule's times, a=-5min by five "
+        "minutes (also s, h, d); b=+3@8 is ahead by 3 from time 8",
     )
 
 

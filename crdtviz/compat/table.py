@@ -12,7 +12,7 @@ FORMER = {
     "check": "homework.score",
     "checks": "base.errors",
     "cli": "cli.commands cli.options cli.entry",
-    "clocks": "runs.clocks",
+    "clocks": "runs.clocks schedules.clocks",
     "colours": "pictures.colours",
     "edits": "widgets.playground.edits",
     "exercises": "widgets.exercises",
@@ -68,6 +68,7 @@ FORMER = {
     "records.arguments": "compat.wrappers",
     "regression": "search.regression",
     "runs": "runs.trace runs.world runs.possible types.roles",
+    "runs.clocks": "UNITS=schedules.clocks.UNITS parse_clocks=schedules.clocks.parse_clocks",
     "schedules": """
         STEPS=pictures.timeline.STEPS PEOPLE=pictures.timeline.PEOPLE check_picture=pictures.timeline.check_picture
         bounded=compat.wrappers.bounded check_list=compat.wrappers.check_list LETTERS=base.errors.CHARACTERS

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Any
@@ -11,8 +10,6 @@ from ..base.errors import ScheduleError, check_integer, pick
 from ..base.words import short
 from ..schedules.writing import sentence
 from ..types import Family
-
-UNITS = {"s": 1, "min": 60, "h": 3600, "d": 86_400}
 
 
 def with_clocks(family: Family, clocks: Mapping[str, Any] | None, replicas: Sequence[str]) -> Family:
@@ -37,20 +34,6 @@ def with_clocks(family: Family, clocks: Mapping[str, Any] | None, replicas: Sequ
         check_integer(since, "the time of the change", "clocks", 0)
         wrong[pick(name, replicas, "replica in clocks")] = ahead, since
     return replace(family, clocks=wrong)
-
-
-def parse_clocks(text: str) -> dict[str, tuple[int, int]]:
-    """Parse `phone=-5,tablet=+3@8`: the phone's clock is behind by 5; from time 8 on, the tablet's is ahead by 3.
-
-    If the times of a schedule are dates, they count in seconds, and `phone=-5min` is 300 behind.
-    """
-    clocks = {}
-    for part in text.split(","):
-        form = rf"\s*(.+?)\s*=\s*([+-]?\d{{1,15}}) ?({'|'.join(UNITS)})?(?:@(\d{{1,18}}))?\s*"
-        if not (found := re.fullmatch(form, part, re.ASCII)):
-            raise ScheduleError(f"{short(part)} is unclear; write phone=-5, or phone=-5@8 if it is so from time 8 on")
-        clocks[found[1]] = int(found[2]) * UNITS[found[3] or "s"], int(found[4] or 0)
-    return clocks
 
 
 def stamped(event: tuple, family: Family) -> tuple:

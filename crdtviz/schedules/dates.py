@@ -27,6 +27,7 @@ class Calendar:
         pairs = [[*map(int, pair)] for pair in re.findall(r"(?<![\d/-])(\d\d?)[/-](\d\d?)[/-]\d\d", text)]
         self.day_first = any(one > 12 for one, _ in pairs) or (None if all(two < 13 for _, two in pairs) else False)
         self.latest, self.sorts = 0, set[str]()
+        self.ticks = 0  # how many of the times make a second; 0 as long as they are plain numbers
 
     def number(self, word: str) -> int | None:
         """Return a number, a date or a time of day as an integer, or None if a word is none of these.
@@ -82,5 +83,7 @@ class Calendar:
                 raise ScheduleError(f"{word} is much earlier than the time before; if it is the next day, write dates")
             self.latest = max(self.latest, number)
         self.sorts.add(sort)
+        if sort in ("date", "clock"):
+            self.ticks = 10**self.digits
         if any(pair <= self.sorts for pair in CLASH):
             raise ScheduleError(f"{short(word)} cannot be compared with the times before; write all in the same way")

@@ -13,9 +13,9 @@ import unicodedata
 from ast import literal_eval
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import suppress
-from typing import Any, NamedTuple
+from typing import Any, BinaryIO, NamedTuple
 
-from ..base.errors import ScheduleError, bounded
+from ..base.errors import ScheduleError, bounded, check_integer
 from ..base.words import listed, short
 from .doubts import Doubt, Step, doubts
 from .events import COUNT_ROLES, EVENTS, Grammar, event_place, keyed, with_common
@@ -54,11 +54,24 @@ class Reading(NamedTuple):
 
     parsed: Parsed
     doubts: list[Doubt]
+    ticks: int = 0  # how many of its times make a second, if the text shows that
 
 
 def is_json(text: str) -> bool:
     """Return whether a schedule is written in JSON."""
     return text.lstrip()[:1] in ("[", "{")
+
+
+def read_text(stream: BinaryIO, name: str) -> str:
+    """Read and decode a file, which may be endless. Raises ScheduleError with its name if it is too long or no text."""
+    most = 4 * (TEXT + 1)  # a character has up to four bytes, and a byte order mark does not count
+    data = stream.read(most + 1)
+    if len(data) > most:
+        raise ScheduleError(f"the schedule: {short(name)} has too many characters; the limit is {TEXT:,}")
+    try:
+        return decoded(data)
+    except ScheduleError as error:
+        raise ScheduleError(f"{short(name)} is {error}") from None
 
 
 def decoded(data: bytes) -> str:
@@ -96,7 +109,7 @@ def parse_with_doubts(text: str, grammar: Grammar) -> Reading:
     parsed = data_or_lines(text, lines, reader)
     in_blocks = dict(lines)
     skip([line for line in enumerate(plain.splitlines(), 1) if line[0] not in in_blocks], reader)
-    return Reading(parsed, doubts(reader.evidence, reader.grammar))
+    return Reading(parsed, doubts(reader.evidence, reader.grammar), reader.calendar.ticks)
 
 
 def name_called_at(own: Parsed, text: str, grammar: Grammar) -> list[Doubt]:
@@ -184,6 +197,9 @@ def records(data: Any, reader: Reader) -> Parsed:
     replicas = clocks = None
     if isinstance(data, dict):
         clocks = data.get("clocks")
+        if (ticks := data.get("ticks_per_second")) is not None:
+            check_integer(ticks, "ticks_per_second", "schedule", 1)
+            reader.calendar.ticks = ticks
         name = next((name for name in ("schedule", "events", "steps") if name in data), None)
         if name == "schedule" and data[name] is None:
             raise ScheduleError("schedule: there is none, because this hunt found no counterexample")

@@ -25,7 +25,7 @@ def read_schedule(schedule: Any, replicas: Any, grammar: Grammar) -> tuple[list[
     Raises ScheduleError for any other input. Issues a ScheduleWarning for each line that may have been misread.
     """
     names = check_replicas(replicas)
-    (events, _, lines, _), doubts = as_reading(schedule, grammar)
+    (events, _, lines, _), doubts, _ = as_reading(schedule, grammar)
     known, checked = frozenset(names), []
     for number, event in enumerate(check_list(events, EVENTS, "events", "the schedule"), 1):
         where = event_place(number, lines[number - 1]) if lines else ""
@@ -57,7 +57,7 @@ def named_replicas(schedule: Any, grammar: Grammar) -> list[str]:
     ScheduleError for text that cannot be parsed, or in which a replica seems to be spelled in two ways. Issues a
     ScheduleWarning for each word that may not be meant as a replica.
     """
-    (events, given, lines, _), doubts = as_reading(schedule, grammar)
+    (events, given, lines, _), doubts, _ = as_reading(schedule, grammar)
     if given:
         return [*check_replicas(given)]
     uses: dict[str, list[int]] = {}  # the events that name a replica

@@ -34,7 +34,7 @@ def tidied(text: str, family: Family) -> str:
     A text that is in our format already, or cannot be read as a schedule of this data type, comes back unchanged.
     """
     try:
-        (events, _, numbers, _), doubts = parse_with_doubts(text, family.events)
+        (events, _, numbers, _), doubts, _ = parse_with_doubts(text, family.events)
         replicas = [*dict.fromkeys(name for event in events for name in named_replicas([event], family.events))]
         read_schedule(events, replicas or ["a"], family.events)
     except (ScheduleError, TypeError):

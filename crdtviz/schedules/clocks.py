@@ -1,0 +1,71 @@
+"""Read the text of `--clocks`, and convert its durations to the unit of a schedule's times."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Sequence
+
+from ..base.errors import ScheduleError
+from ..base.words import short
+from .events import Event, Grammar
+
+UNITS = {"s": 1, "min": 60, "h": 3600, "d": 86_400}
+WRONG_CLOCK = re.compile(rf"\s*(.+?)\s*=\s*([+-]?\d{{1,15}}) ?({'|'.join(UNITS)})?(?:@(\d{{1,19}}))?\s*", re.ASCII)
+
+Clocks = dict[str, tuple[int, int]]  # replica -> how far its clock is ahead, and from which time on
+
+
+class Seconds(int):
+    """A duration that was written with a unit. A plain number counts as the times of the schedule do."""
+
+
+def parse_clocks(text: str) -> Clocks:
+    """Parse `phone=-5,tablet=+3@8`: the phone's clock is behind by 5; from time 8 on, the tablet's is ahead by 3.
+
+    `phone=-5min` is 300 `Seconds` behind, which `in_unit_of` converts for a schedule with finer times.
+    """
+    clocks = {}
+    for part in text.split(","):
+        if not (found := WRONG_CLOCK.fullmatch(part)):
+            raise ScheduleError(f"{short(part)} is unclear; write phone=-5, or phone=-5@8 if it is so from time 8 on")
+        name, number, unit, since = found.groups()
+        ahead = Seconds(int(number) * UNITS[unit]) if unit else int(number)
+        clocks[name] = ahead, int(since or 0)
+    return clocks
+
+
+def times_in(schedule: Sequence[Event], grammar: Grammar) -> list[int]:
+    """Return the timestamps in a checked schedule."""
+    times = []
+    for kind, *arguments in schedule:
+        roles = grammar.get(kind, ())
+        if "timestamp" in roles:
+            times.append(arguments[roles.index("timestamp")])
+    return times
+
+
+def unix_ticks(times: Sequence[int]) -> int:
+    """Return the ticks in a second for times that are plain numbers. In seconds, today's Unix time has ten digits."""
+    latest = max(times, default=0)
+    for ticks in (10**9, 10**6, 10**3):
+        if latest >= 10**9 * ticks:
+            return ticks
+    return 1
+
+
+def in_unit_of(times: Sequence[int], ticks: int, clocks: Clocks) -> Clocks:
+    """Convert the clocks that were written with a unit, for times that have so many `ticks` in a second."""
+    converted = {}
+    for name, (ahead, since) in clocks.items():
+        if isinstance(ahead, Seconds):
+            ahead *= ticks
+            if is_in_seconds(since, times, ticks):
+                since *= ticks
+        converted[name] = ahead, since
+    return converted
+
+
+def is_in_seconds(moment: int, times: Sequence[int], ticks: int) -> bool:
+    """Return whether a moment makes sense only in seconds: in ticks, it would be long before all `times`."""
+    first = min(filter(None, times), default=0)
+    return moment < first and moment * ticks < 10 * max(times)

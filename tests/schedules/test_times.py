@@ -1,0 +1,82 @@
+"""The times of a log: a wrong clock is as wrong in milliseconds as in seconds, and the new year follows the old one."""
+
+import json
+
+import pytest
+
+from crdtviz.cli.entry import main
+from tests import says
+
+LOG = "{} server: set note to old\n{} server -> phone\n{} phone: set note to new\n{} phone -> server"
+TIMES = ["14:18:00", "14:18:10", "14:19:00", "14:19:10"]
+UNIX = [1781878680, 1781878690, 1781878740, 1781878750]
+OWN = "set server note old {0}\nmerge server phone\nset phone note new {2}\nmerge phone server"
+LOGS = {  # the text, the ticks in a second, and the second in which the phone writes
+    "seconds": (LOG.format(*(f"2026-06-19T{time}Z" for time in TIMES)), 1, UNIX[2]),
+    "milliseconds": (LOG.format(*(f"2026-06-19T{time}.250Z" for time in TIMES)), 10**3, UNIX[2]),
+    "microseconds": (LOG.format(*(f"2026-06-19 {time},250001" for time in TIMES)), 10**6, UNIX[2]),
+    "times of day": (LOG.format(*(f"[{time}.5]" for time in TIMES)), 10**3, 51540),
+    "no year": (LOG.format(*(f"Jan 1 {time}.000001" for time in TIMES)), 10**6, 63123540),
+    "Unix milliseconds": (LOG.format(*(time * 10**3 for time in UNIX)), 10**3, UNIX[2]),
+    "Unix microseconds": (OWN.format(*(time * 10**6 for time in UNIX)), 10**6, UNIX[2]),
+    "Unix nanoseconds": (OWN.format(*(time * 10**9 for time in UNIX)), 10**9, UNIX[2]),
+    "plain times in a log": (OWN.replace("set ", "9:00:00.250 set ").format(400, 0, 460), 1, 460),
+}
+LOST, KEPT = [["note: old"]] * 2, [["note: new"]] * 2
+
+
+@pytest.fixture
+def run(tmp_path, capsys):
+    def call(text, *flags):
+        (tmp_path / "log.txt").write_text(text, encoding="utf-8")
+        assert main(["run", "lww_map", "fixed", str(tmp_path / "log.txt"), *flags]) == 0
+        return capsys.readouterr().out
+
+    return call
+
+
+def end(output):
+    return json.loads(output)["shows"][-1]
+
+
+@pytest.mark.parametrize("log", LOGS)
+def test_a_duration_means_the_same_in_every_unit(run, log):
+    text, ticks, _ = LOGS[log]
+    assert end(run(text, "--clocks", "phone=-61s", "--json")) == LOST
+    assert end(run(text, "--clocks", "phone=-59s", "--json")) == KEPT
+    assert says(run(text, "--clocks", "phone=-5min"), f"phone's clock … {300 * ticks:,} behind")
+
+
+@pytest.mark.parametrize("log", LOGS)
+def test_a_number_without_a_unit_counts_as_the_times_do(run, log):
+    text, ticks, _ = LOGS[log]
+    assert end(run(text, "--clocks", f"phone=-{61 * ticks}", "--json")) == LOST
+    assert end(run(text, "--clocks", f"phone=-{59 * ticks}", "--json")) == KEPT
+
+
+@pytest.mark.parametrize("log", LOGS)
+def test_a_clock_is_set_back_at_a_time_in_seconds_or_in_ticks(run, log):
+    text, ticks, second = LOGS[log]
+    for unit in {1, ticks}:
+        for later, shown in ((-100, LOST), (0, LOST), (1, KEPT), (100, KEPT)):
+            assert end(run(text, "--clocks", f"phone=-5min@{(second + later) * unit}", "--json")) == shown
+
+
+@pytest.mark.parametrize("log", LOGS)
+def test_json_output_keeps_its_clocks_and_its_unit(run, log):
+    text, _, second = LOGS[log]
+    output = run(text, "--clocks", f"phone=-5min@{second}", "--json")
+    assert run(output, "--json") == output
+    assert run(run(text, "--json"), "--clocks", f"phone=-5min@{second}", "--json") == output
+
+
+def test_draw_converts_a_duration_too(tmp_path):
+    log, page = tmp_path / "log.txt", tmp_path / "page.html"
+    log.write_text(LOGS["milliseconds"][0], encoding="utf-8")
+    assert main(["draw", "lww_map", "--schedule", str(log), "--out", str(page), "--clocks", "phone=-5min"]) == 0
+    assert "300,000 behind" in page.read_text(encoding="utf-8")
+
+
+def test_a_hunt_counts_in_seconds_and_its_result_can_be_run(run, capsys):
+    assert main(["hunt", "lww_map", "fixed", "--clocks", "a=-5min", "--json"]) == 0
+    assert "300 behind" in run(capsys.readouterr().out)
