@@ -22,7 +22,7 @@ import crdtviz
 from binder.shared.links import on_pages, remote
 from crdtviz.cli.lab import lay_out
 from tests import FIGURES, README, REPOSITORY, mark
-from tests.tools import benchmark, faults, mutants, visits
+from tests.tools import benchmark, faults, visits
 
 PROJECT = tomllib.loads((REPOSITORY / "pyproject.toml").read_text())["project"]
 RUNTIME, TEST = (PROJECT["optional-dependencies"][extra] for extra in ("pinned", "test"))
@@ -134,13 +134,12 @@ def test_the_top_level_holds_nothing_else():
         (FIGURES, "bench", benchmark.TABLE),
         (FIGURES, "bench ARGS=site", visits.TABLE),
         (FIGURES, "bench ARGS=faults", faults.TABLE),
-        (FIGURES, "mutants", mutants.TABLE),
         (README, "bench", benchmark.HEADLINE),
     ],
 )
 def test_figures_stand_where_they_are_written(page, command, text):
     _, written, _ = page.read_text(encoding="utf-8").split(mark(command))
-    assert re.sub(r"\*\*[\d.]+\*\*|(?<=\| )\d+(?= \|)", "{}", written) == text
+    assert re.sub(r"\*\*[\d.]+\*\*", "{}", written) == text
 
 
 def test_one_version_number():

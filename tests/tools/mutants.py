@@ -1,7 +1,7 @@
 """Mutants: small faults put into the code, one at a time, to see whether a test notices.
 
-python -m tests.tools.mutants        # prints those that no test noticed, and writes a table into tests/README.md
-python -m tests.tools.mutants FILE…  # the same for some files, but writes nothing
+python -m tests.tools.mutants        # prints those that no test noticed
+python -m tests.tools.mutants FILE…  # the same for some files
 
 Every fault is one of these: a comparison or a truth value changed, a number one larger; one side of `and`, `or`, `+`,
 `|`… lost; a lost `not`, `sorted`, `set` or condition of a comprehension; `min` for `max` and `any` for `all`; a branch
@@ -34,8 +34,6 @@ from typing import Any, NamedTuple
 import pytest
 from hypothesis import Phase, settings
 
-from tests import write_figures
-
 # here, one in 20 may survive; elsewhere each needs a reason
 LENIENT = """
     schedules/doubts schedules/events schedules/formats schedules/forms schedules/phrases schedules/reading
@@ -50,13 +48,6 @@ FILES = [*sorted(map(str, Path("crdtviz/types").glob("*.py"))), *STRICT, *LENIEN
 TESTS = [f"tests/{folder}" for folder in "schedules types runs pictures search records widgets cli earlier".split()]
 OPTIONS = ["-qq", "-s", "--tb=native", "--assert=plain", "--disable-plugin-autoload"]
 REASONS = Path(__file__).with_name("mutants.txt")  # a line for each: the survivor as it is printed, "  # ", its reason
-TABLE = """
-| | mutants | killed | survived, with a reason | survived, without |
-|---|---|---|---|---|
-| each survivor needs a reason | {} | {} | {} | {} |
-| one in 20 may survive | {} | {} | {} | {} |
-
-"""
 SLOW = 20  # seconds of the processor, while it is watched: longer tests are left out
 ENOUGH = 40  # seconds that the tests of one mutant may take together
 ENOUGH_IF_ALLOWED = 20  # the same for a mutant that may survive: each survivor takes all that time
@@ -276,21 +267,13 @@ class Judge:
 
 
 def main(files: list[str] = FILES, tests: list[str] = TESTS) -> int:
-    """Prints the survivors among the mutants of some files, and a table; 1 if there are too many, else 0."""
+    """Prints the survivors among the mutants of some files; 1 if there are too many, else 0."""
     judge = Judge([*map(abspath, files)])
     if failed := pytest.main([*OPTIONS, *tests], plugins=[judge]):
         return failed
-    figures, too_many = [], False
-    for lenient in (False, True):
-        made, left = (
-            [mutant.text in judge.reasons for mutant in some if (relpath(mutant.file) in LENIENT) == lenient]
-            for some in (judge.mutants, judge.survivors)
-        )
-        figures += [len(made), len(made) - len(left), sum(left), left.count(False)]
-        too_many |= left.count(False) > lenient * len(made) / 20
-    print(table := TABLE.format(*figures))
-    if files == FILES:
-        write_figures("mutants", table)
+    unexplained = [relpath(mutant.file) in LENIENT for mutant in judge.survivors if mutant.text not in judge.reasons]
+    lenient = sum(relpath(mutant.file) in LENIENT for mutant in judge.mutants)
+    too_many = not all(unexplained) or len(unexplained) > lenient / 20
     gone = judge.reasons.keys() - {mutant.text for mutant in judge.survivors}
     for text in sorted(gone if files == FILES else gone & {mutant.text for mutant in judge.mutants}):
         print(f"The tests notice this, or it is not there any more, so it needs no reason: {text}")

@@ -42,8 +42,8 @@ def test_a_lost_sort_and_an_endless_loop_are_noticed_and_a_limit_that_nobody_tri
         (tmp_path / name).write_text(text, encoding="utf-8")
     paths = {**os.environ, "PYTHONPATH": f"{REPOSITORY}:{tmp_path}"}
     done = subprocess.run([sys.executable, "-c", RUN], cwd=tmp_path, env=paths, capture_output=True, text=True)
-    survivor, *table, stale = done.stdout.splitlines()
+    survivor, *_, stale = done.stdout.splitlines()
     assert survivor == "tiny.py:8: grown: return age {>= → >} 18"
-    assert "| 9 | 7 | 1 | 1 |" in "".join(table)
+    assert done.stdout.count("tiny.py:") == 1
     assert stale.endswith("so it needs no reason: first: names = {sorted(names) → names}")
     assert done.returncode == 1
