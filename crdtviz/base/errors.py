@@ -59,6 +59,12 @@ def check_integer(value: Any, what: str, where: str, least: int) -> None:
         raise ScheduleError(f"{where}: {what} is too large; the largest is {LARGEST}")
 
 
+def check_seconds(seconds: Any) -> None:
+    """Raise ScheduleError unless a value can be a time limit."""
+    if isinstance(seconds, bool) or not isinstance(seconds, (int, float)) or not seconds > 0:
+        raise ScheduleError(f"seconds must be a positive number, not {short(seconds)}")
+
+
 def check_list(value: Any, most: int, items: str, what: str) -> Sequence:
     """Return `value` if it is a list or a tuple of at most `most` items; raises ScheduleError otherwise."""
     if not isinstance(value, (list, tuple)):

@@ -1,4 +1,4 @@
-"""Run code that users wrote under limits: a time limit, and no access to the terminal."""
+"""A time limit and a cover for the terminal, in any thread. `guard.guarded` combines them for users' code."""
 
 from __future__ import annotations
 
@@ -8,9 +8,11 @@ import sys
 import threading
 from _thread import interrupt_main
 from collections.abc import Iterator
-from contextlib import contextmanager, redirect_stderr, redirect_stdout
+from contextlib import ExitStack, contextmanager, redirect_stderr, redirect_stdout
 from io import StringIO
 from typing import Any
+
+AGAIN = 0.5  # seconds after which an interrupt is repeated: one can get lost, as in a __del__
 
 
 class TooLong(KeyboardInterrupt):
@@ -18,59 +20,135 @@ class TooLong(KeyboardInterrupt):
 
 
 @contextmanager
-def at_most(seconds: float) -> Iterator[None]:
-    """Raise TooLong in code that runs longer than `seconds`.
+def at_most(seconds: float, *, error: type[TooLong] = TooLong) -> Iterator[None]:
+    """Raise `error` in code that runs longer than `seconds`, which may be infinite.
 
-    Outside the main thread this has no effect, because Python cannot interrupt other threads.
+    Outside the main thread, a call that waits, such as `time.sleep`, is interrupted only when it returns.
     """
-    if sys.platform == "emscripten":  # in a browser, Python cannot start threads
+    if seconds > threading.TIMEOUT_MAX:
+        yield
+    elif sys.platform == "emscripten":  # in a browser, Python cannot start threads
         from .browser import interrupted
 
-        with interrupted(seconds, TooLong):
+        with interrupted(seconds, error):
             yield
-        return
-    if threading.current_thread() is not threading.main_thread():
-        yield
-        return
-    late, done = threading.Event(), threading.Event()
-    before = signal.getsignal(signal.SIGINT)
+    else:
+        alarm = Alarm(seconds, error)
+        try:
+            alarm.set()
+            yield
+        finally:
+            alarm.armed = False  # before any call, in which an interrupt could arrive
+            alarm.cancel()
 
-    def stop(*signalled: Any) -> None:
-        if not late.is_set():
-            (before if callable(before) else signal.default_int_handler)(*signalled)
-        elif not done.is_set():
-            raise TooLong
 
-    def ring() -> None:
-        while not done.wait(0.5 if late.is_set() else seconds):  # repeated: one can get lost, as in a __del__
-            late.set()
-            if hasattr(signal, "pthread_kill"):  # this also ends a sleep, but Windows does not have it
-                signal.pthread_kill(threading.main_thread().ident or 0, signal.SIGINT)
-            else:
-                interrupt_main()
+class Alarm(threading.Thread):
+    """A thread that raises an error in the thread that created it, after some seconds and then again and again."""
 
-    bell = threading.Thread(target=ring, daemon=True)
-    signal.signal(signal.SIGINT, stop)
-    bell.start()
-    try:
-        yield
-        done.set()  # already here: an interrupt in the next line would wait forever
-    finally:
-        done.set()
-        bell.join()
-        signal.signal(signal.SIGINT, before)
+    def __init__(self, seconds: float, error: type[TooLong]) -> None:
+        super().__init__(daemon=True)
+        self.seconds = seconds
+        self.error = error
+        self.target = threading.get_ident()
+        self.uses_signal = threading.current_thread() is threading.main_thread()
+        self.former_handler = signal.getsignal(signal.SIGINT)
+        self.armed = True
+        self.late = False
+        self.cancelled = threading.Event()
+
+    def set(self) -> None:
+        if self.uses_signal:
+            signal.signal(signal.SIGINT, self.handle_signal)
+        self.start()
+
+    def cancel(self) -> None:
+        try:
+            self.cancelled.set()
+            if self.is_alive():
+                self.join()
+        finally:
+            if self.uses_signal:
+                signal.signal(signal.SIGINT, self.former_handler)
+
+    def run(self) -> None:
+        self.cancelled.wait(self.seconds)
+        while self.armed:
+            self.late = True
+            self.interrupt()
+            self.cancelled.wait(AGAIN)
+
+    def interrupt(self) -> None:
+        if not self.uses_signal:  # only the main thread receives signals
+            from ctypes import c_ulong, py_object, pythonapi
+
+            if self.armed:  # again, because the import may have taken a while
+                pythonapi.PyThreadState_SetAsyncExc(c_ulong(self.target), py_object(self.error))
+        elif hasattr(signal, "pthread_kill"):  # this also ends a sleep, but Windows does not have it
+            signal.pthread_kill(self.target, signal.SIGINT)
+        else:
+            interrupt_main()
+
+    def handle_signal(self, *signalled: Any) -> None:
+        """Raise the error if the time is up. Any other signal is a Ctrl+C, or comes from an outer time limit."""
+        if self.late:
+            if self.armed:
+                raise self.error
+        elif callable(self.former_handler):
+            self.former_handler(*signalled)
+        else:
+            raise KeyboardInterrupt
+
+
+buffers: dict[threading.Thread, StringIO] = {}  # where the output of each thread goes while it is captured
+covers = ExitStack()  # what has to be undone when no thread captures any more
+buffers_lock = threading.RLock()
+
+
+def current_buffer() -> StringIO | None:
+    """Return where the output of this thread goes. The main thread also captures threads that its code starts."""
+    return buffers.get(threading.current_thread()) or buffers.get(threading.main_thread())
+
+
+class Cover:
+    """A stream that writes to the buffer of the current thread or, if it has none, to the real stream."""
+
+    def __init__(self, stream: Any) -> None:
+        self.stream = stream
+
+    def __getattr__(self, name: str) -> Any:
+        return getattr(current_buffer() or self.stream, name)
+
+
+def cover_terminal() -> None:
+    """Replace the output streams and `input`, until `covers` is closed."""
+    real_input = builtins.input
+
+    def covered_input(*prompt: object) -> str:
+        if current_buffer():
+            raise EOFError("input() cannot be answered here")
+        return real_input(*prompt)
+
+    covers.enter_context(redirect_stdout(Cover(sys.stdout)))
+    covers.enter_context(redirect_stderr(Cover(sys.stderr)))
+    covers.callback(setattr, builtins, "input", real_input)
+    builtins.input = covered_input
 
 
 @contextmanager
 def captured() -> Iterator[StringIO]:
-    """Capture what code prints, and make `input` raise EOFError instead of waiting for an answer."""
-
-    def unanswered(*_: object) -> str:
-        raise EOFError("input() cannot be answered here")
-
-    asks, builtins.input = builtins.input, unanswered
+    """Capture what code prints, and make `input` raise EOFError. A cell that runs in another thread is not affected."""
+    thread = threading.current_thread()
+    with buffers_lock:
+        if not buffers:
+            cover_terminal()
+        outer = buffers.get(thread)
+        buffers[thread] = StringIO()
     try:
-        with redirect_stdout(StringIO()) as printed, redirect_stderr(printed):
-            yield printed
+        yield buffers[thread]
     finally:
-        builtins.input = asks
+        with buffers_lock:
+            del buffers[thread]
+            if outer:
+                buffers[thread] = outer
+            if not buffers:
+                covers.close()

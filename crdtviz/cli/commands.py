@@ -6,12 +6,13 @@ import argparse
 import json
 import os
 import sys
+from functools import partial
 from pathlib import Path
 from time import monotonic
 from typing import Any
 
 from ..base.errors import ScheduleError, ScheduleWarning, pick
-from ..base.limits import TooLong, at_most
+from ..base.guard import Outcome, Result, guarded
 from ..base.words import short
 from ..homework.marking import mark_folder
 from ..homework.score import marks, table
@@ -21,7 +22,7 @@ from ..pictures.player import Player
 from ..records.cases import answers
 from ..runs.possible import first_schedule
 from ..runs.storage import STORAGE_LAWS
-from ..runs.trace import Trace, blamed
+from ..runs.trace import Trace
 from ..schedules.clocks import in_unit_of, times_in, unix_ticks
 from ..schedules.events import Event
 from ..schedules.formats import Reading, parse_with_doubts, read_text
@@ -30,10 +31,11 @@ from ..schedules.writing import plot, show_event
 from ..search.adapters import write_adapter
 from ..search.exhaustive import Progress
 from ..search.found import Found
-from ..search.hunt import go_on, hunt
+from ..search.hunt import hunt
 from ..search.judge import Judge
 from ..search.loading import load
 from ..search.shrink import endless
+from ..search.stopping import Tally
 from ..types import find
 from .terminal import progress_bar, progress_line, warnings_on
 
@@ -81,17 +83,23 @@ def named(version: str | type) -> dict[str, str | type]:
     return {version if isinstance(version, str) else version.__name__: version}
 
 
+def when(result: Result) -> str:
+    """Say at which point of a schedule a class has stopped."""
+    schedule = result.origin.schedule
+    return f"after {plot(schedule)}" if schedule else "before the first event"
+
+
 def do_run(options: argparse.Namespace) -> tuple[str, int]:
     version = version_of(options)
     schedule, names = read(options)
     seconds = SECONDS + len(schedule)  # a long schedule may take longer
-    try:
-        with at_most(seconds):
-            player = Player(options.family, schedule, names, named(version), clocks=options.clocks)
-    except TooLong as error:
-        done = blamed(error)
-        when = f"after {plot(done)}" if done else "before the first event"
-        raise ScheduleError(f"no answer in {seconds} seconds, {when}: look for an infinite loop") from None
+    run = partial(Player, options.family, schedule, names, named(version), clocks=options.clocks)
+    result = guarded(run, seconds=seconds)
+    if result.timed_out:
+        raise ScheduleError(f"no answer in {seconds} seconds, {when(result)}: look for an infinite loop")
+    if result.failed:
+        raise result.error
+    player = result.value
     if not options.json:
         return str(player), 0
     trace = player.traces[0]
@@ -120,7 +128,7 @@ def do_hunt(options: argparse.Namespace) -> tuple[str, int]:
         if given.keys() - {"law"}:
             if options.seconds:
                 given = {"max_events": None, **given, "seconds": options.seconds}
-            found = hunt(options.family, version, **given, progress=progress)
+            found = hunt(options.family, version, **given, progress=progress, tally=options.tally)
         else:
             found = full_search(options, version, progress)
     if options.json:
@@ -128,7 +136,7 @@ def do_hunt(options: argparse.Namespace) -> tuple[str, int]:
     if options.as_test:
         return found.as_test().rstrip("\n"), 0
     first, *notes = found.summary()
-    if found.schedule and not found.error:
+    if found.schedule and found.outcome is Outcome.VIOLATION:
         if found.law == "agrees":  # a Player would compare each screen with the fixed version, but this law does not
             told = "\n".join([*found.steps, found.result])
         elif found.law in STORAGE_LAWS:
@@ -142,11 +150,34 @@ def do_hunt(options: argparse.Namespace) -> tuple[str, int]:
 def full_search(options: argparse.Namespace, version: str | type, progress: Progress) -> Found:
     """Run the judge. If it finds nothing, use the remaining time for longer and longer schedules."""
     began = monotonic()
-    found = Judge(options.family, version, options.law or "shows", progress=progress, total=options.seconds).verdict()
+    judge = Judge(options.family, version, options.law or "shows", progress=progress, total=options.seconds)
+    options.tally = judge.tally
+    found = judge.verdict()
     left = (options.seconds or (0 if options.law else SECONDS)) - (monotonic() - began)
-    if found.schedule is not None or found.error or left <= 0:
+    if found.outcome is not Outcome.PASSED or left <= 0:
         return found
-    return go_on(found, options.family, version, left, progress)
+    return go_on(found, options.family, version, left, progress, known=judge.tally)
+
+
+def go_on(
+    found: Found,
+    family: str,
+    version: str | type,
+    seconds: float,
+    progress: Progress,
+    *,
+    known: Tally | None = None,
+) -> Found:
+    """Try longer and longer schedules after a search that `found` nothing. Return what is `known` from both."""
+    known = known or Tally(found.most, found.tried)
+    tally = Tally()
+    try:
+        longer = hunt(family, version, found.law, max_events=None, seconds=seconds, progress=progress, tally=tally)
+    finally:  # also after a Ctrl+C
+        known.reach(tally.done, tally.tried)
+    if longer.schedule is not None:
+        return longer
+    return longer._replace(most=known.done, tried=known.tried, note=f"{found.note} Then {longer.note}")
 
 
 def do_new(options: argparse.Namespace) -> tuple[str, int]:

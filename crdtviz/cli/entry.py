@@ -11,11 +11,11 @@ import json
 import sys
 
 from ..base.errors import ScheduleError
-from ..base.limits import captured
+from ..base.guard import guarded
 from ..base.tracebacks import describe
 from ..base.words import printable
-from ..schedules.writing import plot
 from ..search.stopping import Tally
+from .commands import when
 from .lab import join_values, open_lab
 from .options import parser
 from .terminal import complain, drop_output
@@ -37,17 +37,22 @@ def main(arguments: list[str] | None = None) -> int:
     for stream in (sys.stdout, sys.stderr):
         if hasattr(stream, "reconfigure"):
             stream.reconfigure(errors="backslashreplace")  # for terminals that cannot print ✓
+    options = argparse.Namespace(tally=Tally())  # a command that searches records there how far it has come
     try:
         words = sys.argv[1:] if arguments is None else [*arguments]
-        options, more = parser().parse_known_args(join_values(words) if words[:1] == ["lab"] else words)
+        if words[:1] == ["lab"]:
+            words = join_values(words)
+        _, more = parser().parse_known_args(words, options)
         if options.act is open_lab:
             open_lab(options.folder, more)
             return 0
         if more:
             raise ScheduleError(f"unrecognized arguments: {' '.join(more)} (see python -m crdtviz --help)")
         options.terminal = sys.stderr  # a class cannot write to it, but the progress of a hunt is shown there
-        with captured():
-            answer, status = options.act(options)
+        result = guarded(options.act, options, quiet=True)
+        if result.failed:  # the user's class raised an error
+            return complain(f"{describe(result.error)}, {when(result)}")
+        answer, status = result.value
         if answer and sys.stdout is not None:
             print_answer(answer, options)
         return int(status)
@@ -60,10 +65,6 @@ def main(arguments: list[str] | None = None) -> int:
         if error.filename is None:
             drop_output()  # the output itself failed, for example on a full disk
         return complain(f"{error.strerror or error}: {error.filename}" if error.filename else str(error))
-    except (Exception, SystemExit) as error:
-        if not hasattr(error, "schedule"):
-            raise
-        when = f"after {plot(error.schedule)}" if error.schedule else "before the first event"
-        return complain(f"{describe(error)}, {when}")  # the user's class raised it
     except KeyboardInterrupt as error:
-        return complain("; ".join(filter(None, ["stopped", str(Tally.of(error)), str(error)])), 130)
+        known = str(options.tally)
+        return complain("; ".join(filter(None, ["stopped", known, str(error)])), 130)

@@ -11,6 +11,7 @@ from types import ModuleType
 from typing import Any
 
 from .table import FORMER
+from .traces import restore_attributes
 
 
 def restore_names(module: ModuleType) -> None:
@@ -62,6 +63,7 @@ def install(*functions: Callable) -> None:
 
     functions: public functions with the name of a former module. They get its names, as in `crdtviz.hunt.seek`.
     """
+    restore_attributes()
     sys.meta_path.insert(0, FormerModules())
     for former in FORMER:
         module = sys.modules.get(f"crdtviz.{former}")

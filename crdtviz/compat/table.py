@@ -42,8 +42,9 @@ FORMER = {
     "history": "widgets.playground.history",
     "homework.feedback": "for_homework=compat.wrappers.for_homework",
     "hunt": """
-        search.hunt search.found search.twins search.exhaustive search.random_runs search.stopping search.judge
-        search.verify compat.wrappers
+        astray=search.twins.shows_wrong_view varied=search.hunt.with_more_values
+        watched=search.stopping.within_limits search.hunt search.found search.twins search.exhaustive search.random_runs
+        search.stopping search.judge search.verify compat.wrappers
     """,
     "incidents": "widgets.playground.incidents",
     "lab": "cli.lab",
@@ -67,7 +68,7 @@ FORMER = {
     "records": "records.cases records.bug_reports",
     "records.arguments": "compat.wrappers",
     "regression": "search.regression",
-    "runs": "runs.trace runs.world runs.possible types.roles",
+    "runs": "blame=runs.run.blame play=compat.wrappers.play runs.trace runs.world runs.possible types.roles",
     "runs.clocks": "UNITS=schedules.clocks.UNITS parse_clocks=schedules.clocks.parse_clocks",
     "schedules": """
         STEPS=pictures.timeline.STEPS PEOPLE=pictures.timeline.PEOPLE check_picture=pictures.timeline.check_picture
@@ -76,14 +77,17 @@ FORMER = {
         schedules.events schedules.writing schedules.spelling
     """,
     "search.hunt": "seek=search.verify.seek seek_longer=compat.wrappers.seek_longer DEEP=search.judge.DEEP",
-    "search.random_runs": "roam=compat.wrappers.roam SHRUNK=compat.wrappers.SHRUNK",
-    "shrink": "search.shrink",
+    "search.random_runs": """
+        roam=compat.wrappers.roam SHRUNK=compat.wrappers.SHRUNK stories=compat.wrappers.stories
+        fails=compat.wrappers.fails
+    """,
+    "shrink": "retold=compat.wrappers.retold search.shrink",
     "solved": "widgets.solved",
     "spelling": "schedules.spelling",
     "stage": "Stage=widgets.break_it.BreakIt widgets.break_it",
     "states": "runs.states",
     "terminal": "cli.terminal",
-    "twins": "search.twins",
+    "twins": "astray=search.twins.shows_wrong_view search.twins",
     "types.family": "shown=base.words.shown inside=base.words.inside",
     "user_classes": "search.user_classes search.advice",
     "verdicts": "runs.verdicts",

@@ -2,6 +2,7 @@
 
 from collections.abc import Collection, Sequence
 from contextlib import suppress
+from dataclasses import replace
 from itertools import islice
 from typing import Any
 
@@ -10,30 +11,56 @@ from ..base.aliases import formerly
 from ..base.errors import ScheduleError
 from ..base.words import isolate, short
 from ..records.arguments import PARTS
-from ..runs import laws
+from ..runs.laws import Knowledge
+from ..runs.network import Network
 from ..runs.possible import first_schedule
-from ..schedules.events import Event
+from ..schedules.events import Event, Grammar
 from ..search.advice import IGNORED, MEANT, shared_state
 from ..search.exhaustive import Progress
 from ..search.found import Found
-from ..search.random_runs import STORIES, stories, until_wrong
-from ..search.shrink import retold, shrink
+from ..search.random_runs import STORIES, random_schedules, until_wrong
+from ..search.shrink import shrink, with_distinct_values
 from ..search.user_classes import check_class, check_repeatable
 from ..search.verify import seek
 from ..types import Family, find
+from ..types.replica import World
 
 with_names = formerly(names="replicas")
 greet = with_names(check_class)
 confirm = with_names(check_repeatable)
+retold = with_names(with_distinct_values)
+stories = with_names(random_schedules)
 first = with_names(first_schedule)
 shared = with_names(shared_state)
-knowledge = with_names(laws.knowledge)
 bounded = formerly(things="items")(errors.bounded)
 check_list = formerly(things="items")(errors.check_list)
 apart = formerly(said="text")(isolate)
 
 SHRUNK = 10  # so many failing schedules are shrunk, the shortest first: it takes time
 ITEMS = 10_000  # a limit on the lists in a case, which no longer applies
+
+
+@with_names
+def knowledge(schedule: Sequence[Event], replicas: Sequence[str], events: Grammar) -> list[dict[str, frozenset]]:
+    """Return the updates that each replica made or received after 0, 1, … events, as (origin, number)."""
+    family = replace(find("or_set"), events=events)  # only its events matter
+    return Knowledge(replicas, family).follow(schedule)
+
+
+def play(world: World, event: Event, family: Family, identities: Sequence[str] = ()) -> None:
+    """Apply `event` to `world`. For a reset, `identities` has the new names of replicas, up to this event."""
+    if family.is_late(event):
+        raise ScheduleError("a late state needs the steps before it; run the whole schedule with Trace")
+    if event[0] in family.events:
+        Network(replace(family, clocks={}) if family.clocks else family, world).play(event)
+    else:
+        Network(family, world).reset(event[1], identities)
+
+
+@with_names
+def fails(family: str | Family, version: str | type, schedule: Sequence[Event], replicas: Sequence[str]) -> bool:
+    """Return whether a version ever shows a wrong state or raises an exception."""
+    return until_wrong(family, version, schedule, replicas) is not None
 
 
 def as_state(given: Any) -> Any:
@@ -74,11 +101,11 @@ def roam(
     """
     family, found = find(family), []
     for some in (replicas[:2], replicas):
-        for long in islice(stories(family, some, elements), STORIES // 2):
+        for long in islice(random_schedules(family, some, elements), STORIES // 2):
             if (wrong := until_wrong(family, version, long, replicas)) is not None:
                 found.append(wrong)
     short = [shrink(family, [version], wrong, replicas) for wrong in sorted(found, key=len)[:SHRUNK]]
-    return retold(family, version, min(short, key=len), replicas, elements) if short else None
+    return with_distinct_values(family, version, min(short, key=len), replicas, elements) if short else None
 
 
 def seek_longer(

@@ -10,7 +10,7 @@ from typing import Any, NamedTuple
 from ..records.cases import RECORDS, SOLVES, fixtures
 from ..runs.trace import Trace
 from ..schedules.events import Event
-from ..search.random_runs import stories, until_wrong
+from ..search.random_runs import random_schedules, until_wrong
 from ..search.user_classes import calls
 from ..types import Family, find
 from ..types.roles import refusal
@@ -62,7 +62,7 @@ def candidates(family: str) -> Iterator[Test]:
     """Yield the tests for a data type, and some that an empty class would pass."""
     data_type = find(family)
     for part, number, replicas, lengths in RANDOM:
-        for k, schedule in enumerate(islice(stories(data_type, replicas, ELEMENTS), number)):
+        for k, schedule in enumerate(islice(random_schedules(data_type, replicas, ELEMENTS), number)):
             yield Test(part, replicas, exchanged(data_type, schedule[: lengths[k % len(lengths)]], replicas))
     if family in RECORDS and family not in SOLVES:
         for case in fixtures(family):

@@ -12,7 +12,7 @@ from jinja2 import FileSystemLoader
 from markupsafe import Markup
 
 from ..base.errors import ScheduleError
-from ..base.limits import captured
+from ..base.guard import Outcome, guarded
 from ..base.messages import kinds, message_of, without_kinds
 from ..base.tracebacks import describe
 from ..base.words import printed
@@ -25,7 +25,6 @@ from ..schedules.writing import plot, sentence, show_schedule
 from ..search.hunt import hunt
 from ..search.judge import Judge
 from ..search.shrink import shrink
-from ..search.stopping import STUCK
 from ..types import Family, find
 from ..types.playlist import task
 from .exam import ELEMENTS, NAMES, PARTS, Test
@@ -61,7 +60,7 @@ def explain(
             right, hint = True, "" if failed else found.error
         elif not found.schedule:
             hint = str(found)
-        elif found.law != "shows" or found.error == STUCK or len(found.schedule) > STEPS:
+        elif found.law != "shows" or found.outcome is Outcome.ENDLESS_LOOP or len(found.schedule) > STEPS:
             hint = f"{found.result or found.error} The steps: {plot(found.schedule)}."  # a player cannot show it
         else:
             schedule, replicas, hint = found.schedule, found.replicas, found.note
@@ -87,14 +86,18 @@ def example(family: Family, version: type, schedule: Sequence[Any], replicas: Se
     """Return what a page shows of a schedule: a player, what happens as text, and the steps to run it again."""
     steps, error = [tuple(event) for event in schedule], ""
     versions: dict[str, str | type] = {f"Your {version.__name__}": version, "A correct class": "fixed"}
-    with captured() as output:
-        try:
-            player = Player(family, steps, replicas, versions, end=True, explain="faults")
-            result = wrong_screens(player.traces[0], len(steps))
-        except (Exception, SystemExit) as raised:
-            result = error = f"{sentence(steps[-1])}: {describe(raised)}"
-            player = Player(family, steps[:-1], replicas, versions, end=True, explain="faults")
-    said = output.getvalue()
+
+    def play(events: Sequence[Any]) -> Player:
+        return Player(family, events, replicas, versions, end=True, explain="faults")
+
+    played = guarded(play, steps, quiet=True)
+    player, said = played.value, played.printed
+    if played.failed:
+        steps = list(played.origin.schedule) or steps
+        result = error = f"{sentence(steps[-1])}: {describe(played.error)}"
+        player = play(steps[:-1])
+    else:
+        result = wrong_screens(player.traces[0], len(steps))
     return {
         "title": title,
         "names": replicas,

@@ -13,13 +13,14 @@ from collections.abc import Callable
 from contextlib import suppress
 from copy import deepcopy
 from functools import wraps
+from inspect import getattr_static
 from pathlib import Path
 from types import FunctionType
 from typing import Any, NoReturn
 
 from ..base.copies import Freezer
 from ..base.tracebacks import describe, users_line
-from ..runs.world import views
+from ..runs.world import view_of
 
 LINES = 20_000  # that one call may run; usually there are fewer than a hundred
 MEMORY = 2 << 30  # bytes
@@ -92,7 +93,8 @@ class Guard:
         """Put the limits on some methods of a class, and remember the data that it shares between all replicas."""
         self.version, self.shared = version, {name: held for name, held in vars(version).items() if is_data(held)}
         for name in names:
-            if isinstance(method := getattr(version, name, None), FunctionType):
+            method = getattr_static(version, name, None)  # a static method must not become an ordinary one
+            if isinstance(method, FunctionType):
                 self.defaults[method] = deepcopy([*filter(is_data, method.__defaults__ or ())])
                 setattr(version, name, self.limited(name, method))
 
@@ -109,15 +111,16 @@ class Guard:
         """Return a method with limits."""
 
         @wraps(method)
-        def call(replica: Any, *given: Any) -> Any:
+        def call(*given: Any, **named: Any) -> Any:
             if sys.gettrace():  # called by another method, whose limits apply
-                return method(replica, *given)
+                return method(*given, **named)
             self.enter(name)
             if not self.counts:
-                return method(replica, *given)
-            sources = given if name == "merge" and self.copies else ()
-            if sources:
-                given = self.freezer.thaw(self.freezer.freeze(given))
+                return method(*given, **named)
+            source = None
+            if name == "merge" and self.copies and len(given) == 2 and isinstance(given[1], self.version):
+                replica, source = given
+                given = replica, self.freezer.copy(source)
             lines = 0
 
             def count(*_: Any) -> Any:
@@ -129,7 +132,7 @@ class Guard:
 
             sys.settrace(count)
             try:
-                result = method(replica, *given)
+                result = method(*given, **named)
             except (ImportError, NameError) as error:
                 self.needed = self.needed or self.import_behind(error)
                 raise
@@ -138,8 +141,8 @@ class Guard:
                 raise
             finally:
                 sys.settrace(None)
-            for copy, source in zip(given, sources):
-                self.changed = self.changed or views(copy, copy)[0] != views(source, source)[0]
+            if source is not None:
+                self.changed = self.changed or view_of(given[1]) != view_of(source)
             return result
 
         return call

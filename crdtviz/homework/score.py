@@ -2,21 +2,21 @@
 
 from __future__ import annotations
 
-from contextlib import suppress
+from math import inf
 from typing import Any
 
-from ..base.copies import Freezer
+from ..base.copies import stored_size
 from ..base.errors import ScheduleError
-from ..base.limits import TooLong, at_most
+from ..base.guard import Case, Outcome, guarded, users_call
 from ..records.cases import RECORDS, answers
 from ..runs.laws import LAWS
+from ..runs.network import Network
 from ..runs.storage import STORAGE_LAWS
-from ..runs.world import copied, play
+from ..runs.world import new_world
 from ..search.found import Found
-from ..search.hunt import SHORTEST
-from ..search.random_runs import STORIES, stories
-from ..search.trial import Case, Subject, failure
-from ..search.verify import seek
+from ..search.judge import Judge
+from ..search.random_runs import STORIES, random_schedules
+from ..search.trial import Subject, failure
 from ..types import Family, find
 
 
@@ -37,13 +37,12 @@ def marks(family: str, version: str | type, seconds: float = 20) -> list[dict[st
 
     for law in ("shows", "own" if data_type.knows(version) else "agrees"):
         try:
-            found = seek(family, version, seconds=seconds, law=law)
+            judge = Judge(family, version, law, seconds=seconds)
+            found = judge.verdict()
+            passed = judge.tally.done
         except ScheduleError as error:
-            found = Found(None, 0, (), str(error))
-        passed = found.most if found.schedule is None else max(len(found.schedule) - 1, 0)
-        if found.how not in ("", SHORTEST):  # found in a later stage, so all short schedules pass
-            passed = 4
-        wrong = None if found.schedule is None and not found.error else str(found)
+            found, passed = Found(None, 0, (), str(error)), 0
+        wrong = None if found.outcome is Outcome.PASSED else str(found)
         check = "the search finds no mistake" if law == "shows" else LAWS[law]
         part(check, wrong, None, min(passed, 4) if wrong else 5, 5, note=found.note)
         if found.law in STORAGE_LAWS:
@@ -51,34 +50,40 @@ def marks(family: str, version: str | type, seconds: float = 20) -> list[dict[st
         if not wrong and not data_type.knows(version):
             break  # if every state is right, replicas with the same updates show the same
     right, subject, names = 0, Subject(data_type, version, "shows"), ("a", "b", "c")
-    unfinished = "The time limit was reached before all were tried."
-    with suppress(TooLong), at_most(seconds):
-        for schedule in stories(data_type, names, ("x", "y")):
-            # copies take time, and make no difference for a class that has passed the search
-            right += not failure(subject, Case(tuple(schedule), names), copies=not report[0]["passed"])
-        unfinished = ""
+
+    def try_random_schedules() -> None:
+        nonlocal right
+        # copies take time, and make no difference for a class that has passed the search
+        copies = not report[0]["passed"]
+        for schedule in random_schedules(data_type, names, ("x", "y")):
+            right += not failure(subject, Case(schedule, names), copies)
+
+    unfinished = ""
+    if guarded(try_random_schedules, seconds=seconds).timed_out:
+        unfinished = "The time limit was reached before all were tried."
     part(f"{LAWS['shows']} (random schedules)", right, STORIES, right, STORIES, note=unfinished)
     if data_type.bounded:
-        with at_most(seconds):
-            wrong = growth(data_type, version)
+        wrong = growth(data_type, version, seconds=seconds)
         part("what a replica stores does not grow with each step", wrong, None, int(not wrong), 1)
     return report
 
 
-def growth(family: Family, version: type) -> str | None:
+def growth(family: Family, version: type, *, seconds: float = inf) -> str | None:
     """Return how much a replica grows while two of them add and remove the same element again and again, if it does.
 
     Counters may get longer, so a little growth is none. A program that stops is measured until then.
     """
     names, sizes = ("a", "b"), []
     turn = (("add", "a", "x"), ("merge", "a", "b"), ("add", "b", "x"), ("rem", "b", "x"), ("merge", "b", "a"))
-    with suppress(Exception, SystemExit, TooLong):
-        world: dict = {name: version(name, names) for name in names}
+
+    def measure() -> None:
+        network = Network(family, new_world(version, names), copies=True)
         for _ in range(100):
             for event in turn:
-                play(world, event, family)
-                world = copied(world)
-            sizes.append(len(Freezer().freeze(world["a"])))
+                network.play(event)
+            sizes.append(stored_size(network.world["a"]))
+
+    guarded(users_call, measure, seconds=seconds)
     start, end = sizes[9:10], sizes[-1:]
     if not start or end[0] <= 1.3 * start[0] + 50:
         return None

@@ -13,6 +13,7 @@ from types import ModuleType
 from typing import Any
 
 from ..base.errors import ScheduleError
+from ..base.guard import guarded, users_call
 from ..base.limits import captured
 from ..base.tracebacks import describe
 from ..base.words import capitalized, listed, series
@@ -58,6 +59,11 @@ def run(file: Path, guard: Guard) -> tuple[dict[str, Any], str]:
     sys.modules[name] = module
     sys.path.insert(0, str(file.parent))
     sys.path += [str(folder) for folder in file.parents[1:] if folder.is_relative_to(Path.cwd())]  # for `import src.a`
+
+    def execute(statement: ast.stmt, source: Path) -> None:
+        guard.enter(f"line {statement.lineno} of {source.name}")
+        exec(compile(ast.Module([statement], []), source, "exec", UNEVALUATED), vars(module))
+
     try:
         for source in sources(file):
             try:
@@ -69,15 +75,14 @@ def run(file: Path, guard: Guard) -> tuple[dict[str, Any], str]:
                 if file.suffix == ".ipynb" and not isinstance(statement, IMPORTS + DEFINITIONS):
                     continue
                 guard.within(30 if isinstance(statement, IMPORTS) else 5)
-                try:
-                    guard.enter(f"line {statement.lineno} of {source.name}")
-                    exec(compile(ast.Module([statement], []), source, "exec", UNEVALUATED), vars(module))
-                except (Exception, SystemExit) as error:
-                    if cause := guard.import_behind(error):
-                        guard.lacking |= dict.fromkeys(defined_by(statement), cause)
-                        failed_import = cause
-                    else:
-                        first = first or describe(error)
+                result = guarded(users_call, execute, statement, source)
+                if not result.failed:
+                    continue
+                if cause := guard.import_behind(result.error):
+                    guard.lacking |= dict.fromkeys(defined_by(statement), cause)
+                    failed_import = cause
+                else:
+                    first = first or describe(result.error)
     except Exception as error:  # no text, or no notebook
         return vars(module), describe(error)
     return vars(module), first or failed_import
@@ -96,7 +101,7 @@ def defined_by(statement: ast.stmt) -> Iterator[str]:
 
 def choose(names: dict[str, Any], family: Family, wanted: str) -> type:
     """Return the class to mark: the one with the wanted name, or else the only suitable one. Or raise ScheduleError."""
-    kinds = [kind for kind, roles in family.events.items() if roles[0] == "replica"]
+    kinds = family.updates
     found = {
         name: held
         for name, held in names.items()
@@ -177,12 +182,16 @@ def no_solution(tests: Sequence[Test], family: Family, version: type, guard: Gua
     guard.within(60)
     if more := growth(family, version):
         return f"what a replica stores grows with each step: {more}"
+
+    def rules_that_fit(test: Test) -> set[str]:
+        return set(other_semantics(Trace(family, version, test.schedule, test.replicas)))
+
     others: set[str] = set()
     for number, test in enumerate(tests):
-        try:
-            alike = {*other_semantics(Trace(family, version, test.schedule, test.replicas))}
-        except (Exception, SystemExit):
+        result = guarded(rules_that_fit, test)
+        if result.failed:
             return ""
+        alike = result.value
         others = others & alike if number else alike
         if not others:
             return ""

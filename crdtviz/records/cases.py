@@ -7,7 +7,7 @@ from importlib.resources import files
 from typing import Any, NamedTuple
 
 from ..base.errors import pick
-from ..base.limits import TooLong, at_most
+from ..base.guard import Result, guarded, users_call
 from ..base.tracebacks import describe
 from ..runs.trace import Trace
 from ..runs.world import views
@@ -92,15 +92,39 @@ def solve(family: str, version: str | type, *arguments: Any) -> Any:
     return trace.views(len(trace))
 
 
+def run_case(family: str, version: str | type, case: Fixture) -> Result:
+    """Run a version on a case. An error may come from the class, or from what it has returned."""
+    return guarded(users_call, solve, family, version, *case.args, seconds=SECONDS)
+
+
+def as_answer(result: Result) -> Any:
+    """Return the answer in a result, or a text that says why there is none."""
+    if result.timed_out:
+        return LATE
+    return describe(result.error) if result.failed else result.value
+
+
 def answer(family: str, version: str | type, case: Fixture) -> Any:
     """Return the answer of a version to a case, or a text that says why there is none."""
-    try:
-        with at_most(SECONDS):
-            return solve(family, version, *case.args)
-    except TooLong:
-        return LATE
-    except (Exception, SystemExit) as error:  # a third-party class may raise anything
-        return describe(error)
+    return as_answer(run_case(family, version, case))
+
+
+def run_cases(family: str, version: str | type, variant: int | None = None) -> list[tuple[Fixture, Result]]:
+    """Return the cases that apply (see `answers`) with their results. After one time-out, the others are not run."""
+    data_type = find(family)
+    version = data_type.version(version)
+    if variant is not None:
+        pick(variant, range(1, 6), "variant")
+    if family not in RECORDS or (family in SOLVES and not issubclass(version, data_type.base)):
+        return []
+    results = []
+    result = None
+    for case in fixtures(family):
+        if variant in (None, case.variant):
+            if result is None or not result.timed_out:
+                result = run_case(family, version, case)
+            results.append((case, result))
+    return results
 
 
 def answers(family: str, version: str | type, variant: int | None = None) -> list[dict[str, Any]]:
@@ -110,18 +134,9 @@ def answers(family: str, version: str | type, variant: int | None = None) -> lis
     causal_context and tombstone_gc need a subclass of the family's base class, and a family with another promise, such
     as `lww_element_set:remove-wins`, has no cases. Raises ScheduleError for an unknown name.
     """
-    data_type = find(family)
-    report: list[dict[str, Any]] = []
-    version = data_type.version(version)
-    cases = (
-        fixtures(family) if family in RECORDS and (family not in SOLVES or issubclass(version, data_type.base)) else []
-    )
-    if variant is not None:
-        pick(variant, range(1, 6), "variant")
-    for case in cases:
-        if variant in (None, case.variant):
-            late = report and report[-1]["actual"] == LATE  # after one timeout, the next cases are not run
-            actual = LATE if late else answer(family, version, case)
-            passed = actual == case.expected
-            report.append({"check": case.case, "actual": actual, "expected": case.expected, "passed": passed})
+    report = []
+    for case, result in run_cases(family, version, variant):
+        actual = as_answer(result)
+        passed = actual == case.expected
+        report.append({"check": case.case, "actual": actual, "expected": case.expected, "passed": passed})
     return report

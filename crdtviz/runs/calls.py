@@ -4,11 +4,9 @@ from __future__ import annotations
 
 from typing import Any, NamedTuple
 
-from ..base.copies import Freezer
-from .clocks import stamped
 from .network import Network
 from .trace import Trace
-from .world import call_parts, copied
+from .world import new_world
 
 
 class Call(NamedTuple):
@@ -19,8 +17,8 @@ class Call(NamedTuple):
 
 
 def rule_calls(trace: Trace) -> list[list[Call]]:
-    """Return the calls that each event made, by its number from 1. Each event runs again, on copies of the replicas."""
-    family, freezer = trace.family, Freezer()
+    """Return the calls that each event made, by its number from 1. The schedule is run again for that."""
+    family = trace.family
     calls: list[list[Call]] = [[]]
 
     def recorded(replica: Any, *arguments: Any) -> Any:
@@ -31,12 +29,9 @@ def rule_calls(trace: Trace) -> list[list[Call]]:
 
     attributes = {family.rule: recorded, "__slots__": ()}
     recording: Any = type(trace.version.__name__, (trace.version,), attributes)
-    network = Network(family, freezer, trace.schedule, trace.members)
-    for k, event in enumerate(trace.schedule, 1):
+    world = new_world(recording, trace.replicas, trace.members)
+    network = Network(family, world, trace.schedule, True, trace.members)
+    for event in trace.schedule:
         calls.append([])
-        called, given, _ = call_parts(event, trace.worlds[k - 1], family)
-        world = copied(trace.worlds[k - 1], [*called, *given], freezer)
-        for name in set(called).intersection(trace.replicas):
-            world[name].__class__ = recording
-        network.play(world, k, stamped(event, family), trace.identities(k))
+        network.play(event)
     return calls

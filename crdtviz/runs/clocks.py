@@ -22,7 +22,7 @@ def with_clocks(family: Family, clocks: Mapping[str, Any] | None, replicas: Sequ
     """
     if not clocks:
         return family
-    if not any("timestamp" in roles for roles in family.events.values()):
+    if not family.timed:
         raise ScheduleError(f"clocks: the events of this data type ({family.title}) have no times")
     wrong = {}
     for name, given in clocks.items():
@@ -38,11 +38,13 @@ def with_clocks(family: Family, clocks: Mapping[str, Any] | None, replicas: Sequ
 
 def stamped(event: tuple, family: Family) -> tuple:
     """Return an event with the time that its replica stamps on it."""
-    if not family.clocks or event[1] not in family.clocks or "timestamp" not in family.events[event[0]]:
+    if event[1] not in family.clocks or event[0] not in family.timed:
         return event
-    place, (ahead, since) = family.events[event[0]].index("timestamp") + 1, family.clocks[event[1]]
-    time = event[place]
-    return (*event[:place], max(time + ahead, 0) if time >= since else time, *event[place + 1 :])
+    ahead, since = family.clocks[event[1]]
+    roles = family.roles(event)
+    if roles["timestamp"] >= since:
+        roles["timestamp"] = max(roles["timestamp"] + ahead, 0)
+    return event[0], *roles.values()
 
 
 def told(event: tuple, family: Family) -> str:

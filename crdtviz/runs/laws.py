@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 
-from ..schedules.events import Event, Grammar
+from ..schedules.events import Event
+from ..types import Family
 from .world import view_of
 
 LAWS = {
@@ -18,42 +19,41 @@ LAWS = {
 class Knowledge:
     """The updates that each replica has made or received, as (origin, number). `after` has them for 0, 1, … events."""
 
-    def __init__(self, replicas: Sequence[str], events: Grammar) -> None:
-        self.events = events
+    def __init__(self, replicas: Sequence[str], family: Family) -> None:
+        self.family = family
         self.made: Counter[str] = Counter()
-        self.after: list[dict[str, frozenset]] = [dict.fromkeys(replicas, frozenset())]
+        self.after: list[dict] = [dict.fromkeys(replicas, frozenset())]
 
-    def record(self, event: Event) -> None:
-        """Add the next event."""
-        kind, first, *rest = event
-        known = dict(self.after[-1])
-        if kind == "deliver" and kind not in self.events:
-            known[rest[0]] |= self.after[rest[1]][first]
-        elif kind not in self.events:  # a reset
-            known[first] = frozenset()
-        elif self.events[kind][0] == "replica":
-            self.made[first] += 1
-            known[first] |= {(first, self.made[first])}
-        elif kind == "merge":
-            known[rest[0]] |= known[first]
-        elif kind == "delta":
-            known[rest[0]] |= {(first, rest[1])}
-        self.after.append(known)
-
-
-def knowledge(schedule: Sequence[Event], replicas: Sequence[str], events: Grammar) -> list[dict[str, frozenset]]:
-    """Return the updates that each replica made or received after 0, 1, … events, as (origin, number)."""
-    known = Knowledge(replicas, events)
-    for event in schedule:
-        known.record(event)
-    return known.after
+    def follow(self, schedule: Sequence[Event]) -> list[dict]:
+        """Add the events of a schedule that are new since the last call, and return `after`."""
+        for event in schedule[len(self.after) - 1 :]:
+            kind, first, *rest = event
+            known = dict(self.after[-1])
+            if self.family.is_late(event):
+                known[rest[0]] |= self.after[rest[1]][first]
+            elif kind not in self.family.events:  # a reset
+                known[first] = frozenset()
+            elif self.family.is_update(event):
+                self.made[first] += 1
+                known[first] |= {(first, self.made[first])}
+            elif kind == "merge":
+                known[rest[0]] |= known[first]
+            elif kind == "delta":
+                known[rest[0]] |= {(first, rest[1])}
+            self.after.append(known)
+        return self.after
 
 
-def disagree(world: dict, known: dict[str, frozenset]) -> bool:
-    """Return whether two replicas that received the same updates show different states."""
-    shown: dict[frozenset, list] = {}
+def diverged(view: Callable[[str], list], known: dict) -> list[str]:
+    """Return a group of replicas that received the same updates, but do not all have the same `view`; or []."""
+    first: dict[frozenset, list] = {}
     for name, updates in known.items():
-        view = view_of(world[name])
-        if shown.setdefault(updates, view) != view:
-            return True
-    return False
+        shown = view(name)
+        if first.setdefault(updates, shown) != shown:
+            return [other for other in known if known[other] == updates]
+    return []
+
+
+def disagree(world: dict, known: dict) -> bool:
+    """Return whether two replicas of a world that received the same updates show different states."""
+    return bool(diverged(lambda name: view_of(world[name]), known))

@@ -7,11 +7,11 @@ what they store. A user's class is compared only by what it shows, and a replica
 from __future__ import annotations
 
 from collections.abc import Iterator
-from contextlib import suppress
 from itertools import permutations
 from typing import Any, NamedTuple
 
 from ..base.copies import Freezer
+from ..base.guard import guarded, users_call
 from .states import state_of
 from .trace import Trace
 from .verdicts import items
@@ -32,13 +32,18 @@ def violated_law(trace: Trace) -> str:
     """Return a sentence about a law that a run violates, and the fixed version keeps on the same steps; or ""."""
     known = trace.family.knows(trace.version)
     ours, fixed = Experiments(trace, known), Experiments(trace.twin, known)
-    steps = range(len(trace), 0, -1)[:LAST_STEPS]
+
+    def refutation(law: str, k: int) -> str:
+        for claim, reference in zip(getattr(ours, law)(k), getattr(fixed, law)(k)):
+            if (text := ours.refute(claim)) and not fixed.refute(reference):
+                return text
+        return ""
+
     for law in ("source_unchanged", "idempotent", "commutative", "inflationary", "associative"):
-        for k in steps:
-            with suppress(Exception):  # a class need not be able to run what is not in the schedule
-                for claim, reference in zip(getattr(ours, law)(k), getattr(fixed, law)(k)):
-                    if (text := ours.refute(claim)) and not fixed.refute(reference):
-                        return text
+        for k in range(len(trace), 0, -1)[:LAST_STEPS]:
+            # a class need not be able to run what is not in the schedule
+            if text := guarded(users_call, refutation, law, k).value:
+                return str(text)
     return ""
 
 
@@ -101,7 +106,7 @@ class Experiments:
     def inflationary(self, k: int) -> Iterator[Claim]:
         kind, me, *_ = self.trace.schedule[k - 1]
         others = [name for name in self.trace.replicas if name != me]
-        if self.trace.family.events[kind][0] != "replica" or not others:
+        if kind not in self.trace.family.updates or not others:
             return
         empty, before, after = self.trace.worlds[0][others[0]], self.trace.worlds[k - 1][me], self.trace.worlds[k][me]
         both = self.merged(empty, after, before)

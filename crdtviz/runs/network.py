@@ -1,54 +1,95 @@
-"""Messages in flight: states that leave a replica after one step, and arrive at a later one."""
+"""Step the replicas of one version through a schedule. Every run, trial and experiment does it this way."""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import dataclass
+from functools import cached_property
 
 from ..base.copies import Freezer
 from ..schedules.events import Event
 from ..types import Family
 from ..types.replica import World
-from .world import play
+from .clocks import stamped
+from .world import call_parts, copied, identities, next_delta
 
 
+@dataclass
 class Network:
-    """The states in flight during one run. Unlike `world.play`, its `play` also handles the event `deliver`.
+    """The replicas in a `world`, the states in flight between them, and the `schedule` that they have played so far.
 
-    schedule: the events of the run, if they are known. The states that it delivers are then sent automatically.
+    planned: the events to come, if they are known. Otherwise, call `send` for each state that is to arrive late.
+    copies: whether an event works on copies. Then replicas share no data, and earlier worlds stay as they were.
     members: the names that the replicas were told at the start. After a reset, a replica is told them again.
     """
 
-    def __init__(
-        self, family: Family, freezer: Freezer, schedule: Sequence[Event] = (), members: Sequence[str] = ()
-    ) -> None:
-        self.family, self.freezer, self.members = family, freezer, members
+    family: Family
+    world: World
+    planned: Sequence[Event] = ()
+    copies: bool = False
+    members: Sequence[str] = ()
+
+    def __post_init__(self) -> None:
+        self.schedule: list[Event] = []
         self.sent: World = {}  # by (sender, step)
         self.senders: dict[int, list[str]] = {}  # by step
-        for _, source, _, step in filter(family.is_late, schedule):
+        for _, source, _, step in filter(self.family.is_late, self.planned):
             self.senders.setdefault(step, []).append(source)
 
-    def send(self, world: World, name: str, step: int) -> None:
-        """Keep a copy of the state that a replica has after a step."""
-        self.sent[name, step] = self.freezer.copy(world[name])
+    @cached_property
+    def freezer(self) -> Freezer:
+        return Freezer()
 
-    def send_planned(self, world: World, step: int) -> None:
-        """Keep the states after a step that the schedule delivers later."""
-        for name in self.senders.get(step, ()):
-            self.send(world, name, step)
+    def send(self, name: str) -> None:
+        """Keep a copy of the present state of a replica."""
+        self.sent[name, len(self.schedule)] = self.freezer.copy(self.world[name])
 
-    def play(self, world: World, k: int, event: Event, identities: Sequence[str] = ()) -> None:
-        """Apply event k to a world. `identities` is as in `world.play`."""
-        self.send_planned(world, k - 1)
-        if self.family.is_late(event):
+    def advance(self, event: Event) -> None:
+        """Send the states that leave before an event, and add it to the schedule without applying it."""
+        for name in self.senders.get(len(self.schedule), ()):
+            self.send(name)
+        self.schedule.append(event)
+
+    def play(self, event: Event) -> list:
+        """Apply the next event. Return the keys of all that took part: it can change nothing else.
+
+        In a data type with deltas, an update returns one, which is stored in the world as well.
+        """
+        family, kind = self.family, event[0]
+        self.advance(event)
+        called, given, rest = call_parts(stamped(event, family), self.world, family)
+        if self.copies:
+            self.world = copied(self.world, called + given, self.freezer)
+        world = self.world
+        if kind in family.events:
+            arguments = [world[part] for part in given] + rest
+            for name in called:
+                made = getattr(world[name], kind)(*arguments)
+            if family.has_deltas and not given:
+                world[next_delta(world, name)] = made  # an update: the loop ran once
+        elif family.is_late(event):
             _, source, destination, step = event
-            world[destination].merge(self.freezer.copy(self.sent[source, step]))  # it may arrive again
+            state = self.freezer.copy(self.sent[source, step])  # it may arrive again
+            world[destination].merge(state)
         else:
-            play(world, event, self.family, identities, members=self.members, in_flight=self.sent)
+            self.reset(event[1], identities(self.schedule))
+        return called + given
 
-    def as_merge(self, event: Event, before: World, after: World) -> tuple[Event, World, World]:
-        """Return a step as an invariant needs it: a late state becomes a merge from a source that has this state."""
+    def reset(self, name: str, new_names: Sequence[str]) -> None:
+        """Let a replica start again as the last of the `new_names`, because others know what the old one did."""
+        family, before = self.family, self.world[name]
+        version = type(before)
+        replicas = [part for part in self.world if isinstance(part, str)]
+        members = dict.fromkeys([*replicas, *self.members, *new_names])
+        self.world[name] = version(new_names[-1], list(members))
+        if family.rejoin:
+            family.rejoin(self.world | self.sent, name, before)
+
+    def last_step(self, before: World) -> tuple[Event, World, World]:
+        """Return the last step as an invariant needs it: a late state becomes a merge from a source with this state."""
+        event = self.schedule[-1]
         if not self.family.is_late(event):
-            return event, before, after
+            return stamped(event, self.family), before, self.world
         _, source, destination, step = event
         old = {source: self.sent[source, step]}
-        return ("merge", source, destination), before | old, after | old
+        return ("merge", source, destination), before | old, self.world | old

@@ -9,6 +9,7 @@ from ..schedules.events import Event, keyed
 from ..types import Family
 from ..types.replica import World
 from ..types.roles import candidates, refusal
+from .world import new_world
 
 COLOURS = "red", "blue", "green", "yellow", "white", "black", "orange", "brown", "grey"  # values of an element
 
@@ -41,7 +42,7 @@ def new_colour(element: str, shown: dict[str, list[tuple]]) -> str:
 
 def first_schedule(family: Family, replicas: Sequence[str], elements: Sequence[str] = ("x",)) -> list[Event]:
     """Return the simplest schedule: one change and, if there are two replicas, a merge of it."""
-    change = next(following({name: family.fixed(name, replicas) for name in replicas}, family, elements, times=[1]))
+    change = next(following(new_world(family.fixed, replicas), family, elements, times=[1]))
     return [change, *(("merge", replicas[0], name) for name in replicas[1:2])]
 
 

@@ -8,13 +8,12 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 from typing import TYPE_CHECKING
 
-from ..base.copies import Freezer, stored_size
+from ..base.copies import stored_size
+from ..base.guard import guarded
 from ..base.tracebacks import describe
 from ..base.words import shown
 from ..schedules.events import Event
-from .clocks import stamped
-from .network import Network
-from .world import copied, play, view_of
+from .run import Run, users_code
 
 if TYPE_CHECKING:
     from .trace import Trace
@@ -26,23 +25,17 @@ MOST_EVENTS, MOST_BYTES = 4096, 1_000_000
 
 def shared_memory(trace: Trace) -> str:
     """Run the schedule again without copying the replicas between events, and describe the first difference."""
-    world = {name: trace.version(name, trace.members) for name in trace.replicas}
-    network = Network(trace.family, Freezer(), trace.schedule, trace.members)
-    for k, event in enumerate(trace.schedule, 1):
-        try:
-            network.play(world, k, stamped(event, trace.family), trace.identities(k))
-            seen = {name: view_of(world[name]) for name in trace.replicas}
-        except Exception as error:
-            return f"If all replicas are objects in one program, step {k} stops: {describe(error)}"
-        except KeyboardInterrupt as interrupt:
-            trace.blame(interrupt, trace.schedule[:k])
-            raise
-        for name, view in seen.items():
+    live = Run(trace.family, trace.version, trace.replicas, trace.schedule)
+    result = guarded(live.run_schedule)
+    for k, screens in enumerate(live.screens):
+        for name, (view, _) in screens.items():
             if view != trace.view(k, name):
                 return (
                     f"If all replicas are objects in one program, {name} shows {shown(view)} after step {k}. "
                     f"With copies of them, it shows {shown(trace.view(k, name))}: the objects share data."
                 )
+    if result.failed:
+        return f"If all replicas are objects in one program, step {len(live)} stops: {describe(result.error)}"
     return ""
 
 
@@ -84,23 +77,24 @@ def endless_growth(trace: Trace, repetition: Callable[[int], Sequence[Event]]) -
     Less than a byte for each repetition does not count, because counters get longer.
     """
     _, name = trace.family.parties(trace.schedule[-1])
-    world, played, done = copied(trace.worlds[-1]), [*trace.schedule], 0
-    start = size = stored_size(world[name])
-    for checkpoint in CHECKPOINTS:
-        try:
-            for number in range(done, checkpoint):
+    network = trace.branch(len(trace), trace.version)
+
+    def size_after(numbers: range) -> int:
+        with users_code(network.schedule, trace.replicas):
+            for number in numbers:
                 for event in repetition(number):
-                    played.append(event)
-                    play(world, event, trace.family)
-            before, size = size, stored_size(world[name])
-        except Exception as error:
-            return f"the class stops within {checkpoint:,} repetitions ({describe(error)})"
-        except KeyboardInterrupt as interrupt:
-            trace.blame(interrupt, played)
-            raise
-        if size - before < checkpoint - done:
+                    network.play(event)
+            return stored_size(network.world[name])
+
+    done = 0
+    start = size = size_after(range(0))
+    for checkpoint in CHECKPOINTS:
+        result = guarded(size_after, range(done, checkpoint))
+        if result.failed:
+            return f"the class stops within {checkpoint:,} repetitions ({describe(result.error)})"
+        if result.value - size < checkpoint - done:
             return ""
-        done = checkpoint
+        size, done = result.value, checkpoint
         if done * len(repetition(0)) >= MOST_EVENTS or size - start > MOST_BYTES:
             break
     return f"what {name} stores is still growing after {done:,} repetitions"

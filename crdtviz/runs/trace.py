@@ -6,41 +6,30 @@ event.
 
 from __future__ import annotations
 
+from bisect import bisect_left
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
-from contextlib import contextmanager
 from dataclasses import replace
 from functools import cached_property
+from math import inf
 from typing import Any
 
-from ..base.copies import Freezer
-from ..base.errors import ScheduleError, pick
-from ..base.limits import TooLong, at_most
-from ..schedules.events import Event
+from ..base.errors import pick
+from ..base.guard import in_time
 from ..schedules.reading import read_schedule
-from ..schedules.writing import plot, sentence
+from ..schedules.writing import sentence
 from ..types import Family, find
-from ..types.replica import World
-from ..types.roles import refusal
 from .clocks import stamped, with_clocks, wrong_clock
-from .laws import LAWS, disagree, knowledge
+from .laws import LAWS
 from .network import Network
+from .run import Run
 from .storage import STORAGE_LAWS
-from .world import call_parts, copied, views
+from .world import copied, view_of
+
+LONG = 100  # a run with more events is long: no picture shows it, and to examine each pair of steps would be too slow
 
 
-def blame(error: BaseException, schedule: Sequence[Event], *, replicas: Sequence[str] = ()) -> None:
-    """Attach the schedule that led to `error`, as `error.schedule` and as a note; and its replicas, if known."""
-    vars(error).update(schedule=tuple(schedule), replicas=tuple(replicas))
-    error.add_note(f"The steps that led there: {plot(schedule)}.")
-
-
-def blamed(error: BaseException) -> tuple[Event, ...]:
-    """Return the schedule that led to an error, or () if it was not raised during a run."""
-    return getattr(error, "schedule", ())
-
-
-class Trace:
+class Trace(Run):
     """The run of one version: the state of every replica after 0, 1, … events.
 
     family: a data type, such as "or_set".
@@ -58,6 +47,8 @@ class Trace:
     has the schedule up to that event as `error.schedule`.
     """
 
+    tests_invariant = True
+
     def __init__(
         self,
         family: str | Family,
@@ -68,90 +59,17 @@ class Trace:
         *,
         seconds: float | None = None,
     ):
-        self.family = find(family)
-        self.version = self.family.version(version)
-        self.name = version if isinstance(version, str) else version.__name__
-        self.schedule, self.replicas = read_schedule(schedule, replicas, self.family.events)
-        self.family = with_clocks(self.family, clocks, self.replicas)
-        self.worlds: list[World] = []
-        self.screens: list[dict[str, tuple[list, list]]] = []  # after k events: name -> (shown state, right state)
-        self.violations: list[list[tuple[Any, str]]] = [[]]  # of the invariant, by event k: (element, sentence)
-        self.members = self.replicas  # the names that each replica is told
-        if not self.family.rejoin and not self.family.knows(self.version):
-            # a user's class may have room only for the names that it gets at the start
-            self.members += tuple(self.identities(len(self)))
-        self.seconds = seconds
-        with self.time_limit():
-            self.run_schedule()
-
-    @contextmanager
-    def time_limit(self) -> Iterator[None]:
-        """Raise TimeoutError if a block takes longer than `seconds`."""
-        if self.seconds is None:
-            yield
-            return
-        try:
-            with at_most(self.seconds):
-                yield
-        except TooLong as error:
-            raise TimeoutError(f"step {len(blamed(error))} did not end in {self.seconds} seconds") from error
-
-    def run_schedule(self) -> None:
-        """Run all events, and record the result of each."""
-        reference = self.family.fixed
-        if self.family.purging and any(map(self.family.is_late, self.schedule)):
-            reference = self.family.purging.reference
-        freezer = Freezer()  # one for all copies: it takes time to make
-        network, model_network = (Network(self.family, freezer, self.schedule, self.members) for _ in range(2))
-        try:
-            world = {name: self.version(name, self.members) for name in self.replicas}
-            model = {name: reference(name, self.members) for name in self.replicas}
-            self.record(world, model)
-        except BaseException as error:
-            self.blame(error, ())
-            raise
-        for k, event in enumerate(self.schedule, 1):
-            if reason := refusal(event, model, self.family):
-                raise ScheduleError(f"event {k} ({sentence(event)}): {reason}")
-            model_network.play(model, k, event, self.identities(k))
-            try:
-                called, given, _ = call_parts(event, world, self.family)
-                before, world = world, copied(world, [*called, *given], freezer)  # an event can change nothing else
-                made = stamped(event, self.family)
-                network.play(world, k, made, self.identities(k))
-                self.record(world, model)
-                found = self.family.violations(self.version, *network.as_merge(made, before, world))
-                self.violations.append([(element, str(text)) for element, text in found])  # plain data, for users
-            except BaseException as error:  # also an interrupt: it shows where an endless loop began
-                self.blame(error, self.schedule[:k])
-                raise
-        self.model = model  # the fixed version's replicas at the end: they determine what can happen next
-
-    def blame(self, error: BaseException, schedule: Sequence[Event]) -> None:
-        """Attach to an error the events that led to it, and the replicas of this run."""
-        blame(error, schedule, replicas=self.replicas)
-
-    def record(self, world: World, model: World) -> None:
-        """Store a world, with what each replica shows and should show."""
-        self.worlds.append(world)
-        screens = {name: views(world[name], model[name]) for name in self.replicas}
-        previous = self.screens[-1] if self.screens else {}
-        for name, (seen, right) in previous.items():
-            if screens[name] == (seen, right):  # keep the old strings: a map makes new ones for each view
-                screens[name] = [*seen], [*right]
-        self.screens.append(screens)
-
-    def __len__(self) -> int:
-        return len(self.schedule)
-
-    def identities(self, k: int) -> list[str]:
-        """Return what replicas called themselves after each reset up to event k: the name, with a prime each time."""
-        names: list[str] = [event[1] for event in self.schedule[:k] if event[0] == "reset"]
-        return [name + "\u2032" * names[:number].count(name) for number, name in enumerate(names, 1)]
-
-    def view(self, k: int, name: str) -> list:
-        """Return what `name` shows after k events."""
-        return self.screens[k][name][0]
+        family = find(family)
+        self.name = version if isinstance(version, str) else getattr(version, "__name__", "")
+        version = family.version(version)
+        schedule, replicas = read_schedule(schedule, replicas, family.events)
+        family = with_clocks(family, clocks, replicas)
+        super().__init__(family, version, replicas, schedule, copies=True)
+        self.seconds = inf if seconds is None else seconds
+        self.repairs: dict[int, Network] = {}  # runs with the fixed rule, by the first event that uses it
+        self.clock_runs: dict[tuple, Trace] = {}  # by the clocks that are still wrong
+        self.effort = 0  # how many events were played again, and how many states copied or viewed, to find causes
+        in_time(self.seconds, self.run_schedule)
 
     def drawn(self, k: int, name: str) -> list:
         """Return what `name` shows after k events, plus what a picture adds, such as †lamp for a tombstone."""
@@ -160,15 +78,11 @@ class Trace:
 
     def views(self, k: int) -> list[list]:
         """Return what each replica shows after k events, in the order of `replicas`."""
-        return [seen for seen, _ in self.screens[k].values()]
+        return [self.view(k, name) for name in self.replicas]
 
     def right(self, k: int) -> list[list]:
         """Return what each replica should show after k events, in the order of `replicas`."""
-        return [right for _, right in self.screens[k].values()]
-
-    def wrong(self, k: int) -> list[str]:
-        """Return the replicas that show a wrong state after k events."""
-        return [name for name, (seen, right) in self.screens[k].items() if seen != right]
+        return [list(right) for _, right in self.screens[k].values()]
 
     def fails(self, law: str = "shows") -> bool:
         """Return whether the version ever violates `law`: "shows", "own" or "agrees", as in `hunt`.
@@ -178,54 +92,100 @@ class Trace:
         does repeating the steps from the last add to a final purge.
         """
         if pick(law, [*LAWS, *STORAGE_LAWS], "law") in STORAGE_LAWS:
-            with self.time_limit():
-                return bool(STORAGE_LAWS[law](self))
-        if law == "agrees":
-            return any(map(disagree, self.worlds, self.received))
-        return any(self.violations) if law == "own" else any(self.wrong(k) for k in range(len(self) + 1))
+            return bool(in_time(self.seconds, STORAGE_LAWS[law], self))
+        return any(self.violates(law, k) for k in range(len(self) + 1))
 
-    @cached_property
-    def repaired(self) -> dict[tuple[int, int], dict[str, list]]:
-        """What each replica would show after k events if the fixed rule had applied from event `at` on, by (at, k)."""
-        shown, freezer = {}, Freezer()
-        for at in range(1, len(self) + 1):
-            world = copied(self.worlds[at - 1])
+    def branch(self, k: int, version: type) -> Network:
+        """Return a copy of the replicas after k events, which continues with the rule of a version."""
+        network = Network(self.family, {}, self.schedule[k:], members=self.members)
+        for event, world in zip(self.schedule[:k], self.worlds):
+            network.world = world
+            network.advance(event)
+        network.world = copied(self.worlds[k], freezer=network.freezer)
+        if version is not self.version:
             for name in self.replicas:
-                world[name].__class__ = self.family.fixed  # the same data, another rule
-            network = Network(self.family, freezer, self.schedule)
-            for k in range(at - 1):
-                network.send_planned(self.worlds[k], k)
-            for k in range(at, len(self) + 1):
-                network.play(world, k, stamped(self.schedule[k - 1], self.family), self.identities(k))
-                shown[at, k] = {name: world[name].view() for name in self.replicas}
-        return shown
+                network.world[name].__class__ = version  # the same data, another rule
+        self.effort += len(network.world) + len(network.sent)
+        return network
 
-    def why(self, k: int) -> dict[int, str]:
+    def repaired_view(self, at: int, k: int, name: str) -> list:
+        """Return what `name` would show after k events if the fixed rule had applied from event `at` on."""
+        if at not in self.repairs or len(self.repairs[at].schedule) > k:
+            self.repairs[at] = self.branch(at - 1, self.family.fixed)
+        network = self.repairs[at]
+        events = self.schedule[len(network.schedule) : k]
+        for event in events:
+            network.play(event)
+        self.effort += len(events) + 1
+        return view_of(network.world[name])
+
+    def why(self, k: int, *, replicas: Sequence[str] = (), effort: float = inf) -> dict[int, str]:
         """Return the causes of the mistakes after k events, as {number of the event: sentence}.
 
-        The cause of a wrong element is the latest event at which the fixed rule would still have prevented it. If all
-        would be right with right clocks, it is the latest wrong time. If the fixed version makes the same mistake,
+        A wrong element is due to a wrong clock if correcting that clock makes it right. Otherwise, its cause is the
+        latest event at which the fixed rule would still have prevented it. If the fixed version makes the same mistake,
         it is a state that arrived too late for its rule.
+
+        replicas: whose mistakes to explain; by default, all.
+        effort: no more mistakes are examined once `self.effort` is greater.
         """
-        late = [at for at, event in enumerate(self.schedule[:k], 1) if stamped(event, self.family) != event]
-        if late and not self.punctual.wrong(k):
-            name = self.schedule[late[-1] - 1][1]
-            return {late[-1]: wrong_clock(name, *self.family.clocks[name])}
-        unsafe = {at: text for at, text in self.unsafe.items() if at <= k}
-        if unsafe and self.wrong(k) and self.views(k) == self.twin.views(k):
+        if not self.wrong(k):
+            return {}
+        unsafe = [at for at in self.unsafe if at <= k]
+        if unsafe and self.screens[k] == self.twin.screens[k]:
             twin = self.twin
-            return {at: text for at, text in unsafe.items() if twin.wrong(at) and twin.views(at) != twin.views(at - 1)}
-        if not self.family.knows(self.version):
-            return self.changed_sources(k)
-        causes: dict[int, list[str]] = {}
-        for name in self.wrong(k) if k else []:
+            changing = [at for at in unsafe if twin.views(at) != twin.views(at - 1)]
+            return {at: self.unsafe[at] for at in changing if twin.wrong(at)}
+        causes: dict[int, dict] = {}  # the sentences of each event are keys, so that each occurs once
+        for name in replicas or self.wrong(k):
             shown, right = map(Counter, self.screens[k][name])
             for element in (shown - right) + (right - shown):  # too much, then too little
-                at = self.too_late(k, name, element, right[element])
-                text = self.fault(at, self.family.element(element))
-                if text not in causes.setdefault(at, []):
-                    causes[at].append(text)
+                if self.effort <= effort:
+                    for at, text in self.causes(k, name, element, right[element]):
+                        causes.setdefault(at, {})[text] = None
+        if not causes and not self.family.knows(self.version):
+            return self.changed_sources(k)
         return {at: ", and ".join(causes[at]) for at in sorted(causes)}
+
+    def causes(self, k: int, name: str, item: Any, count: int) -> Iterator[tuple]:
+        """Yield why `name` does not show an item `count` times after k events, as (number of an event, sentence)."""
+        family = self.family
+        element = family.element(item)
+
+        def is_right_with(*wrong_clocks: str) -> bool:
+            return self.with_wrong_clocks(*wrong_clocks).view(k, name).count(item) == count
+
+        if family.clocks and is_right_with():
+            harmless: list[str] = []
+            for clock, at in self.wrong_times(k, name, element).items():
+                if is_right_with(*harmless, clock):
+                    harmless.append(clock)
+                else:
+                    yield at, wrong_clock(clock, *family.clocks[clock])
+        elif family.knows(self.version):
+            if at := self.too_late(k, name, item, count):
+                yield at, self.fault(at, element)
+            elif family.clocks:  # the rule and a clock would each be enough to cause it
+                yield from self.punctual.causes(k, name, item, count)
+
+    def wrong_times(self, k: int, name: str, element: Any) -> dict[str, int]:
+        """Return each replica's last update of an element that has a wrong time, and has reached `name`."""
+        steps = {}
+        for at in self.received_steps(k, name):
+            event = self.schedule[at - 1]
+            updated = self.family.roles(event).get("element", element)
+            if self.family.element(updated) == element and stamped(event, self.family) != event:
+                steps[event[1]] = at
+        return steps
+
+    def with_wrong_clocks(self, *names: str) -> Trace:
+        """Return the same run, in which only some of the clocks are still wrong."""
+        if names not in self.clock_runs:
+            clocks = {name: self.family.clocks[name] for name in names}
+            family = replace(self.family, clocks=clocks)
+            self.clock_runs[names] = Trace(family, self.version, self.schedule, self.replicas)
+            self.effort += 4 * len(self)  # a Trace plays each event twice, and copies
+        return self.clock_runs[names]
 
     @cached_property
     def unsafe(self) -> dict[int, str]:
@@ -235,11 +195,6 @@ class Trace:
             if purging and self.family.is_late(event) and (text := purging.violation(self.schedule[:k])):
                 found[k] = f"{text}, but even the fixed rule is safe only if {purging.assumption}"
         return found
-
-    @cached_property
-    def received(self) -> list[dict[str, frozenset]]:
-        """The updates that each replica made or received after 0, 1, … events (see `knowledge`)."""
-        return knowledge(self.schedule, self.replicas, self.family.events)
 
     @cached_property
     def update_steps(self) -> dict[tuple[str, int], int]:
@@ -255,10 +210,10 @@ class Trace:
         """Return the steps whose updates `name` has after k events, in order."""
         return sorted(self.update_steps[update] for update in self.received[k][name])
 
-    @cached_property
+    @property
     def punctual(self) -> Trace:
         """The same run with right clocks."""
-        return Trace(replace(self.family, clocks={}), self.version, self.schedule, self.replicas)
+        return self.with_wrong_clocks()
 
     @cached_property
     def twin(self) -> Trace:
@@ -274,9 +229,17 @@ class Trace:
         return [*self.family.surprises(made, self.twin.worlds[: k + 1])]
 
     def too_late(self, k: int, name: str, element: Any, count: int) -> int:
-        """Return the last event at which the fixed rule would still have made `element` right after event k, or k."""
-        saved = [at for at in range(1, k + 1) if self.repaired[at, k][name].count(element) == count]
-        return max(saved, default=k)
+        """Return the last event at which the fixed rule would still have made `element` right after event k, or 0.
+
+        A long run is bisected. That finds an event at which the rule would have helped, but not from the next one on.
+        """
+
+        def is_too_late(at: int) -> bool:
+            return at > k or self.repaired_view(at, k, name).count(element) != count
+
+        if len(self) > LONG:
+            return bisect_left(range(1, len(self) + 1), True, key=is_too_late)
+        return next((at for at in range(k, 0, -1) if not is_too_late(at)), 0)
 
     def fault(self, at: int, element: Any) -> str:
         """Return how event `at` violated the invariant for `element` or, if it did not, a description of the event."""
@@ -291,17 +254,3 @@ class Trace:
             if kind == "merge" and parts[0] in self.wrong(at) and parts[0] not in self.wrong(at - 1):
                 causes[at] = f"{parts[1]}'s merge changes {parts[0]}"
         return causes
-
-    # former names
-
-    look = record
-
-    @property
-    def breaches(self) -> list[list[tuple[Any, str]]]:
-        """The former name of `violations`."""
-        return self.violations
-
-    @property
-    def mended(self) -> dict[tuple[int, int], dict[str, list]]:
-        """The former name of `repaired`."""
-        return self.repaired

@@ -3,12 +3,15 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
+from math import inf
 from typing import Any, NamedTuple
 
 from ..base.words import series, shown
 from .clocks import told
-from .trace import Trace
+from .trace import LONG, Trace
+
+EFFORT = 15_000  # for all causes in a long run; see `Trace.effort`
 
 
 class Verdict(NamedTuple):
@@ -23,8 +26,7 @@ def verdict(trace: Trace, k: int, faults: bool = True) -> Verdict:
     """Return the verdict on `trace` after k events. Without `faults`, judge only the screens and blame no step."""
     blamed = [at for at in range(1, k + 1) if trace.violations[at]] if faults else []
     if trace.wrong(k):
-        causes = "; ".join(f"in step {at} {text}" for at, text in trace.why(k).items()) if faults else ""
-        return Verdict("bad", wrong_screens(trace, k), causes)
+        return wrong_verdict(trace, k, faults)
     if k in blamed:
         return Verdict("soon", "The screens are right, but there is a mistake in this step:", violated(trace, k))
     if k in trace.unsafe:
@@ -41,6 +43,20 @@ def verdict(trace: Trace, k: int, faults: bool = True) -> Verdict:
     return Verdict("good", "The screens are right so far." if k < len(trace) else "The screens are right.")
 
 
+def wrong_verdict(trace: Trace, k: int, faults: bool) -> Verdict:
+    """Return the verdict on a step after which a screen is wrong. In a long run, it is only about what has changed."""
+    names, effort = trace.wrong(k), inf
+    if len(trace) > LONG and k:
+        effort = EFFORT
+        before, after = trace.screens[k - 1 : k + 1]
+        names = [name for name in names if after[name] != before[name]]
+    if not names:
+        return Verdict("bad", f"Still wrong: {series(trace.wrong(k))}.")
+    causes = trace.why(k, replicas=names, effort=effort) if faults else {}
+    cause = "; ".join(f"in step {at} {text}" for at, text in causes.items())
+    return Verdict("bad", wrong_screens(trace, k, replicas=names), cause)
+
+
 def violated(trace: Trace, k: int) -> str:
     """Describe how event k violated the invariant."""
     return ", and ".join(dict.fromkeys(text for _, text in trace.violations[k]))
@@ -52,10 +68,10 @@ def expected(seen: list[Any], right: list[Any]) -> str:
     return only + items(right)
 
 
-def wrong_screens(trace: Trace, k: int) -> str:
+def wrong_screens(trace: Trace, k: int, *, replicas: Sequence[str] = ()) -> str:
     """Describe what the wrong screens show after k events, and what they should show. Equal ones share a sentence."""
     alike: dict[str, list[str]] = {}
-    for name in trace.wrong(k):
+    for name in replicas or trace.wrong(k):
         seen, right = trace.screens[k][name]
         alike.setdefault(f"{items(seen)}. Should be: {expected(seen, right)}.", []).append(name)
     return " ".join(f"{series(names)} {'shows' if len(names) == 1 else 'show'} {what}" for what, names in alike.items())

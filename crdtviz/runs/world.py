@@ -1,4 +1,4 @@
-"""Apply one event to a world, which holds all replicas, and ask a replica what it shows."""
+"""A world holds all replicas. Create and copy one, find who takes part in an event, and ask a replica what it shows."""
 
 from __future__ import annotations
 
@@ -7,14 +7,25 @@ from itertools import islice
 from typing import cast
 
 from ..base.copies import Freezer
-from ..base.errors import ScheduleError
 from ..base.words import short
 from ..schedules.events import EVENTS, Event
 from ..types import Family
 from ..types.replica import Replica, World
 from ..types.roles import gone
 
+PRIME = "\u2032"
 NO_RETURN = "Is a `return` missing, or inside a loop that had nothing to do?"
+
+
+def new_world(version: type, replicas: Sequence, members: Sequence = ()) -> World:
+    """Return new replicas of a version. Each is told the names of the `members`, by default those of all replicas."""
+    return {name: version(name, members or replicas) for name in replicas}
+
+
+def identities(schedule: Sequence[Event]) -> list[str]:
+    """Return what replicas call themselves after each reset in a schedule: the name, with one more prime each time."""
+    names = [event[1] for event in schedule if event[0] == "reset"]
+    return [name + PRIME * names[:k].count(name) for k, name in enumerate(names, 1)]
 
 
 def call_parts(event: Event, world: World, family: Family) -> tuple[list, list, list]:
@@ -25,39 +36,6 @@ def call_parts(event: Event, world: World, family: Family) -> tuple[list, list, 
     if len(given) == 2:  # together, they are the key of a delta
         given = [tuple(given)]
     return called, given, list(roles.values())
-
-
-def play(
-    world: World,
-    event: Event,
-    family: Family,
-    identities: Sequence[str] = (),
-    *,
-    members: Sequence[str] = (),
-    in_flight: World | None = None,
-) -> None:
-    """Apply `event` to `world`. For data types with deltas, an add or a remove returns one, which is stored as well.
-
-    identities: what replicas call themselves after a reset, up to this event. Each is new, because others know what the
-        old one did.
-    members, in_flight: for a reset, see `Network`.
-    """
-    if family.is_late(event):
-        raise ScheduleError("a late state needs the steps before it; run the whole schedule with Trace")
-    if event[0] not in family.events:  # a reset, which every data type has
-        before, names = world[event[1]], [part for part in world if isinstance(part, str)]
-        world[event[1]] = type(before)(identities[-1], [*dict.fromkeys([*names, *members, *identities])])
-        if family.rejoin and not isinstance(before, family.base):
-            what = f"{type(before).__name__} cannot be reset in this data type, because its other replicas have to know"
-            raise ScheduleError(f"{what}; let {event[1]} depart instead")
-        if family.rejoin:
-            family.rejoin(world | (in_flight or {}), event[1], before)
-        return
-    called, given, rest = call_parts(event, world, family)
-    for name in called:
-        made = getattr(world[name], event[0])(*(world[part] for part in given), *rest)
-    if "delta" in family.events and not given:
-        world[next_delta(world, name)] = made  # an add or a remove: the loop ran once
 
 
 def next_delta(world: World, name: str) -> tuple[str, int]:

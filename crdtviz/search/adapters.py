@@ -133,7 +133,7 @@ def methods(family: Family, name: str) -> Iterator[str]:
         does = f"self.data.{method}({', '.join(arguments)})".replace("(source)", "(source.data)")
         if method == "view":
             notes, does = [f"Return a list or a set of what this replica shows{example(family)}."], "return self.data"
-        elif "delta" in family.events and family.events[method][0] == "replica":
+        elif family.has_deltas and method in family.updates:
             notes, does, returns = notes + returns, f"return {does}", []
         elif method == next(iter(family.events)):
             notes.append(f"Change self. If the package returns a new object, store it: self.data = {does}")

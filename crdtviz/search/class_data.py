@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator
-from contextlib import suppress
 from inspect import signature
 from types import FunctionType
 from typing import Any
@@ -28,7 +27,8 @@ def containers(version: type) -> Iterator[tuple[str, Any]]:
 def shared_container(version: type, fails: Callable[[], object]) -> str:
     """Name the container whose content makes a test fail, with the remedy; or return "".
 
-    Each one is emptied for one run of the test, and then restored.
+    Each one is emptied for one run of the test, and then restored. An error must count as a failure, because the
+    class may need that content.
     """
     for place, held in [*containers(version)]:
         if not held or not fails():
@@ -36,11 +36,9 @@ def shared_container(version: type, fails: Callable[[], object]) -> str:
         content = held.copy()
         held.clear()
         try:
-            with suppress(Exception):  # the class needs that content
-                if not fails():
-                    return Message(
-                        f"All replicas share {place}: create it in __init__, and store it in self", "shared-data"
-                    )
+            if not fails():
+                remedy = "create it in __init__, and store it in self"
+                return Message(f"All replicas share {place}: {remedy}", "shared-data")
         finally:
             held.clear()
             (held.extend if isinstance(held, list) else held.update)(content)

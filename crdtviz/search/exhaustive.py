@@ -10,14 +10,14 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 
 from ..runs.clocks import stamped
-from ..runs.laws import disagree, knowledge
+from ..runs.laws import Knowledge, disagree
 from ..runs.possible import clock, latest, ticks
-from ..runs.trace import blame
-from ..runs.world import views
+from ..runs.run import blame, users_code
+from ..runs.world import view_of
 from ..schedules.events import Event
 from ..types import Family
 from .stopping import Tally, TooLarge
-from .twins import Twins, astray, key_of
+from .twins import Twins, key_of, shows_wrong_view
 
 MEMORY = 10**9  # a search stops when it stores more than about so many bytes
 SITUATION, OBJECT = 1000, 5  # bytes that it takes to remember a situation, and an object for each of its pickled bytes
@@ -41,15 +41,15 @@ def deepest(
     """
     known = tally or Tally()
 
-    def tell(length: int, at: int, total: int, tried: int) -> None:
-        progress(known.done + 1, at if length > known.done else 0, total, max(tried, known.tried))
+    def report(length: int, at: int, total: int, tried: int) -> None:
+        at = at if length > known.done else 0
+        progress(known.done + 1, at, total, max(tried, known.tried))
 
     while True:
-        limit = known.done + 1
-        path, tried = shortest(family, version, law, replicas, elements, limit, tell, tally=known)
-        if path is not None or tried == known.tried:
+        limit, before = known.done + 1, known.tried
+        path, tried = shortest(family, version, law, replicas, elements, limit, report, tally=known)
+        if path is not None or tried == before:
             return path, tried, limit
-        known.reach(limit, tried)
 
 
 def shortest(
@@ -69,63 +69,79 @@ def shortest(
     Every schedule begins with the events `start`, which do not count towards `max_events`. Each of them must change
     a replica.
 
-    If an exception ends the search, it has the schedule that led to it, and `tally` says how far the search came.
+    `tally` records how far the search has come, also if an exception ends it.
     """
     roles = {role for arguments in family.events.values() for role in arguments}
     # by its own rules, a class may show what the fixed version does not, and the other way round
-    twins, tried = Twins(family, elements, blind=law == "agrees"), 0
+    twins = Twins(family, elements, blind=law == "agrees")
+    tally = tally or Tally()
     path: tuple[Event, ...] = ()
-    try:
-        here = {name: twins.number((version(name, replicas), family.fixed(name, replicas))) for name in replicas}
+    tried = 0
+
+    def received() -> dict:
+        return Knowledge(replicas, family).follow(path)[-1]
+
+    with users_code(path, replicas):
+        here = {}
+        for name in replicas:
+            pair = version(name, replicas), family.fixed(name, replicas)
+            here[name] = twins.number(pair)
         if law == "agrees":
-            wrong = disagree(twins.world(here, 0), knowledge(path, replicas, family.events)[-1])
+            wrong = disagree(twins.world(here, 0), received())
         else:
-            wrong = astray(twins.pairs[number] for number in here.values())
-        if wrong:
-            return (), 0
-        # replicas that start with the same bytes and are never told a name cannot know which one they are
-        nameless = len({*here.values()}) == 1 and roles.isdisjoint({"leaver", "number"})
-        alike = nameless and law == "shows" and not family.clocks
-        # where there are many other arguments to combine, times can be equal, but do not go back
-        steady = {"element", "value", "timestamp"} <= roles and not family.clocks
+            wrong = shows_wrong_view(twins.pairs)
+    if wrong:
+        return (), 0
+    # replicas that start with the same bytes and are never told a name cannot know which one they are
+    nameless = len(twins.pairs) == 1 and roles.isdisjoint({"leaver", "number"})
+    alike = nameless and law == "shows" and not family.clocks
+    # where there are many other arguments to combine, times can be equal, but do not go back
+    steady = {"element", "value", "timestamp"} <= roles and not family.clocks
 
-        def key_of_all(here: dict, path: tuple[Event, ...], known: dict) -> tuple:
-            return key_of(here, alike), *known.values(), latest(path, family) if steady else 0
+    def key_of_all(here: dict, known: dict) -> tuple:
+        now = latest(path, family) if steady else 0
+        return key_of(here, alike), *known.values(), now
 
-        max_events += len(start)
-        seen, layer = {key_of_all(here, path, {})}, [(path, here)]
-        for length in range(1, max_events + 1):
-            nearer, layer = layer, []
-            times = clock(length) if "timestamp" in roles else ()
-            times = times[:1] if family.clocks else times
-            for done, (past, here) in enumerate(nearer):
-                progress(length, done, len(nearer), tried)
-                if steady:
-                    times = ticks(past, family)
-                for event, calls in twins.able(here, times):
+    max_events += len(start)
+    known: dict = {}
+    seen, layer = {key_of_all(here, known)}, [(path, here)]
+    for length in range(1, max_events + 1):
+        shorter, layer = layer, []
+        last = length == max_events and law == "shows"
+        times = clock(length) if family.timed else ()
+        times = times[:1] if family.clocks else times
+        for done, (past, here) in enumerate(shorter):
+            progress(length, done, len(shorter), tried)
+            if steady:
+                times = ticks(past, family)
+            following = twins.able(here, times)
+            try:  # not `users_code`, which would be slow here
+                for event, calls in following:
                     if length <= len(start) and event != start[length - 1]:
                         continue
                     if twins.blind and event[0] == "rem":
-                        if not family.shows(views(*twins.pairs[here[event[1]]])[0], event[2]):
+                        replica, _ = twins.pairs[here[event[1]]]
+                        if not family.shows(view_of(replica), event[2]):
                             continue  # people remove only what they see
                     path, tried = (*past, event), tried + 1
-                    then, wrong = twins.after(here, calls, last=length == max_events and law == "shows")
-                    known = knowledge(path, replicas, family.events)[-1] if law == "agrees" else {}
+                    then, wrong = twins.after(here, calls, last)
                     if law == "own":
                         before, after = twins.world(here, 0), twins.world(then, 0)
                         wrong = bool(family.violations(version, stamped(event, family), before, after))
-                    if law == "agrees":
+                    elif law == "agrees":
+                        known = received()
                         wrong = disagree(twins.world(then, 0), known)
                     if wrong:
                         return path, tried
-                    if length < max_events and (key := key_of_all(then, path, known)) not in seen:
+                    if length < max_events and (key := key_of_all(then, known)) not in seen:
                         seen.add(key)
                         layer.append((path, then))
-                if len(seen) * SITUATION + twins.stored * OBJECT > MEMORY:
-                    raise TooLarge("The search stopped there because it would need too much memory.")
-    except BaseException as error:  # also an interrupt: an endless loop shows where it began
-        blame(error, path)
-        if tally:
-            tally.reach(len(path) - 1, tried)
-        raise
+            except BaseException as error:
+                blame(error, path, replicas=replicas)
+                raise
+            finally:
+                tally.reach(0, tried)
+            if len(seen) * SITUATION + twins.stored * OBJECT > MEMORY:
+                raise TooLarge("The search stopped there because it would need too much memory.")
+        tally.reach(length, tried)
     return None, tried

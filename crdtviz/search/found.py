@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
+from ..base.guard import Case, Outcome
 from ..base.words import amount, printable, series, steps
 from ..runs.clocks import wrong_clock
 from ..runs.storage import STORAGE_LAWS
@@ -11,8 +12,8 @@ from ..runs.trace import Trace
 from ..runs.verdicts import items, shown_steps, wrong_screens
 from ..schedules.events import Event
 from ..schedules.writing import plot, sentence
-from ..types import Family
 from .regression import name_of_type, name_of_version, regression_test
+from .trial import Subject
 
 
 class Found(NamedTuple):
@@ -31,6 +32,8 @@ class Found(NamedTuple):
     family, version, law: what was tested, by name: "or_set", "broken" or "my_set:MySet", "shows".
     steps: what happens in the schedule, a line for each event.
     clocks: which replicas have a wrong clock.
+
+    `outcome` says as a value which kind of result this is, so that a program need not read the sentences.
     """
 
     schedule: tuple[Event, ...] | None
@@ -47,6 +50,22 @@ class Found(NamedTuple):
     law: str = "shows"
     steps: tuple[str, ...] = ()
     clocks: dict[str, tuple[int, int]] | None = None
+
+    @property
+    def outcome(self) -> Outcome:
+        """PASSED or UNFINISHED without a counterexample; VIOLATION, ERROR or ENDLESS_LOOP with one."""
+        if self.schedule is None:
+            return Outcome.UNFINISHED if self.error else Outcome.PASSED
+        return Outcome.ERROR if self.error else Outcome.VIOLATION
+
+    @property
+    def case(self) -> Case:
+        """The schedule with its replicas."""
+        return Case(self.schedule or (), self.replicas)
+
+    def at(self, case: Case) -> Found:
+        """Return this result with the schedule and the replicas of a case."""
+        return self._replace(schedule=tuple(case.schedule), replicas=tuple(case.replicas))
 
     def __str__(self) -> str:
         more = [text for text in (self.result, self.error, self.note) if text]
@@ -82,16 +101,36 @@ class Found(NamedTuple):
             return "".join(f"# {printable(line)}\n" for line in str(self).splitlines())
         happened = self.steps or [f"{k}. {sentence(event)}." for k, event in enumerate(self.schedule, 1)]
         story = [*happened, self.result or self.error]
-        case = self.schedule, self.replicas
         return regression_test(
-            self.family, self.version, self.law, *case, story, self.clocks, note=self.note, limited=bool(self.error)
+            self.family,
+            self.version,
+            self.law,
+            *self.case,
+            story,
+            self.clocks,
+            note=self.note,
+            limited=bool(self.error),
         )
 
 
-def nothing_found(family: Family, version: type, law: str, replicas: tuple[str, ...]) -> Found:
+class EndlessLoop(Found):
+    """A counterexample whose last step does not end. It is a class because programs rely on the fields of a Found."""
+
+    outcome = Outcome.ENDLESS_LOOP
+
+
+def nothing_found(subject: Subject, replicas: tuple[str, ...]) -> Found:
     """Return the result of a search that has not begun."""
-    tested = Found(None, 0, replicas, family=name_of_type(family), version=name_of_version(version, family), law=law)
-    return tested._replace(clocks=dict(family.clocks))
+    family, version, law, _ = subject
+    return Found(
+        None,
+        0,
+        replicas,
+        family=name_of_type(family),
+        version=name_of_version(version, family),
+        law=law,
+        clocks=dict(family.clocks),
+    )
 
 
 def explained(found: Found, trace: Trace) -> Found:
@@ -108,9 +147,6 @@ def mistake(trace: Trace, law: str) -> str:
         return f"{[text for found in trace.violations for _, text in found][-1]}."
     if law == "shows":
         return wrong_screens(trace, last)
-    same: dict[frozenset, list[str]] = {}
-    for name, updates in trace.received[last].items():
-        same.setdefault(updates, []).append(name)
-    names = next(names for names in same.values() if len({str(trace.view(last, name)) for name in names}) > 1)
+    names = trace.diverged(last)
     shows = " and ".join(f"{name} shows {items(trace.view(last, name))}" for name in names)
     return f"{series(names)} received the same updates, but {shows}."

@@ -4,26 +4,27 @@ from __future__ import annotations
 
 from collections.abc import Collection, Mapping, Sequence
 from contextlib import suppress
-from inspect import signature
-from time import monotonic
+from inspect import Parameter, signature
 from typing import Any
 
 from ..base.aliases import formerly
-from ..base.errors import ScheduleError, check_integer, pick
-from ..base.limits import TooLong
-from ..base.words import amount, short
+from ..base.errors import ScheduleError, check_integer, check_seconds, pick
+from ..base.guard import Outcome
+from ..base.words import amount
 from ..runs.clocks import with_clocks
 from ..runs.laws import LAWS
 from ..runs.trace import Trace
 from ..schedules.reading import check_replicas
 from ..types import Family, find
-from .advice import advised, shared_state
+from .advice import shared_state, with_advice
 from .exhaustive import Progress, deepest, shortest
 from .found import Found, explained, nothing_found
-from .shrink import retold
-from .stopping import Tally, watched
+from .replay import confirmed
+from .shrink import with_distinct_values
+from .stopping import Tally, within_limits
 from .swarm import Names
-from .user_classes import check_class, check_repeatable
+from .trial import Subject
+from .user_classes import check_class
 
 SHORTEST = "The shortest counterexample breaks it"  # … after 3 steps:
 
@@ -41,6 +42,7 @@ def hunt(
     clocks: Mapping[str, Any] | None = None,
     *,
     omit_advice: Collection[str] = (),
+    tally: Tally | None = None,
 ) -> Found:
     """Find the shortest schedule on which a version violates a property; by default, shows a wrong state.
 
@@ -60,9 +62,11 @@ def hunt(
         replica shows is right if it would also be so with right clocks.
     omit_advice: kinds of advice to leave out of `note`: "intended" (the class may have other semantics), "other-type"
         (it may fit another data type) and "package" (an adapter may ignore what a package returns).
+    tally: a new Tally, in which the hunt records how far it has come. It can be read after a Ctrl+C.
 
     An exception or an infinite loop in your class counts as a counterexample. Raises ScheduleError for a class that
-    cannot be tested: it lacks a method, fails on the simplest schedule, or is nondeterministic.
+    cannot be tested: it lacks a method, fails on the simplest schedule, is nondeterministic, or loses data when it
+    is copied. An error in `progress` is raised as it is.
     """
     family, replicas, elements = find(family), check_replicas(replicas), check_replicas(elements, "elements")
     if max_events is not None:
@@ -71,48 +75,58 @@ def hunt(
     family = with_clocks(family, clocks, replicas)
     version = family.version(version)
     check_law(family, version, law)
-    nothing, own = nothing_found(family, version, law, replicas), not family.knows(version)
-    arguments = 4 if takes_four(progress) else 3
-    end, tally = monotonic() + seconds, Tally()
-
-    def tell(*now: int) -> None:
-        progress(*now[:arguments])
-        if max_events is None and monotonic() > end:  # in another thread, nothing else ends the search
-            raise TooLong
+    subject = Subject(family, version, law)
+    nothing = nothing_found(subject, replicas)
+    unbounded = max_events is None
+    scope = family, version, law, replicas, elements
+    report = with_four_arguments(progress)
+    tally = tally or Tally()
 
     def search() -> Found:
-        if own:
+        if not family.knows(version):
             check_class(family, version, replicas, elements, law)
         if max_events is None:
-            path, tried, most = deepest(family, version, law, replicas, elements, tell, tally=tally)
+            path, tried, most = deepest(*scope, report, tally=tally)
         else:
             most = max_events
-            path, tried = shortest(family, version, law, replicas, elements, most, tell, tally=tally)
+            path, tried = shortest(*scope, most, report, tally=tally)
         found = nothing._replace(most=most, tried=tried)
         if path is None:
-            note = shared_state(family, version, replicas, elements) if own else ""
-            over = "Longer ones lead to no new state." if max_events is None else ""
-            return found._replace(note=" ".join(filter(None, [over, note])))
-        check_repeatable(family, version, replicas, path, law, elements)
-        schedule = retold(family, version, path, replicas, elements, law)
-        trace = Trace(family, version, schedule, replicas)
-        return explained(found._replace(schedule=schedule, how=SHORTEST), trace)
+            return found._replace(note="Longer ones lead to no new state." if unbounded else "")
+        schedule = with_distinct_values(family, version, path, replicas, elements, law)
+        return found._replace(schedule=schedule, how=SHORTEST)
 
-    if max_events is None:  # `tell` ends this search; only a call that does not return is interrupted, a second later
-        found = watched(family, version, search, nothing, seconds + 1, unbounded=True, tally=tally)
-        tried = f"{amount(found.tried, 'schedule')} with {bounds(family, replicas, elements)} were tried."
-    else:
-        found = watched(family, version, search, nothing, seconds, tally=tally)
-        tried = f"(Tried with {bounds(family, replicas, elements)}, without late states.)"
-    if found.schedule is None and not found.error:
-        return found._replace(note=f"{tried} {found.note}".strip())
-    return advised(found, family, version, Names([replicas], [elements]), seconds, omit_advice)
+    found = within_limits(family, version, search, nothing, seconds, unbounded, tally=tally)
+    if found.schedule is not None:
+        found = confirmed(subject, found, elements, seconds, passed_first=True)
+        return with_advice(found, subject, Names([replicas], [elements]), seconds, omit_advice)
+    if found.outcome is not Outcome.PASSED:
+        return found
+    names = bounds(family, replicas, elements)
+    tried = f"(Tried with {names}, without late states.)"
+    if unbounded:
+        tried = f"{amount(found.tried, 'schedule')} with {names} were tried."
+    notes = tried, found.note, shared_state(family, version, replicas, elements)
+    return found._replace(note=" ".join(filter(None, notes)))
+
+
+def with_four_arguments(progress: Progress) -> Progress:
+    """Return a function of four arguments that calls `progress` with as many as it takes."""
+    if not takes_four(progress):
+        return lambda *numbers: progress(*numbers[:3])
+    fourth = list(signature(progress).parameters.values())[3]
+    if fourth.kind is Parameter.KEYWORD_ONLY:
+        return lambda *numbers: progress(*numbers[:3], **{fourth.name: numbers[3]})
+    return progress
 
 
 def takes_four(progress: Progress) -> bool:
-    """Return whether a function has exactly four arguments."""
-    with suppress(ValueError):  # no signature is known, for example because the function is written in C
-        return len(signature(progress).parameters) == 4
+    """Return whether a function needs a fourth argument, or has exactly four that can be given by position."""
+    with suppress(ValueError):  # it has fewer; or no signature is known, for example because it is written in C
+        _, _, _, fourth, *more = signature(progress).parameters.values()
+        if fourth.default is Parameter.empty:
+            return fourth.kind is not Parameter.VAR_KEYWORD
+        return not more and fourth.kind is not Parameter.KEYWORD_ONLY
     return False
 
 
@@ -122,12 +136,6 @@ def check_law(family: Family, version: type, law: str) -> None:
         raise ScheduleError(f'{version.__name__} has no known invariant; use the law "shows" or "agrees"')
 
 
-def check_seconds(seconds: float) -> None:
-    """Raise ScheduleError unless a value can be a time limit."""
-    if isinstance(seconds, bool) or not isinstance(seconds, (int, float)) or not seconds > 0:
-        raise ScheduleError(f"seconds must be a positive number, not {short(seconds)}")
-
-
 def bounds(family: Family, replicas: Sequence[str], elements: Sequence[str]) -> str:
     """Count the names in a hunt: "2 replicas and 1 element"."""
     if any(role.endswith(("element", "value")) for roles in family.events.values() for role in roles):
@@ -135,24 +143,9 @@ def bounds(family: Family, replicas: Sequence[str], elements: Sequence[str]) -> 
     return amount(len(replicas), "replica")
 
 
-def varied(family: Family, version: type, found: Found, elements: Sequence[str]) -> Found:
+def with_more_values(family: Family, version: type, found: Found, elements: Sequence[str]) -> Found:
     """Return a find in which each write writes another value, if it fails then too."""
     if found.error or not found.schedule:
         return found
-    schedule = retold(family, version, found.schedule, found.replicas, elements, found.law)
+    schedule = with_distinct_values(family, version, found.schedule, found.replicas, elements, found.law)
     return explained(found._replace(schedule=schedule), Trace(family, version, schedule, found.replicas))
-
-
-def go_on(found: Found, family: str, version: str | type, seconds: float, progress: Progress) -> Found:
-    """Try longer and longer schedules after a search that `found` nothing. Return what is known from both."""
-    try:
-        longer = hunt(family, version, found.law, max_events=None, seconds=seconds, progress=progress)
-    except KeyboardInterrupt as error:
-        tally = Tally.of(error)
-        tally.reach(found.most, found.tried)
-        tally.attach(error)
-        raise
-    if longer.schedule is not None:
-        return longer
-    note = "" if longer.error else f"{found.note} Then {longer.note}"
-    return longer._replace(most=max(found.most, longer.most), tried=max(found.tried, longer.tried), note=note)

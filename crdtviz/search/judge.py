@@ -3,22 +3,22 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterator, Sequence
-from contextlib import suppress
-from functools import partial
 from math import inf
 from time import monotonic
 from typing import NamedTuple
 
-from ..base.limits import TooLong, at_most
+from ..base.errors import check_seconds
+from ..base.guard import Case, Outcome, guarded
 from ..base.words import amount, series
 from ..schedules.reading import check_replicas
 from ..types import Family, find
-from .advice import advised, shared_state
+from .advice import shared_state, with_advice
 from .exhaustive import Progress, shortest
 from .found import Found, nothing_found
-from .hunt import bounds, check_law, check_seconds, hunt, takes_four, varied
-from .replay import replayed, simpler_finds, violates
-from .stopping import Tally, TooLarge, watched
+from .hunt import bounds, check_law, hunt, with_four_arguments, with_more_values
+from .replay import confirmed
+from .simplify import simpler_finds, violates
+from .stopping import Tally, TooLarge, within_limits
 from .swarm import (
     BurstRun,
     CountingRun,
@@ -30,7 +30,7 @@ from .swarm import (
     varied_elements,
     varied_replicas,
 )
-from .trial import Case, Subject
+from .trial import Subject
 
 # Up to so many steps, every schedule is tried: with the given names; with two replicas and one element; with three
 # replicas and one element; and after a tombstone was made.
@@ -60,9 +60,11 @@ class Judge:
     """A search in stages. Those with the shortest counterexamples come first.
 
     law, replicas, elements, progress, omit_advice: as in `hunt`.
-    keep_replicas, keep_elements: whether only the given names may be used.
+    keep_names: whether no other replicas or elements may be used, if some are given.
     seconds: the time limit for each stage.
     total: the time limit for all stages together.
+
+    Its `tally` says how far it has come, also after a Ctrl+C: `done` is about the first stage, and `tried` about all.
     """
 
     def __init__(
@@ -70,11 +72,10 @@ class Judge:
         family: str | Family,
         version: str | type,
         law: str = "shows",
-        replicas: Sequence[str] = ("a", "b"),
-        elements: Sequence[str] = ("x", "y"),
+        replicas: Sequence[str] = (),
+        elements: Sequence[str] = (),
         *,
-        keep_replicas: bool = False,
-        keep_elements: bool = False,
+        keep_names: bool = False,
         seconds: float | None = None,
         total: float | None = None,
         progress: Progress = lambda *_: None,
@@ -83,41 +84,41 @@ class Judge:
         self.family = find(family)
         self.version, self.law = self.family.version(version), law
         self.subject = Subject(self.family, self.version, law)
-        self.replicas, self.elements = check_replicas(replicas), check_replicas(elements, "elements")
-        check_law(*self.subject)
+        self.replicas = check_replicas(replicas or ("a", "b"))
+        self.elements = check_replicas(elements or ("x", "y"), "elements")
+        check_law(self.family, self.version, law)
         for limit in (seconds, total):
             if limit is not None:
                 check_seconds(limit)
-        self.three = self.replicas[:3] if keep_replicas else more_replicas(self.replicas, 3)
-        self.names = Names(
-            [self.replicas] if keep_replicas else varied_replicas(self.replicas),
-            [self.elements] if keep_elements else varied_elements(self.elements),
-        )
-        self.seconds, self.end = seconds or total or SECONDS, monotonic() + (total or inf)
-        self.progress, self.omit_advice = progress, omit_advice
-        self.arguments = 4 if takes_four(progress) else 3
-        self.nothing = nothing_found(*self.subject, self.replicas)
-        self.tally = Tally()  # `done` is about the first stage, and `tried` about all
+        self.three = more_replicas(self.replicas, 3)
+        self.names = Names(varied_replicas(self.replicas), varied_elements(self.elements))
+        if keep_names and replicas:
+            self.three = self.replicas[:3]
+            self.names = self.names._replace(replicas=[self.replicas])
+        if keep_names and elements:
+            self.names = self.names._replace(elements=[self.elements])
+        self.seconds = seconds or total or SECONDS
+        self.end = monotonic() + (total or inf)
+        self.progress = with_four_arguments(progress)
+        self.omit_advice = omit_advice
+        self.nothing = nothing_found(self.subject, self.replicas)
+        self.tally = Tally()
 
     def verdict(self) -> Found:
         """Return the first find. Without one, `note` says what was tried, and `error` what could not be finished."""
         finished: list[str] = []
         unfinished: list[str] = []
         reason = ""
-        for number, stage in enumerate(self.stages()):
+        for stage in self.stages():
             if unfinished and monotonic() > self.end:
                 unfinished.append(stage.tries)
                 continue
-            try:
-                found = stage.search()
-            except KeyboardInterrupt as interrupt:
-                if number:
-                    self.tally.attach(interrupt)
-                raise
-            self.tally.reach(0 if number else found.most, self.tally.tried + found.tried)
+            before = self.tally.tried
+            found = stage.search()
+            self.tally.reach(0, before + found.tried)
             if found.schedule is not None:
                 return found._replace(tried=self.tally.tried)
-            if found.error:
+            if found.outcome is Outcome.UNFINISHED:
                 unfinished.append(stage.tries)
                 reason = reason or found.error
             else:
@@ -125,7 +126,7 @@ class Judge:
         notes = [f"Tried: {'; '.join(finished)}."] if finished else []
         if self.family.purging:
             notes.append(f"The search assumes that {self.family.purging.assumption}.")
-        if not unfinished and not self.family.knows(self.version):
+        if not unfinished:
             notes.append(shared_state(self.family, self.version, self.replicas, self.elements))
         error = f"{reason} Not finished: {'; '.join(unfinished)}." if unfinished else ""
         note = " ".join(notes).strip()
@@ -155,29 +156,39 @@ class Judge:
         """Return the seconds for a stage that begins now."""
         return max(min(self.seconds, self.end - monotonic()), 0.001)
 
-    def exhaustive(self, law: str, replicas: Sequence[str], elements: Sequence[str], most: int, how: str = "") -> Stage:
+    def exhaustive(
+        self,
+        law: str,
+        replicas: Sequence,
+        elements: Sequence,
+        most: int,
+        how: str = "",
+    ) -> Stage:
         """Return a stage that is a hunt. All but the first have a `how`, which introduces their find."""
         reached = most
 
         def tries() -> str:
             return f"all schedules of up to {reached} steps with {bounds(self.family, replicas, elements)}"
 
-        def tell(length: int, done: int, total: int, tried: int) -> None:
+        def report(length: int, done: int, total: int, tried: int) -> None:
             nonlocal reached
             if how and total > SITUATIONS:
                 reached = length - 1
-                raise TooLarge  # without a message, so the result has no error
-            self.tell(length, done, total, tried)
+                raise TooLarge
+            self.progress(length, done, total, tried)
 
         def search() -> Found:
-            limits = replicas, elements, most, self.time_limit()
-            found = hunt(self.family, self.version, law, *limits, tell, omit_advice=self.omit_advice)
+            limits = replicas, elements, most, self.time_limit(), report
+            tally = None if how else self.tally
+            found = hunt(self.family, self.version, law, *limits, omit_advice=self.omit_advice, tally=tally)
+            if reached < most:  # that is all this stage has to try
+                return found._replace(error="", note=tries())
             if found.schedule is None:
-                return found._replace(note=tries() if reached < most else "")
+                return found._replace(note="")
             if not how:
                 return found
-            retold = varied(self.family, self.version, found, self.elements)._replace(how=how)
-            return retold if retold.schedule == found.schedule else self.advised(retold)
+            varied = with_more_values(self.family, self.version, found, self.elements)._replace(how=how)
+            return varied if varied.schedule == found.schedule else self.with_advice(varied)
 
         return Stage(tries(), search)
 
@@ -185,39 +196,34 @@ class Judge:
         """Return a stage whose search returns only a schedule, its replicas and the law. The stage explains it."""
 
         def explaining() -> Found:
-            start = self.nothing._replace(replicas=self.three)
-            found = watched(self.family, self.version, search, start, self.time_limit(), copied=False)
-            if found.schedule is None or found.error:
+            found = within_limits(self.family, self.version, search, self.nothing, self.time_limit(), copied=False)
+            if found.schedule is None:
                 return found
-            with suppress(TooLong), at_most(self.time_limit()):  # a long counterexample is better than none
-                for simpler in simpler_finds(self.subject, self.names, found):
-                    found = simpler
-            replay = partial(replayed, self.subject, found, self.elements)
-            found = watched(self.family, self.version, replay, found, self.seconds)
+            finds = [found]
+            if found.outcome is Outcome.VIOLATION:  # at the time limit, a long counterexample is better than none
+                simpler = simpler_finds(self.subject, self.names, found)
+                guarded(finds.extend, simpler, seconds=self.time_limit())
+            found = confirmed(self.subject, finds[-1], self.elements, self.seconds, passed_first=False)
             # a class with semantics of its own would have differed in a short schedule
-            return self.advised(found, omit=["intended"])
+            return self.with_advice(found, "intended")
 
         return Stage(tries, explaining)
 
-    def advised(self, found: Found, omit: Collection[str] = ()) -> Found:
+    def with_advice(self, found: Found, *omit: str) -> Found:
         """Return a find with its note."""
-        return advised(found, self.family, self.version, self.names, self.seconds, [*self.omit_advice, *omit])
+        return with_advice(found, self.subject, self.names, self.seconds, [*self.omit_advice, *omit])
 
     def find(self, case: Case, law: str, how: str) -> Found:
         """Return a failing case as a find that is not explained yet."""
-        return self.nothing._replace(
-            schedule=case.schedule, most=self.tally.done, replicas=case.replicas, law=law, how=how
-        )
-
-    def tell(self, length: int, done: int, total: int, tried: int) -> None:
-        self.progress(*(length, done, total, tried)[: self.arguments])
+        return self.nothing.at(case)._replace(most=self.tally.done, law=law, how=how)
 
     # The searches of the other stages
 
     def after_removal(self) -> Found:
         assert self.family.purging
         start = self.family.purging.opening(self.three, self.elements[0])
-        path, tried = shortest(*self.subject, self.three, self.elements[:1], AFTER_REMOVAL, self.tell, start=start)
+        scope = self.family, self.version, self.law, self.three, self.elements[:1]
+        path, tried = shortest(*scope, AFTER_REMOVAL, self.progress, start=start)
         self.tally.tried += tried
         if path is None:
             return self.nothing
@@ -260,14 +266,14 @@ class Judge:
             features.append("late states")
         if self.names.replicas[1:] or self.names.elements[1:]:
             features.append("similar names")
-        if any("timestamp" in roles for roles in self.family.events.values()):
+        if self.family.timed:
             features.append("large times")
         return f"{len(self.runs())} longer random schedules with {series(features)}"
 
     def random_runs(self) -> Found:
         runs = self.runs()
         for seed, (kind, length) in enumerate(runs):
-            self.tell(length, seed, len(runs), self.tally.tried)
+            self.progress(length, seed, len(runs), self.tally.tried)
             self.tally.tried += 1
             trial = kind(self.subject, self.names, seed).run(length)
             if trial.failed:

@@ -9,6 +9,7 @@ from pathlib import Path
 from typing import Any
 
 from ..base.errors import ScheduleError
+from ..base.guard import guarded, users_call
 from ..base.tracebacks import describe
 from ..base.words import listed, short
 
@@ -16,17 +17,10 @@ from ..base.words import listed, short
 def load(name: str) -> type:
     """Load the class that `package.module:MySet` or `homework.py:MySet` names; raises ScheduleError if that fails."""
     place, _, called = name.rpartition(":")
-    try:
-        if place.endswith(".py"):
-            # it can import its neighbours, as with `python homework.py`
-            sys.path.insert(0, str(Path(place).resolve().parent))
-            spec: Any = spec_from_file_location(f"their {place}", place)  # a name that no other module can have
-            module = sys.modules[spec.name] = module_from_spec(spec)
-            spec.loader.exec_module(module)
-        else:
-            module = import_module(place)
-    except (Exception, SystemExit) as error:
-        raise ScheduleError(f"{short(name)} cannot be loaded: {describe(error)}") from None
+    result = guarded(users_call, import_file if place.endswith(".py") else import_module, place)
+    if result.failed:
+        raise ScheduleError(f"{short(name)} cannot be loaded: {describe(result.error)}")
+    module = result.value
     if not hasattr(module, called):
         classes = [
             key for key, held in vars(module).items() if isinstance(held, type) and held.__module__ == module.__name__
@@ -36,3 +30,12 @@ def load(name: str) -> type:
     if not isinstance(found, type):
         raise ScheduleError(f"{short(name)} is not a class, but {short(found)}")
     return found
+
+
+def import_file(file: str) -> Any:
+    """Import a Python file. It can import its neighbours, as with `python homework.py`."""
+    sys.path.insert(0, str(Path(file).resolve().parent))
+    spec: Any = spec_from_file_location(f"their {file}", file)  # a name that no other module can have
+    module = sys.modules[spec.name] = module_from_spec(spec)
+    spec.loader.exec_module(module)
+    return module

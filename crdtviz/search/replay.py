@@ -1,55 +1,72 @@
-"""Turn a failing run into a counterexample that people can follow, and that a Trace reproduces."""
+"""Confirm a counterexample before it is shown: it fails every time, and not only because the search made copies."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
-from contextlib import suppress
+from collections.abc import Sequence
 from functools import partial
 
-from ..runs.storage import STORAGE_LAWS
-from ..runs.trace import Trace
+from ..base.errors import ScheduleError
+from ..base.guard import Outcome, goes_wrong
+from ..base.messages import Message, combined
+from ..runs.run import users_code
+from ..schedules.events import Event
+from ..schedules.writing import plot
 from .found import Found, explained
-from .simplify import simplifications
-from .swarm import Names
-from .trial import Case, Subject, failure
+from .stopping import within_limits
+from .trial import Subject, Trial, failure
 from .user_classes import check_repeatable
 
-CAUSE = "A longer schedule leads to a wrong screen. The mistake that causes it appears"  # … after 3 steps:
+LIVE = 2  # seconds for a run on live objects; one that takes longer does not refute a counterexample
+LOSSY = (
+    "Let __getstate__ return all that a replica stores, also updates that still wait for earlier ones, "
+    "and let __setstate__ restore it."
+)
 
 
-def violates(subject: Subject, law: str, case: Case) -> bool:
-    """Return whether a case is a counterexample to a law."""
-    if law not in STORAGE_LAWS:
-        return bool(failure(subject._replace(law=law), case))
-    with suppress(Exception):  # an event depends on one that was removed
-        return Trace(subject.family, subject.version, *case).fails(law)
-    return False
+def confirmed(
+    subject: Subject,
+    found: Found,
+    elements: Sequence[str],
+    seconds: float,
+    passed_first: bool,
+) -> Found:
+    """Run a find again as its regression test will, and describe it. Raises ScheduleError if it is not confirmed.
+
+    passed_first: as for `check_repeatable`.
+    """
+    family, version, _, _ = subject
+    schedule, replicas = case = found.case
+
+    def replay() -> Found:
+        law = found.law
+        if law == subject.law and not subject.fails(case) and failure(subject, case):
+            law = "isolated"  # a trial differs from a Trace only in that it makes no copies
+        check_repeatable(
+            family, version, replicas, schedule, law, elements, passed_first=passed_first, error=found.error
+        )
+        check_copies(subject, found)
+        return explained(found._replace(law=law, error="", line=""), subject.trace(case))
+
+    if found.outcome is not Outcome.ENDLESS_LOOP:
+        return within_limits(family, version, replay, found, seconds)
+    check_copies(subject, found)
+    return found
 
 
-def simpler_finds(subject: Subject, names: Names, found: Found) -> Iterator[Found]:
-    """Yield simpler and simpler finds. For a rule, they end where it first violates the invariant."""
-    if found.law == "frees":
-        return  # with fewer confirmations, a careful class would be right to wait
-    case = Case(found.schedule or (), found.replicas)
-    if found.law == "shows" and subject.family.knows(subject.version):
-        cause = failure(subject._replace(law="own"), case)
-        if cause and len(cause.schedule) < len(case.schedule):
-            case, found = cause, found._replace(schedule=cause.schedule, law="own", how=CAUSE)
-            yield found
-    for simpler in simplifications(subject.family, case, names, partial(violates, subject, found.law)):
-        yield found._replace(schedule=simpler.schedule, replicas=simpler.replicas)
+class CopiedTogether(Trial):
+    """A trial that copies all replicas at once before each event. What they share, their copies share as well."""
+
+    def play(self, event: Event) -> None:
+        with users_code(self.schedule, self.replicas):
+            self.network.world = self.network.freezer.copy(self.network.world)
+        super().play(event)
 
 
-def replayed(subject: Subject, found: Found, elements: Sequence[str]) -> Found:
-    """Run a find as its regression test will, and describe it. Raises what the class raises."""
-    family, version, law = subject.family, subject.version, found.law
-    trace = Trace(family, version, found.schedule, found.replicas)
-    if law in STORAGE_LAWS:  # it was found with a Trace
-        return explained(found, trace)
-    if not trace.fails(law):
-        law = "isolated"  # a trial differs from a Trace only in that it makes no copies
-    elif law == "shows" and not trace.wrong(len(trace)):
-        first = next(k for k in range(len(trace)) if trace.wrong(k))
-        trace = Trace(family, version, trace.schedule[:first], trace.replicas)
-    check_repeatable(family, version, trace.replicas, trace.schedule, law, elements, passed_first=False)
-    return explained(found._replace(schedule=tuple(trace.schedule), law=law), trace)
+def check_copies(subject: Subject, found: Found) -> None:
+    """Raise ScheduleError if live objects pass a counterexample because they keep data that a copy loses."""
+    fails = partial(goes_wrong, failure, subject, found.case, False, seconds=LIVE)
+    if found.law == subject.law and not fails(Trial) and fails(CopiedTogether):
+        untested = Message(f"{subject.version.__name__} was not tested:", "untested")
+        steps = plot(found.case.schedule)
+        evidence = f"copying loses data. These steps fail on copies, but not on the objects themselves: {steps}."
+        raise ScheduleError(combined(untested, evidence, found.error, LOSSY, separator=" "))

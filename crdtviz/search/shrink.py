@@ -8,14 +8,14 @@ from typing import Any
 
 from ..base.aliases import formerly
 from ..base.errors import ScheduleError
+from ..base.guard import goes_wrong
 from ..runs.trace import Trace
 from ..schedules.events import Event
 from ..schedules.reading import read_schedule
 from ..types import Family, find
 
 
-@formerly(names="replicas")
-def retold(
+def with_distinct_values(
     family: str | Family,
     version: str | type,
     schedule: Sequence[Event],
@@ -51,14 +51,15 @@ def shrink(
     Large parts are removed first, then smaller ones, until no single event can go or `tries` are used up.
     """
 
+    def violate(events: Sequence[Event]) -> bool:
+        traces = [Trace(family, version, events, replicas) for version in classes]
+        return all(trace.fails(law) for trace in traces) and blind(traces[0]) <= allowed
+
     def still(events: Sequence[Event]) -> bool:
         try:
-            traces = [Trace(family, version, events, replicas) for version in classes]
+            return goes_wrong(violate, events)
         except ScheduleError:  # an event depends on one that was removed
             return False
-        except (Exception, SystemExit):  # an exception is a failure as well
-            return True
-        return all(trace.fails(law) for trace in traces) and blind(traces[0]) <= allowed
 
     family = find(family)
     classes = [family.version(one) for one in ([versions] if isinstance(versions, (str, type)) else versions)]
@@ -94,7 +95,7 @@ def without(schedule: Sequence[Event], out: Collection[int], family: Family) -> 
 
     A delta is removed with its change, or renumbered. A late state still leaves after the same remaining events.
     """
-    makers = [event[1] if family.events[event[0]][0] == "replica" else None for event in schedule]
+    makers = [family.is_update(event) and event[1] for event in schedule]
     left: dict[int, Event] = {}
     for place, event in enumerate(schedule):
         if "number" in family.events[event[0]]:

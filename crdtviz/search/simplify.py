@@ -3,19 +3,45 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
+from functools import partial
 from itertools import count, islice, product
 from typing import Any
 
+from ..base.guard import Case, guarded, users_call
 from ..base.words import listed, series
 from ..runs.possible import COLOURS
+from ..runs.storage import STORAGE_LAWS
 from ..schedules.events import REPLICA_ROLES, keyed
 from ..types import Family
+from .found import Found
 from .shrink import endless, reductions, without
 from .swarm import Names
-from .trial import Case
+from .trial import Subject, failure
 
 EVENTS = 100_000  # about so many are played in one round of shrinking
+CAUSE = "A longer schedule leads to a wrong screen. The mistake that causes it appears"  # … after 3 steps:
 Fails = Callable[[Case], object]
+
+
+def violates(subject: Subject, law: str, case: Case) -> object:
+    """Return whether a case is a counterexample to a law. It is none if it has an event that cannot happen."""
+    if law in STORAGE_LAWS:
+        return guarded(users_call, lambda: subject.trace(case).fails(law)).value
+    return failure(subject._replace(law=law), case)
+
+
+def simpler_finds(subject: Subject, names: Names, found: Found) -> Iterator[Found]:
+    """Yield simpler and simpler finds. For a rule, they end where it first violates the invariant."""
+    if found.law == "frees":
+        return  # with fewer confirmations, a careful class would be right to wait
+    if found.law == "shows" and subject.family.knows(subject.version):
+        cause = failure(subject._replace(law="own"), found.case)
+        if cause and len(cause.schedule) < len(found.case.schedule):
+            found = found.at(cause)._replace(law="own", how=CAUSE)
+            yield found
+    fails = partial(violates, subject, found.law)
+    for simpler in simplifications(subject.family, found.case, names, fails):
+        yield found.at(simpler)
 
 
 def simplifications(family: Family, case: Case, names: Names, fails: Fails) -> Iterator[Case]:

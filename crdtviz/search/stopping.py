@@ -3,18 +3,16 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
-from contextlib import suppress
 from dataclasses import dataclass
 from time import monotonic
 
-from ..base.errors import ScheduleError
-from ..base.limits import TooLong, at_most
+from ..base.guard import guarded
 from ..base.tracebacks import describe, users_line
 from ..base.words import amount
-from ..runs.trace import Trace, blamed
+from ..runs.run import Run
 from ..schedules.events import Event
 from ..types import Family
-from .found import Found
+from .found import EndlessLoop, Found
 
 LOOP = "If it always stops there, look for an infinite loop."
 SLOW = "The search reached its time limit because it was slow: give it more seconds."
@@ -35,16 +33,8 @@ class Tally:
 
     def reach(self, done: int, tried: int) -> None:
         """Record progress. A search that starts again does not lower what is known."""
-        self.done, self.tried = max(self.done, done), max(self.tried, tried)
-
-    def attach(self, interrupt: KeyboardInterrupt) -> None:
-        """Store this tally on a Ctrl+C. Raising a subclass instead would change the exit status of scripts."""
-        vars(interrupt).update(done=self.done, tried=self.tried)
-
-    @classmethod
-    def of(cls, interrupt: KeyboardInterrupt) -> Tally:
-        """Return how far a search had come at a Ctrl+C."""
-        return cls(getattr(interrupt, "done", 0), getattr(interrupt, "tried", 0))
+        self.done = max(self.done, done)
+        self.tried = max(self.tried, tried)
 
     def __str__(self) -> str:
         known = []
@@ -55,7 +45,7 @@ class Tally:
         return "; ".join(known)
 
 
-def watched(
+def within_limits(
     family: Family,
     version: type,
     search: Callable[[], Found],
@@ -75,43 +65,41 @@ def watched(
     """
     tally = tally or Tally(nothing.most, nothing.tried)
     try:
-        with at_most(seconds):
-            return search()
+        result = guarded(search, seconds=seconds)
     except TooLarge as error:
         known = nothing._replace(most=tally.done, tried=tally.tried)
         return known._replace(note=str(error)) if unbounded else known._replace(error=str(error))
-    except TooLong as error:
-        known = nothing._replace(most=tally.done, tried=tally.tried)
-        schedule, replicas = blamed(error), getattr(error, "replicas", ()) or nothing.replicas
-        if not ends(family, version, schedule, replicas):
-            return known._replace(schedule=schedule, replicas=replicas, error=STUCK)
-        if not copied and not ends(family, version, schedule, replicas, law="isolated"):
+    if not result.failed:
+        return result.value
+    if not result.timed_out:
+        stopped = nothing.at(result.origin)
+        return stopped._replace(error=f"It stopped: {describe(result.error)}", line=users_line(result.error))
+    known = nothing._replace(most=tally.done, tried=tally.tried)
+    stuck = EndlessLoop(*known).at(result.origin)._replace(error=STUCK)
+    if result.origin.replicas:  # otherwise, the time was up in our own code
+        if not ends(family, version, *result.origin):
+            return stuck
+        if not copied and not ends(family, version, *result.origin, copies=False):
             note = "It does end if the replicas are copied between steps: the objects share data."
-            return known._replace(schedule=schedule, replicas=replicas, error=STUCK, law="isolated", note=note)
-        return known if unbounded else known._replace(error=SLOW)
-    except KeyboardInterrupt as error:
-        tally.attach(error)
-        raise
-    except ScheduleError:
-        raise
-    except (Exception, SystemExit) as error:  # users' code can raise anything
-        return nothing._replace(schedule=blamed(error), error=f"It stopped: {describe(error)}", line=users_line(error))
+            return stuck._replace(law="isolated", note=note)
+    return known if unbounded else known._replace(error=SLOW)
 
 
 def ends(
-    family: Family, version: type, schedule: Sequence[Event], replicas: Sequence[str], *, law: str = "shows"
+    family: Family,
+    version: type,
+    schedule: Sequence[Event],
+    replicas: Sequence[str],
+    *,
+    copies: bool = True,
 ) -> bool:
     """Return False if the last event of a schedule takes longer than ALONE seconds, and those before it do not."""
 
-    def within(seconds: float, events: Sequence[Event]) -> bool:
-        try:
-            with at_most(seconds), suppress(Exception, SystemExit):
-                Trace(family, version, events, replicas).fails(law)
-        except TooLong:
-            return False
-        return True
+    def times_out(events: Sequence[Event], seconds: float) -> bool:
+        run = Run(family, version, replicas, events, copies)
+        return guarded(run.run_schedule, seconds=seconds).timed_out
 
     began = monotonic()
-    if schedule and not within(ALONE, schedule[:-1]):
+    if schedule and times_out(schedule[:-1], ALONE):
         return True  # the class is slow
-    return within(2 * (monotonic() - began) + ALONE, schedule)
+    return not times_out(schedule, 2 * (monotonic() - began) + ALONE)

@@ -92,12 +92,8 @@ class RandomRun:
 
     def run(self, length: int) -> Trial:
         """Play about `length` events, until the first failure."""
-        for event in () if self.trial.failed else self.events(length):
-            if event[0] in self.kinds and self.trial.allows(event):
-                self.trial.play(event)
-            if self.trial.failed:
-                break
-        return self.trial
+        known = (event for event in self.events(length) if event[0] in self.kinds)
+        return self.trial.run(filter(self.trial.allows, known))
 
     def events(self, length: int) -> Iterator[Event]:
         """Yield the events to try: often some that all receive, then one to three phases, each with its own mix."""
@@ -123,14 +119,14 @@ class RandomRun:
 
     def phase(self, length: int) -> Iterator[Event]:
         """Yield events until the run is longer by `length`."""
-        chance, trial, end = self.chance, self.trial, len(self.trial.schedule) + length
+        chance, trial, end = self.chance, self.trial, len(self.trial) + length
         frequency = {kind: self.frequency(kind) for kind in self.kinds}
         busy = [name for name in self.replicas for _ in range(chance.choice((1, 1, 6)))]
         weights = [*accumulate(frequency.values())]
         for _ in range(ATTEMPTS * length):
             if frequency.get("deliver") and chance.random() < 0.15:
                 trial.send(chance.choice(busy))
-            if trial.failed or len(trial.schedule) >= end:
+            if len(trial) >= end:
                 return
             (kind,) = chance.choices(self.kinds, cum_weights=weights)
             yield from self.draw(kind, busy)
@@ -140,7 +136,7 @@ class RandomRun:
         drawn = self.chance.choice(FREQUENCIES)
         if {"leaver", "outsider"} & {*self.family.events[kind]}:
             return drawn / 10  # once is enough
-        if kind in (self.kinds[0], "delta" if "delta" in self.kinds else "merge"):
+        if kind in (self.kinds[0], "delta" if self.family.has_deltas else "merge"):
             return drawn + 0.5  # without these, nothing happens
         return drawn
 
@@ -165,12 +161,12 @@ class RandomRun:
         if role in REPLICA_ROLES:
             return [name for name in busy if name != chosen.get("source")]
         if role == "timestamp":  # it mostly goes forward, but also stands still and goes back
-            (start, step), k = self.clock, len(trial.schedule)
+            (start, step), k = self.clock, len(trial)
             return [start + step * ticks for ticks in (k, k, k // 4, k // 4, self.chance.randint(0, k))]
         if role == "new element":
             return [*islice(self.new_elements, 1)]
         if role == "seen element":
-            return trial.right[chosen["replica"]]
+            return trial.expected[chosen["replica"]]
         if role == "value" and keyed(self.family.events[kind]):
             return self.values
         if role in ("element", "value"):
@@ -210,7 +206,7 @@ class BurstRun(RandomRun):
         self.elements = usual
         for name in self.replicas:
             yield from self.draw(self.kinds[0], [name])
-        for _ in range(12 if "delta" in self.kinds else 0):  # far out of order, before a merge fills the gaps
+        for _ in range(12 if self.family.has_deltas else 0):  # far out of order, before a merge fills the gaps
             yield from self.draw("delta", self.replicas[:2])
         yield from self.phases(18)
 

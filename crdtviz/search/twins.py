@@ -68,7 +68,7 @@ class Twins:
             # merges first: it is easier to follow two replicas that share an element than two that add it by chance
             for event in sorted(every, key=lambda event: self.family.parties(event)[0] is None):
                 called, given, rest = call_parts(event, here, self.family)
-                made = [next_delta(here, called[0])] if "delta" in self.family.events and not given else []
+                made = [next_delta(here, called[0])] if self.family.has_deltas and not given else []
                 call = self.calls.setdefault((event[0], *rest), (event[0], *rest))
                 plan.append((event, [(call, [name, *given, *made]) for name in called]))
         return self.plans[alike]
@@ -98,7 +98,7 @@ class Twins:
         made = self.run((kind, *rest), ours)
         right = made if ours == fixed and (kind, *rest) == call else self.run(call, fixed)  # equal bytes behave alike
         pairs = dict(zip(parts, zip(made, right)))  # a result that is no delta has no key
-        wrong = astray(pair for part, pair in pairs.items() if isinstance(part, str))
+        wrong = shows_wrong_view(pair for part, pair in pairs.items() if isinstance(part, str))
         return Step(() if last else tuple(map(self.number, pairs.values())), wrong)
 
     def run(self, call: tuple, frozen: Iterable[bytes]) -> list:
@@ -107,7 +107,7 @@ class Twins:
         return [me, *given, getattr(me, call[0])(*given, *call[1:])]
 
 
-def astray(pairs: Iterable[tuple]) -> bool:
+def shows_wrong_view(pairs: Iterable[tuple]) -> bool:
     """Return whether a replica shows another state than its fixed twin."""
     return any(shows != right for shows, right in (views(*pair) for pair in pairs))
 

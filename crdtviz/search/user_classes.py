@@ -8,17 +8,19 @@ from functools import partial
 
 from ..base.copies import Freezer
 from ..base.errors import ScheduleError
+from ..base.guard import Case, guarded
 from ..base.messages import Message, combined
 from ..base.tracebacks import describe
 from ..base.words import short
 from ..runs.possible import first_schedule
+from ..runs.run import Run
 from ..runs.trace import Trace
-from ..runs.world import play, views
 from ..schedules.events import Event
 from ..schedules.writing import plot, sentence
 from ..types import Family
 from .advice import IGNORED, RANDOM, SHARED, clock_use
 from .class_data import shared_container
+from .trial import Subject
 
 IMPLICIT = "replica", "destination", "number"  # roles that are not arguments of the method
 
@@ -72,16 +74,16 @@ def check_class(
 
 def first_problem(family: Family, version: type, replicas: Sequence[str], elements: Sequence[str], law: str) -> str:
     """Return what goes wrong on the simplest schedule, or ""."""
-    try:
-        trace = Trace(family, version, first_schedule(family, replicas, elements), replicas)
-        together = {name: version(name, replicas) for name in replicas}  # in one memory, as in their own tests
-        before = {name: views(one, one)[0] for name, one in together.items()}
-        play(together, trace.schedule[0], family)
-        also = [name for name in replicas[1:] if views(together[name], together[name])[0] != before[name]]
-    except Exception as error:
-        return describe(error) + remark_on(error, family, version)
-    if also:
-        return combined(f"when {sentence(trace.schedule[0])}, {also[0]} changes as well. ", SHARED)
+    schedule = first_schedule(family, replicas, elements)
+    live = Run(family, version, replicas, schedule[:1])  # in one memory, as in their own tests
+    traced = guarded(Trace, family, version, schedule, replicas)
+    result = traced if traced.failed else guarded(live.run_schedule)
+    if result.failed:
+        return describe(result.error) + remark_on(result.error, family, version)
+    trace = traced.value
+    for name in replicas[1:]:
+        if live.view(0, name) != live.view(1, name):
+            return combined(f"when {sentence(schedule[0])}, {name} changes as well. ", SHARED)
     if law != "agrees":
         return first_wrong_view(trace)
     if not any(any(trace.views(k)) for k in range(len(trace) + 1)):
@@ -89,12 +91,12 @@ def first_problem(family: Family, version: type, replicas: Sequence[str], elemen
     return ""
 
 
-def remark_on(error: Exception, family: Family, version: type) -> str:
+def remark_on(error: BaseException, family: Family, version: type) -> str:
     """Return the likely cause of an error on the simplest schedule, in brackets, or ""."""
     restores = getattr(version, "__getstate__", None) is object.__getstate__ or hasattr(version, "__setstate__")
     if isinstance(error, AttributeError) and not restores:
         return " (if __getstate__ leaves it out, define __setstate__ to restore it)"
-    if "__init__()" in str(error):
+    if not takes(version, "__init__", ["me", "members"]):
         return " (its arguments are the name of the replica, and a list of all names)"
     if methods := lacking(version, family):
         return f" (this data type calls {', '.join(methods)})"
@@ -103,12 +105,13 @@ def remark_on(error: Exception, family: Family, version: type) -> str:
 
 def first_wrong_view(trace: Trace) -> str:
     """Describe the first wrong view in a run of the simplest schedule, with its likely cause; or return ""."""
+    fails = partial(Subject(trace.family, trace.version, "shows").fails, trace.case)
     for k in range(len(trace) + 1):
         for name in trace.wrong(k):
             seen, right = map(short, trace.screens[k][name])
             when = f"after {plot(trace.schedule[:k])}" if k else "before the first event"
             why = ""
-            if shared := shared_container(trace.version, partial(run_fails, trace, "shows")):
+            if shared := shared_container(trace.version, fails):
                 why = shared
             elif k and name != trace.family.parties(trace.schedule[k - 1])[1]:
                 why = SHARED
@@ -127,11 +130,6 @@ def stores_element(trace: Trace, k: int, name: str) -> bool:
     return any(element in freezer.places for element in trace.schedule[0][2:3])
 
 
-def run_fails(trace: Trace, law: str) -> bool:
-    """Run a trace again, and return whether it violates a law."""
-    return Trace(trace.family, trace.version, trace.schedule, trace.replicas).fails(law)
-
-
 def check_repeatable(
     family: Family,
     version: type,
@@ -141,20 +139,24 @@ def check_repeatable(
     elements: Sequence[str] = ("x",),
     *,
     passed_first: bool = True,
+    error: str = "",
 ) -> None:
     """Raise ScheduleError unless a class always gives the same results, on the simplest schedule and on `path`.
 
     passed_first: whether `check_class` has accepted the class with these names.
+    error: what stopped the class on `path`, if anything did.
     """
-    first = first_schedule(family, replicas, elements)
+    fails = Subject(family, version, law).fails
+    simplest = Case(first_schedule(family, replicas, elements), replicas)
+    case = Case(path, replicas)
     what = f"{version.__name__} does not give the same result every time."
-    for schedule in (first, path):
-        if shared := shared_container(version, partial(run_fails, Trace(family, version, schedule, replicas), law)):
-            raise ScheduleError(combined(f"{what} ", shared, f". This failed once: {plot(path)}"))
-    odd = not passed_first or law != "shows" or family.knows(version)
-    expected = [odd and Trace(family, version, first, replicas).fails(law), True]
-    if not all(
-        [Trace(family, version, one, replicas).fails(law) for one in (first, path)] == expected for _ in range(5)
-    ):
-        why = clock_use(family, version, path, replicas) or RANDOM
-        raise ScheduleError(combined(what, why, f"This failed once: {plot(path)}", separator=" "))
+    once = f"This failed once: {plot(path)}. {error}".strip()
+    for tested in (simplest, case):
+        if shared := shared_container(version, partial(fails, tested)):
+            raise ScheduleError(combined(f"{what} ", shared, f". {once}"))
+    has_passed = passed_first and law == "shows" and not family.knows(version)
+    failed_first = not has_passed and fails(simplest)
+    for _ in range(5):
+        if fails(simplest) != failed_first or not fails(case):
+            why = clock_use(family, version, path, replicas) or RANDOM
+            raise ScheduleError(combined(what, why, once, separator=" "))

@@ -33,18 +33,18 @@ def seek(
     Without a find, `note` says what was tried, and `error` which stages reached a limit. Besides `law`, a find can be
     about an invariant or about how data is stored; its own `law` says which (see `Trace.fails`).
     """
-    return Judge(
+    judge = Judge(
         family,
         version,
         law,
-        replicas or ("a", "b"),
-        elements or ("x", "y"),
-        keep_replicas=bool(replicas),
-        keep_elements=bool(elements),
+        replicas,
+        elements,
+        keep_names=True,
         seconds=seconds,
         progress=progress,
         omit_advice=omit_advice,
-    ).verdict()
+    )
+    return judge.verdict()
 
 
 def verify(
@@ -65,16 +65,7 @@ def verify(
     and for a class that cannot be tested. Raises ScheduleError for invalid arguments.
     """
     __tracebackhide__ = True  # pytest then shows the user's line
-    judge = Judge(
-        family,
-        cls,
-        law,
-        replicas or ("a", "b"),
-        elements or ("x", "y"),
-        keep_replicas=bool(replicas),
-        keep_elements=bool(elements),
-        total=seconds,
-    )
+    judge = Judge(family, cls, law, replicas, elements, keep_names=True, total=seconds)
     try:
         found = judge.verdict()
     except ScheduleError as error:

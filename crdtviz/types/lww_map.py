@@ -116,13 +116,17 @@ def overruled(schedule, worlds):
 
 def replaced(element, entry, worlds):
     """Yield what a write replaced where it was made, then what that had replaced, and so on."""
-    while entry != NOTHING:
-        has = (
-            (k, name) for k, world in enumerate(worlds) for name in world if world[name].entries.get(element) == entry
-        )
-        k, name = next(has)  # the first one who has it is its writer
-        entry = worlds[k - 1][name].entries.get(element, NOTHING)
-        yield entry
+    for k in reversed(range(1, len(worlds))):
+        if entry == NOTHING:
+            return
+        writer = entry[1]
+        name = writer if writer in worlds[k] else writer.rstrip("\u2032")  # after a reset, it has a new identity
+        before, after = worlds[k - 1][name], worlds[k][name]
+        if after is not before and after.me == writer:
+            old = before.entries.get(element, NOTHING)
+            if old != entry == after.entries.get(element):
+                entry = old
+                yield entry
 
 
 def tie(element, won, lost, replica):

@@ -3,6 +3,9 @@
 Here is only what each rule means. It is written as a program that remembers every step, which a solution must not do.
 """
 
+import json
+from collections import Counter
+from functools import lru_cache
 from typing import Any
 
 from ..schedules.events import grammar
@@ -13,6 +16,7 @@ class Playlist:
     """What a list should show, found from all that ever reached this phone.
 
     A step is (guest, number, kind, song, seen): `seen` says how many steps of each guest had reached the phone before.
+    It is stored as JSON, because copies of a replica share strings, and a long run would otherwise fill the memory.
     """
 
     needed = 1  # how many guests have to want a song
@@ -28,7 +32,7 @@ class Playlist:
 
     def note(self, kind, song):
         seen = {guest: number for guest, number, *_ in self.steps}  # sorted, so the last number stays
-        self.merged([(self.me, seen.get(self.me, 0) + 1, kind, song, tuple(seen.items()))])
+        self.merged([(self.me, seen.get(self.me, 0) + 1, kind, song, json.dumps(seen))])
 
     def merge(self, source):
         self.merged(source.steps)
@@ -37,18 +41,23 @@ class Playlist:
         self.steps = tuple(sorted({*self.steps, *steps}))
 
     def view(self):
-        removals = [step for step in self.steps if step[2] == "rem"]
-        wishes = {
-            (song, guest)
-            for guest, number, kind, song, seen in self.steps
-            if kind == "add"
-            and not any(
-                song == other and self.cancels((by, at, dict(knew)), (guest, number, dict(seen)))
-                for by, at, _, other, knew in removals
-            )
-        }
-        songs = [song for song, _ in wishes]
-        return sorted({song for song in songs if songs.count(song) >= self.needed})
+        # Of a guest's steps for a song, a later wish outlasts an earlier one, and a later removal cancels no less.
+        latest = {(step[0], step[2], step[3]): step for step in self.steps}
+        wishes, removals = [], {}
+        for guest, number, kind, song, seen in latest.values():
+            step = guest, number, counts(seen)
+            if kind == "add":
+                wishes.append((song, step))
+            else:
+                removals.setdefault(song, []).append(step)
+        wanted = Counter()
+        for song, wish in wishes:
+            if not any(self.cancels(removal, wish) for removal in removals.get(song, ())):
+                wanted[song] += 1
+        return sorted(song for song in wanted if wanted[song] >= self.needed)
+
+
+counts = lru_cache(maxsize=2000)(json.loads)  # every view reads them again
 
 
 class OwnWish(Playlist):

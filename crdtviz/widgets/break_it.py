@@ -2,29 +2,56 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
+from functools import partial
+from math import inf
 from typing import Any
 
 import ipywidgets as w
 from markupsafe import Markup
 
 from ..base.errors import ScheduleError
-from ..base.limits import TooLong, at_most, captured
+from ..base.guard import Outcome, Result, guarded
 from ..base.tracebacks import describe
 from ..base.words import capitalized, series, steps
 from ..pictures.player import Player
 from ..pictures.player.pages import SCOPE
 from ..pictures.timeline import check_picture
 from ..runs.possible import following
-from ..runs.trace import Trace, blamed
+from ..runs.trace import Trace
 from ..schedules.events import Event
 from ..schedules.reading import check_replicas
+from ..schedules.writing import plot
 from ..search.hunt import hunt
 from ..search.user_classes import check_class
-from ..types import find
+from ..types import Family, find
 from .panel import AGAIN, Panel, paragraphs
 from .phones import Phones
 from .solved import solved
+
+SECONDS = 10  # for what a user's own class does after one tap
+
+
+def run_versions(action: Callable[[], Any], versions: Sequence[str | type]) -> tuple[Result, str]:
+    """Call a function that runs some versions. Return its result and, if a user's own class fails, the problem."""
+    names = [version.__name__ for version in versions if isinstance(version, type)]
+    result = guarded(action, seconds=SECONDS if names else inf, quiet=True)
+    if not result.failed:
+        return result, ""
+    if not names:
+        raise result.error
+    step = len(result.origin.schedule)
+    how = "did not finish" if result.timed_out else f"stopped with {describe(result.error)}"
+    return result, f"In step {step}, {series(names)} {how}"
+
+
+def check_own_class(family: Family, version: type, *arguments: Any) -> None:
+    """Raise ScheduleError if `check_class` rejects a class, or if the class does not end on the simplest schedule."""
+    result, problem = run_versions(partial(check_class, family, version, *arguments), [version])
+    if result.failed:
+        raise ScheduleError(
+            f"{problem}: look for an infinite loop. The steps: {plot(result.origin.schedule) or 'none'}."
+        )
 
 
 def play(
@@ -34,16 +61,12 @@ def play(
 
     If it raises an exception or exceeds the time limit, the player shows the fixed version instead.
     """
-    try:
-        with captured(), at_most(10):
-            return Player(family, schedule, replicas, versions, end=True, **more), ""
-    except ScheduleError:
-        raise
-    except (Exception, SystemExit, TooLong) as error:  # users' classes can raise anything
-        how = "did not finish" if isinstance(error, TooLong) else f"stopped with {describe(error)}"
-        where = f"In step {len(blamed(error))}"
-        names = [version.__name__ for version in versions if isinstance(version, type)]
-        return Player(family, schedule, replicas, ["fixed"], end=True, **more), f"{where}, {series(names)} {how}"
+
+    def player(shown: Sequence[str | type]) -> Player:
+        return Player(family, schedule, replicas, shown, end=True, **more)
+
+    result, problem = run_versions(partial(player, versions), versions)
+    return player(["fixed"]) if problem else result.value, problem
 
 
 class BreakIt(Panel):
@@ -73,8 +96,7 @@ class BreakIt(Panel):
         self.case, self.elements, self.law = (family, version, replicas), elements, law
         data_type, made = find(family), find(family).version(version)
         if not data_type.knows(made):
-            with captured(), at_most(10):
-                check_class(data_type, made, replicas, elements, law)
+            check_own_class(data_type, made, replicas, elements, law)
         self.converge = made is data_type.fixed
         self.exercise = "converge" if self.converge else "game"
         self.past: list[Event] = []
@@ -159,9 +181,13 @@ class BreakIt(Panel):
         """Return whether fewer steps would do, as far as a short search can tell."""
         (family, version, replicas), deep = self.case, min(len(self.past) - 1, 5)
         try:
-            found = hunt(family, version, self.law, replicas, self.elements, deep, seconds=10)
+            found = guarded(hunt, family, version, self.law, replicas, self.elements, deep, SECONDS, quiet=True).value
         except ScheduleError as error:  # a user's own class that gives another result each time
             return str(error)
         if found.schedule:
             return f"It can be done in {len(found.schedule)}."
-        return "It cannot be done in fewer." if found.most == len(self.past) - 1 and not found.error else ""
+        return (
+            "It cannot be done in fewer."
+            if found.most == len(self.past) - 1 and found.outcome is Outcome.PASSED
+            else ""
+        )

@@ -7,7 +7,7 @@ from copy import deepcopy
 from typing import Any, NamedTuple
 
 from ..base.errors import pick
-from ..base.limits import TooLong, at_most, captured
+from ..base.guard import guarded, users_call
 from ..base.tracebacks import describe
 from ..base.words import short
 from .panel import paragraphs
@@ -41,6 +41,7 @@ EXERCISES = {
 ONE_BY_ONE = "Compare the numbers of one name at a time."
 START = "Change the numbers, and run the cell again."
 ABSENT = "A name can be missing in either dictionary. `a.get(name, 0)` and `b.get(name, 0)` return 0 then."
+ERROR_HINTS = {KeyError: ABSENT, TypeError: ONE_BY_ONE}
 NUMBERS = 'Write a dictionary with a number for each name: `{"mia": 0, "noah": 0}`.'
 
 
@@ -73,19 +74,15 @@ class Exercise:
         if not callable(answer):
             return [f"✗ Pass the function itself, as in Exercise({name!r}, {name})."]
         call = f"✗ {name}({', '.join(map(str, check.given))})"
-        try:
-            with captured() as printed, at_most(seconds):
-                got = answer(*deepcopy(check.given))
-        except TooLong:
+        result = guarded(users_call, answer, *deepcopy(check.given), seconds=seconds, quiet=True)
+        if result.timed_out:
             return [f"{call} did not end. Is there a loop that runs forever?"]
-        except KeyError as error:
-            return [f"{call} stopped: {describe(error)}", ABSENT]
-        except TypeError as error:
-            return [f"{call} stopped: {describe(error)}", ONE_BY_ONE]
-        except Exception as error:
-            return [f"{call} stopped: {describe(error)}"]
+        if result.failed:
+            advice = [text for kind, text in ERROR_HINTS.items() if isinstance(result.error, kind)]
+            return [f"{call} stopped: {describe(result.error)}", *advice]
+        got = result.value
         if got is None:
-            also = f" (It printed {short(printed.getvalue().strip())}.)" if printed.getvalue() else ""
+            also = f" (It printed {short(result.printed.strip())}.)" if result.printed else ""
             return [f"{call} returned nothing.{also}", "Is there a return for this case?"]
         hint = check.hint if isinstance(got, bool) else "Return True or False, without quotes."
         return [] if got == check.right else [f"{call} returned {short(got)}, not {check.right}.", hint]

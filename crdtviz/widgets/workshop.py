@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Iterator, Sequence
-from contextlib import contextmanager, suppress
+from contextlib import contextmanager
 from inspect import signature
 from time import monotonic
 from typing import Any, Literal
@@ -13,24 +13,24 @@ import ipywidgets as w
 from markupsafe import Markup
 
 from ..base.errors import ScheduleError
-from ..base.limits import TooLong, at_most, captured
+from ..base.guard import Outcome, guarded, origin_of, users_call
 from ..base.messages import combined
-from ..base.tracebacks import YOURS
+from ..base.tracebacks import YOURS, describe
 from ..base.words import printed, short
 from ..pictures.player import Player
 from ..pictures.timeline import STEPS
-from ..records.cases import LATE, answers
+from ..records.cases import run_cases
 from ..runs.possible import latest
 from ..runs.storage import STORAGE_LAWS
-from ..runs.trace import Trace, blamed
+from ..runs.trace import Trace
 from ..runs.world import NO_RETURN
 from ..schedules.events import Event
 from ..schedules.writing import plot
 from ..search.exhaustive import Progress
 from ..search.found import Found
 from ..search.judge import Judge
-from ..search.random_runs import stories
-from ..search.stopping import LOOP, STUCK, Tally
+from ..search.random_runs import random_schedules
+from ..search.stopping import LOOP, Tally
 from ..search.swarm import more_replicas
 from ..types import Family, find
 from .hints import folded, hints
@@ -73,8 +73,8 @@ def returned(family: Family, rule: Callable, *, base: type | None = None) -> lis
         return answers[-1]
 
     version, replicas = type("yours", (base or family.base,), {family.rule: kept}), ("a", "b")
-    with suppress(Exception, SystemExit, TooLong), captured(), at_most(1):
-        Trace(family, version, next(stories(family, replicas, ("x", "y"))), replicas)
+    schedule = next(random_schedules(family, replicas, ("x", "y")))
+    guarded(Trace, family, version, schedule, replicas, seconds=1, quiet=True)
     return answers
 
 
@@ -101,11 +101,15 @@ def misfit(family: Family, rule: Callable) -> str:
 
 def faults(family: Family, version: type, schedule: Sequence[Event], replicas: Sequence[str]) -> str:
     """Return the violations in a run, as one Message with their kinds, or "" if the version cannot run the schedule."""
-    with suppress(Exception, SystemExit, TooLong), captured(), at_most(1):
+
+    def violations() -> str:
         trace = Trace(family, version, schedule, replicas)
-        steps = zip(trace.schedule, trace.worlds, trace.worlds[1:])
-        return combined(*(text for step in steps for _, text in family.violations(version, *step)), separator="; ")
-    return ""
+        texts = []
+        for step in zip(trace.schedule, trace.worlds, trace.worlds[1:]):
+            texts += [text for _, text in family.violations(version, *step)]
+        return combined(*texts, separator="; ")
+
+    return guarded(users_call, violations, seconds=1, quiet=True).value or ""
 
 
 def unusual(family: Family, found: Found, replicas: Sequence[str]) -> str:
@@ -165,22 +169,29 @@ class Workshop:
         if not callable(rule):
             self.said.append(f"Pass the function itself, as in Workshop({family!r}, {find(family).rule}).")
             return
-        try:
-            with captured() as output:
-                if said := "" if isinstance(rule, type) else misfit(find(family), rule):
-                    self.said.append(said)
-                else:
-                    self.judge(self.version(rule), replicas or ("a", "b"), elements, seconds)
-        except KeyboardInterrupt as error:
-            busy = plot(blamed(error))
-            why = f"The search was interrupted, so nothing else is known. It was trying: {busy}."
-            self.said.append(str(Found(None, Tally.of(error).done, (), f"{why} {LOOP}")))
-        except ScheduleError as error:
-            self.said.append(str(error))
-        if output.getvalue().strip():
-            self.said.append(printed(output.getvalue()))
+        self.tally = Tally()  # how far the search has come
+        result = guarded(self.test, rule, replicas or ("a", "b"), elements, seconds, quiet=True)
+        if result.failed:  # in the player, after the search
+            self.said.append(f"It stopped: {describe(result.error)}")
+        if result.printed.strip():
+            self.said.append(printed(result.printed))
         if elsewhere(rule):
             self.said.append(f"(This cell does not define `{rule.__name__}`: the one from another cell was tested.)")
+
+    def test(self, rule: Callable, replicas: Sequence[str], elements: Sequence[str], seconds: float) -> None:
+        """Judge a rule. Report it if it cannot be tested, or if the user interrupts the search."""
+        try:
+            if said := "" if isinstance(rule, type) else misfit(find(self.family), rule):
+                self.said.append(said)
+            else:
+                self.judge(self.version(rule), replicas, elements, seconds)
+        except KeyboardInterrupt as interrupt:
+            why = "The search was interrupted, so nothing else is known."
+            if origin := origin_of(interrupt):
+                why += f" It was trying: {plot(origin.schedule)}. {LOOP}"
+            self.said.append(str(Found(None, self.tally.done, (), why)))
+        except ScheduleError as error:
+            self.said.append(str(error))
 
     @property
     def name(self) -> str:
@@ -199,33 +210,26 @@ class Workshop:
 
     def judge(self, version: type, replicas: Sequence[str], elements: Sequence[str], seconds: float) -> None:
         """Report how many cases pass, then the result of the search, with a player of the counterexample."""
-        with meanwhile(self.said, "Running the tests …"), captured():  # the search reports what a rule prints
-            cases = answers(self.family, version) if isinstance(self.family, str) else []
-        failing = [case["check"] for case in cases if not case["passed"]]
+        with meanwhile(self.said, "Running the tests …"):
+            cases = self.run_tests(version)
+        failing = [case.case for case, result in cases if result.failed or result.value != case.expected]
         if cases:
             self.said.append(f"{len(cases) - len(failing)} of {len(cases)} tests pass.")
-        if any(case["actual"] == LATE for case in cases):
+        if any(result.timed_out for _, result in cases):
             seconds = min(seconds, 3)  # it does not end there either
         with meanwhile(self.said, "Now searching for a counterexample …") as progress:
-            found = Judge(
-                self.family,
-                version,
-                "shows",
-                replicas,
-                elements,
-                seconds=seconds,
-                progress=progress,
-                omit_advice=["intended"],
-            ).verdict()
-        stopped = found.error and found.schedule is not None and found.error != STUCK
-        if stopped and not found.line:  # our code failed, because of what the rule returned
+            options: dict[str, Any] = {"seconds": seconds, "progress": progress, "omit_advice": ["intended"]}
+            judge = Judge(self.family, version, "shows", replicas, elements, **options)
+            self.tally = judge.tally
+            found = judge.verdict()
+        if found.outcome is Outcome.ERROR and not found.line:  # our code failed, because of what the rule returned
             because = [f", after your function returned {short(one)}" for one in self.answered if one is not None]
             found = found._replace(error="".join([found.error, *because]))
-        if found.schedule and not found.error and cases and not failing:
+        if found.schedule and found.outcome is Outcome.VIOLATION and cases and not failing:
             self.said[-1] += " But tests do not try everything."
         self.said += found.summary()
         family = find(self.family)
-        self.solved = found.schedule is None and not found.error and not failing
+        self.solved = found.outcome is Outcome.PASSED and not failing
         self.mark = solved("rule" if family.knows(version) else self.name, now=self.solved)
         if found.schedule is not None and family.knows(version):
             self.hints = self.hints_for(version, found, elements, needs=unusual(family, found, replicas))
@@ -251,14 +255,22 @@ class Workshop:
         if any(family.roles(event).get("timestamp") == 0 for event in found.schedule):
             self.said.append("(A phone whose clock was never set says time 0.)")
 
+    def run_tests(self, version: type) -> list:
+        """Return the published cases with their results. What a rule prints is left out: the search reports that."""
+        if not isinstance(self.family, str):
+            return []
+        return guarded(run_cases, self.family, version, quiet=True).value
+
     def hints_for(self, version: type, found: Found, elements: Sequence[str], *, needs: str = "") -> list[str]:
         """Return the hints that fit the counterexample for a rule. `needs` is as in hints.toml."""
         family = find(self.family)
-        long = next(stories(family, found.replicas, elements))
+        long = next(random_schedules(family, found.replicas, elements))
         wrong = found.error or faults(family, version, found.schedule or (), found.replicas)
-        values = ""
-        with suppress(Exception):  # a class may lack the rule, or return what cannot be printed
-            values = repr(returned(family, getattr(version, family.rule), base=version))
+
+        def returned_values() -> str:
+            return repr(returned(family, getattr(version, family.rule), base=version))
+
+        values = guarded(users_call, returned_values).value or ""  # a class may lack the rule, or a value its `repr`
         return hints(
             self.name, wrong, lambda: faults(family, version, long, found.replicas), returned=values, needs=needs
         )

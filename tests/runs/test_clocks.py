@@ -207,7 +207,7 @@ def test_a_replica_that_was_reset_stays_a_member():
         Trace("tombstone_gc", "fixed", "add a x\nrem a x\nreset a\nadd a x", ["a", "b"])
 
 
-def test_a_clock_is_blamed_only_for_what_happened_before():
+def test_a_clock_is_blamed_only_for_the_step_that_causes_the_mistake():
     schedule = f"{NOTE}\nset phone title a 30"
     trace = Trace("lww_map", "fixed", schedule, NAMES, {"phone": -15})
-    assert [*trace.why(4)] == [3] and [*trace.why(5)] == [5]
+    assert [*trace.why(4)] == [3] and [*trace.why(5)] == [3], "the time of the title does no harm"

@@ -242,7 +242,7 @@ def test_what_no_law_explains_is_blamed_on_its_event():
         assert trace.why(2) == {2: cause}
 
 
-def test_what_was_wrong_from_the_start_is_blamed_on_the_last_event():
+def test_what_was_wrong_from_the_start_is_blamed_on_no_event():
     class Haunted(LWW.base):
         merge = LWW.fixed.merge
 
@@ -250,7 +250,7 @@ def test_what_was_wrong_from_the_start_is_blamed_on_the_last_event():
             self.adds, self.removes = {"ghost": 1}, {}
 
     trace = Trace(LWW, Haunted, "add a x 1\nadd a y 2", ["a"])
-    assert [trace.why(k) for k in range(3)] == [{}, {1: "a adds x at time\xa01"}, {2: "a adds y at time\xa02"}]
+    assert trace.wrong(2) and [trace.why(k) for k in range(3)] == [{}, {}, {}]
 
 
 def test_of_somebody_elses_class_only_merges_that_change_their_source_are_named():

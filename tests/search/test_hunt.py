@@ -639,12 +639,12 @@ def test_a_hunt_stops_before_the_memory_is_full(limit_memory):
     assert says(hunt("or_set", "fixed").error, "memory")
 
 
-def test_a_hunt_with_a_greatest_length_runs_to_its_end_in_another_thread():
+def test_a_hunt_with_a_greatest_length_keeps_its_time_limit_in_another_thread():
     with ThreadPoolExecutor(1) as pool:
-        limited = pool.submit(hunt, "or_set", "fixed", max_events=2, seconds=1e-9).result(timeout=60)
-        endless = pool.submit(hunt, "or_set", "broken", max_events=None, seconds=1e-9).result(timeout=60)
-    assert (limited.most, limited.error) == (2, "") and "no new state" not in limited.note
-    assert (endless.schedule, endless.most) == (None, 0)
+        finished = pool.submit(hunt, "or_set", "fixed", max_events=2).result(timeout=60)
+        stopped = pool.submit(hunt, "or_set", "fixed", max_events=20, seconds=0.2).result(timeout=60)
+    assert (finished.most, finished.error) == (2, "") and "no new state" not in finished.note
+    assert stopped.schedule is None and says(stopped.error, "time limit")
 
 
 def test_a_hunt_without_a_greatest_length_may_take_longer_than_a_second():

@@ -11,6 +11,7 @@ from hypothesis import strategies as st
 from hypothesis.stateful import RuleBasedStateMachine, initialize, rule, run_state_machine_as_test
 
 from crdtviz import ScheduleError, hunt, verify
+from crdtviz.base.guard import guarded
 from crdtviz.runs import following
 from crdtviz.search.judge import Judge
 from crdtviz.search.swarm import CLOCKS
@@ -42,7 +43,8 @@ def stateful(family: str, version: type) -> None:
     class Machine(RuleBasedStateMachine):
         @initialize(**{name: st.sampled_from(values) for name, values in choices.items()})
         def start(self, replicas, elements, clock):
-            self.trial, self.elements, self.clock = Trial(judge.subject, replicas), elements, clock
+            self.trial = Trial(judge.subject, replicas).run([])
+            self.elements, self.clock = elements, clock
 
         @rule(data=st.data())
         def send(self, data):
@@ -61,7 +63,8 @@ def stateful(family: str, version: type) -> None:
     def rule_for(kind: str) -> Callable:
         def happen(self, data):
             if events := [*filter(self.trial.allows, self.candidates(kind, data))]:
-                self.trial.play(data.draw(st.sampled_from(events)))
+                result = guarded(self.trial.play, data.draw(st.sampled_from(events)))
+                self.trial.failed = result.failed or self.trial.violates("shows", -1)
             if self.trial.failed:
                 failures.append(self.trial.case)
                 raise AssertionError

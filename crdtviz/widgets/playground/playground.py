@@ -14,7 +14,7 @@ from markupsafe import Markup
 
 from ...base.aliases import formerly
 from ...base.errors import ScheduleError, check_name
-from ...base.limits import captured
+from ...base.guard import Outcome, guarded
 from ...base.words import isolate, steps
 from ...pictures.player import Player
 from ...pictures.player.pages import SCOPE
@@ -27,10 +27,10 @@ from ...schedules.writing import quoted, show_event, show_schedule
 from ...search.found import Found
 from ...search.hunt import hunt
 from ...search.shrink import endless, shrink
-from ...search.user_classes import check_class
 from ...types import FAMILIES, Family, find
 from ...types.roles import gone
-from ..break_it import play
+from .. import break_it
+from ..break_it import check_own_class, play, run_versions
 from ..panel import Panel, close, paragraphs
 from ..phones import Phones
 from .edits import CHANGES, as_json, misread, read, rename, shifted, tidied, translate
@@ -89,8 +89,7 @@ class Playground(Panel):
             if schedule and not data_type and len(schedule.split()) == 1:  # no schedule has only one word
                 data_type, schedule = schedule, ""
             data_type = data_type or data_type_of(family)
-            with captured():
-                check_class(find(data_type), family, replicas)
+            check_own_class(find(data_type), family, replicas)
         asked = getattr(family, "__name__", family), schedule, *replicas, data_type
         families = {data_type: find(data_type)} if data_type else {**FAMILIES, family: find(family)}  # type: ignore
         fit = {"max_width": "calc(100% - 4px)"}  # for narrow pages
@@ -218,9 +217,11 @@ class Playground(Panel):
     def search(self) -> Found:
         """Search for the shortest counterexample."""
         version, replicas = self.versions[0], self.people()[:2]
-        with captured():
-            elements = things(find(self.kind.value))[:3]
-            return hunt(self.kind.value, version, replicas=replicas, elements=elements, seconds=20)
+        elements = things(find(self.kind.value))[:3]
+        search = partial(
+            hunt, self.kind.value, version, replicas=replicas, elements=elements, seconds=2 * break_it.SECONDS
+        )
+        return guarded(search, quiet=True).value
 
     def example(self) -> str:
         """Write the shortest counterexample, and return a remark; if there is none, return a sentence that says so."""
@@ -229,12 +230,14 @@ class Playground(Panel):
         self.examples.add(self.story.value)
         if found.schedule:
             return found.note
-        return str(found) if found.error else f"✓ {found}"
+        return f"✓ {found}" if found.outcome is Outcome.PASSED else str(found)
 
     def other(self) -> str:
         """Say whether another schedule breaks the user's class, besides the one that they built."""
         found = self.search()
-        return f"✗ This breaks it: {found}" if found.schedule else f"✓ {found}"
+        if found.schedule:
+            return f"✗ This breaks it: {found}"
+        return f"✓ {found}" if found.outcome is Outcome.PASSED else str(found)
 
     def retype(self) -> str | None:
         """Translate the schedule to the chosen data type, or replace an example by one for that data type."""
@@ -313,12 +316,17 @@ class Playground(Panel):
     def shrink(self) -> str:
         """Remove the events that are not needed for the same versions to go wrong."""
         family, (schedule, replicas) = self.kind.value, self.told()
-        player, trouble = play(family, schedule, replicas, self.versions)
+        result, trouble = run_versions(partial(Player, family, schedule, replicas, self.versions), self.versions)
+        if result.timed_out:  # each shorter schedule could take as long
+            return f"✗ {trouble}."
         for law in ("shows", "own"):
-            if wrong := self.versions[:1] if trouble else [one.version for one in player.traces if one.fails(law)]:
-                short = shrink(family, wrong, schedule, replicas, law)
-                self.tell(short)
-                return f"{steps(schedule)} before, {len(short)} now."
+            wrong = self.versions[:1] if trouble else [one.version for one in result.value.traces if one.fails(law)]
+            if wrong:
+                shrunk, trouble = run_versions(partial(shrink, family, wrong, schedule, replicas, law), self.versions)
+                if trouble:
+                    return f"✗ A shorter schedule was tried. {trouble}."
+                self.tell(shrunk.value)
+                return f"{steps(schedule)} before, {len(shrunk.value)} now."
         return "There is nothing to shrink."
 
     def rewrite(self) -> None:

@@ -1,0 +1,122 @@
+"""The one way to run code that users wrote: with a time limit, with its output captured, and with a value as result.
+
+An error counts as the user's only if it passed through their code: `users_call` and `attribute` record that. Errors of
+this package and of callbacks are raised as usual, and so is a Ctrl+C.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from contextlib import nullcontext
+from enum import Enum
+from io import StringIO
+from math import inf
+from typing import Any, Generic, NamedTuple, TypeVar
+
+from .limits import TooLong, at_most, captured
+
+Value = TypeVar("Value")
+
+
+class Outcome(Enum):
+    """How a call or a search ended. Only a search can find a violation or an endless loop."""
+
+    PASSED = "passed"
+    VIOLATION = "violation"  # of the property that was tested
+    ERROR = "error"  # in the user's code
+    ENDLESS_LOOP = "endless loop"
+    UNFINISHED = "unfinished"  # a limit on time or memory was reached
+
+
+class Case(NamedTuple):
+    """A schedule and its replicas. As the origin of an error, it ends with the event that raised it."""
+
+    schedule: Sequence[tuple] = ()
+    replicas: Sequence[str] = ()
+
+
+class Result(NamedTuple, Generic[Value]):
+    """The result of `guarded`: what the call returned or, if it has `failed`, the error and its origin."""
+
+    outcome: Outcome
+    value: Value  # None if the call has failed
+    error: Any = None
+    origin: Case = Case()
+    printed: str = ""
+
+    @property
+    def failed(self) -> bool:
+        """Whether the call ended with an error or at its time limit."""
+        return self.outcome is not Outcome.PASSED
+
+    @property
+    def timed_out(self) -> bool:
+        """Whether the call reached its time limit."""
+        return self.outcome is Outcome.UNFINISHED
+
+
+def guarded(
+    action: Callable[..., Value],
+    *arguments: Any,
+    seconds: float = inf,
+    quiet: bool = False,
+) -> Result[Value]:
+    """Call a function that runs a user's code, and return how that ended.
+
+    quiet: whether to capture what is printed, and to refuse `input`.
+    """
+    own_limit: type[TooLong] = TooLong
+    if seconds < inf:  # a class of its own tells this limit from those of enclosing calls
+        own_limit = type("TooLong", (TooLong,), {})
+    with captured() if quiet else nullcontext(StringIO()) as output:
+        try:
+            with at_most(seconds, error=own_limit):
+                value = action(*arguments)
+            return Result(Outcome.PASSED, value, printed=output.getvalue())
+        except BaseException as error:  # native libraries raise more than Exception, and `exit` does too
+            origin = origin_of(error)
+            if seconds < inf and isinstance(error, own_limit):
+                outcome = Outcome.UNFINISHED
+            elif origin and not isinstance(error, KeyboardInterrupt):
+                outcome = Outcome.ERROR
+            else:
+                raise
+            nothing: Any = None
+            return Result(outcome, nothing, error, origin or Case(), output.getvalue())
+
+
+def goes_wrong(test: Callable[..., object], *arguments: Any, seconds: float = inf) -> bool:
+    """Return whether a test finds a mistake. An error in the user's code counts as one, and so does a time-out."""
+    result = guarded(test, *arguments, seconds=seconds)
+    return result.failed or bool(result.value)
+
+
+def in_time(seconds: float, action: Callable[..., Value], *arguments: Any) -> Value:
+    """Return the value of a call. Raises TimeoutError after `seconds`, and passes on the errors of the user's code."""
+    result = guarded(action, *arguments, seconds=seconds)
+    if result.timed_out:
+        step = len(result.origin.schedule)
+        raise TimeoutError(f"step {step} did not end in {seconds} seconds") from result.error
+    if result.failed:
+        raise result.error
+    return result.value
+
+
+def users_call(function: Callable, *arguments: Any) -> Any:
+    """Call a function of which every error counts as the user's, as in `guarded(users_call, rule, 1, 2)`."""
+    try:
+        return function(*arguments)
+    except BaseException as error:
+        if not origin_of(error):
+            attribute(error)
+        raise
+
+
+def attribute(error: BaseException, schedule: Sequence = (), replicas: Sequence[str] = ()) -> None:
+    """Record that an error was raised in a user's code, and where."""
+    vars(error)["_origin"] = Case(tuple(schedule), tuple(replicas))
+
+
+def origin_of(error: BaseException) -> Case | None:
+    """Return where a user's code raised an error or was interrupted; None if it was not their code."""
+    return vars(error).get("_origin")

@@ -1,0 +1,166 @@
+"""Run a version next to the fixed one, event by event, and test each step. A Trace is such a run, and so is a Trial."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
+from dataclasses import replace
+from functools import partial
+from typing import Any, Self
+
+from ..base.errors import ScheduleError
+from ..base.guard import Case, attribute
+from ..schedules.events import Event
+from ..schedules.writing import plot, sentence
+from ..types import Family
+from ..types.replica import World
+from ..types.roles import gone, refusal
+from .laws import Knowledge, diverged
+from .network import Network
+from .world import identities, new_world, view_of
+
+
+def blame(error: BaseException, schedule: Sequence, *, replicas: Sequence = ()) -> None:
+    """Record that a class raised an error in the last event of a schedule. Users get it as `error.schedule`."""
+    attribute(error, schedule, replicas)
+    vars(error).update(schedule=tuple(schedule), replicas=replicas)
+    error.add_note(f"The steps that led there: {plot(schedule)}.")
+
+
+@contextmanager
+def users_code(schedule: Sequence[Event], replicas: Sequence[str]) -> Iterator[None]:
+    """Blame the errors of a block on the class that runs in it. An interrupt is included: it shows where a loop began.
+
+    schedule: the events so far, which the block may extend.
+    """
+    try:
+        yield
+    except BaseException as error:
+        blame(error, schedule, replicas=replicas)
+        raise
+
+
+class Run:
+    """The replicas of a version and of the fixed version, its `model`, with what they showed after 0, 1, … events.
+
+    planned, copies: as for a Network. Without copies, all `worlds` are the same live objects.
+    """
+
+    tests_invariant = False  # that needs copies
+
+    def __init__(
+        self,
+        family: Family,
+        version: type,
+        replicas: Sequence[str],
+        planned: Sequence[Event] = (),
+        copies: bool = False,
+    ) -> None:
+        self.family = family
+        self.version = version
+        self.replicas = tuple(replicas)
+        self.planned = planned
+        self.members = self.replicas  # the names that each replica is told
+        if not family.rejoin and not family.knows(version):
+            # a user's class may have room only for the names that it gets at the start
+            self.members += tuple(identities(planned))
+        elif family.rejoin and not issubclass(version, family.base) and identities(planned):
+            what = f"{version.__name__} cannot be reset in this data type, because its other replicas have to know"
+            raise ScheduleError(f"{what}; let the replica depart instead")
+        self.network = Network(family, {}, planned, copies, self.members)
+        self.schedule = self.network.schedule
+        reference = family.fixed
+        if family.purging and any(map(family.is_late, planned)):
+            reference = family.purging.reference
+        self.model = new_world(reference, self.replicas, self.members)
+        right_clocks = replace(family, clocks={}) if family.clocks else family
+        self.model_network = Network(right_clocks, self.model, planned, members=self.members)
+        self.knowledge = Knowledge(self.replicas, family)
+        self.seen: dict[str, list] = {}  # what each replica shows now
+        self.expected: dict[str, list] = {}
+        self.worlds: list[World] = []
+        self.screens: list[dict[str, tuple[list, list]]] = []  # after k events: name -> (shown state, right state)
+        self.wrong_screens: list[list[str]] = []
+        self.violations: list[list[tuple[Any, str]]] = [[]]  # of the invariant, by event k: (element, sentence)
+
+    def __len__(self) -> int:
+        return len(self.schedule)
+
+    @property
+    def case(self) -> Case:
+        """The events so far, with the replicas."""
+        return Case(tuple(self.schedule), self.replicas)
+
+    def start(self) -> None:
+        """Create the replicas of the version."""
+        with users_code(self.schedule, self.replicas):
+            self.network.world = new_world(self.version, self.replicas, self.members)
+        self.record(self.network.world, self.model)
+
+    def play(self, event: Event) -> None:
+        """Apply the next event, and record the result."""
+        before = self.network.world
+        parts = self.model_network.play(event)
+        with users_code(self.schedule, self.replicas):
+            self.network.play(event)
+        self.record(self.network.world, self.model, changed=parts)
+        if self.tests_invariant:
+            with users_code(self.schedule, self.replicas):
+                found = self.family.violations(self.version, *self.network.last_step(before))
+            self.violations.append([(element, str(text)) for element, text in found])  # plain data, for users
+
+    def run_schedule(self) -> Self:
+        """Start, and play all planned events. Raises ScheduleError for one that cannot happen."""
+        self.start()
+        for k, event in enumerate(self.planned, 1):
+            if reason := refusal(event, self.model, self.family):
+                raise ScheduleError(f"event {k} ({sentence(event)}): {reason}")
+            self.play(event)
+        return self
+
+    def record(self, world: World, model: World, *, changed: Sequence = ()) -> None:
+        """Store a world, with what each replica shows and should show. If known, `changed` has who took part."""
+        names = [name for name in self.replicas if name in changed or not changed]
+        for name in names:
+            self.expected[name] = model[name].view()
+        if not self.network.copies or self.version not in self.family.versions.values():
+            names = list(self.replicas)  # they may share data
+        screens, wrong = {}, []
+        with users_code(self.schedule, self.replicas):
+            for name in names:
+                view = view_of(world[name])
+                if view != self.seen.get(name):  # to keep the old list saves much memory in a long run
+                    self.seen[name] = view
+            for name, seen in self.seen.items():
+                screens[name] = seen, seen
+                if seen != self.expected[name] and not gone(model[name]):
+                    screens[name] = seen, self.expected[name]
+                    wrong.append(name)
+        self.worlds.append(world)
+        self.screens.append(screens)
+        self.wrong_screens.append(wrong)
+
+    @property
+    def received(self) -> list[dict[str, frozenset]]:
+        """The updates that each replica made or received after 0, 1, … events, as (origin, number)."""
+        return self.knowledge.follow(self.schedule)
+
+    def view(self, k: int, name: str) -> list:
+        """Return what `name` shows after k events."""
+        return list(self.screens[k][name][0])
+
+    def wrong(self, k: int) -> list[str]:
+        """Return the replicas that show a wrong state after k events."""
+        return list(self.wrong_screens[k])
+
+    def diverged(self, k: int) -> list[str]:
+        """Return replicas that have received the same updates after k events, but show different states."""
+        return diverged(partial(self.view, k), self.received[k])
+
+    def violates(self, law: str, k: int) -> bool:
+        """Return whether one of the LAWS is violated after k events."""
+        if law == "own":
+            return bool(self.violations[k])
+        if law == "agrees":
+            return bool(self.diverged(k))
+        return bool(self.wrong_screens[k])
