@@ -15,7 +15,9 @@ from typing import NamedTuple
 
 from .events import COUNT_ROLES, REPLICA_ROLES, keyed
 from .tokens import Token, joined
+from .writing import LINKS as LINKS
 from .writing import SAYS
+from .writing import WHOSE as WHOSE
 
 VERBS = {
     "SEND": "send push upload",
@@ -33,10 +35,8 @@ SYNONYMS = {
 }
 IRREGULAR = {"sent": "send", "got": "get", "wrote": "write", "written": "write", "copies": "copy", "copied": "copy"}
 STATE = "copy|state|list|set|map|data|changes|updates|edits|notes"  # all that a replica has
-WHOSE = {*"the my your his her its our their".split()}  # these stand before a name
 NO_NAMES = WHOSE | {*"this that these those it them again also then now all both everything to from with and".split()}
 NO_NAMES |= {*"changes notes data files successfully completely automatically manually".split()}
-LINKS = {"to", "as", "="}  # in `set note to text`
 REPLICA = "replica device node actor who client user peer site machine host"
 LABEL = re.compile(r"[A-HJ-Z]|\d\d?")  # in `Device A` and `node 1`
 
@@ -139,8 +139,11 @@ def forms_of(kind: str, roles: Sequence[str]) -> Iterator[Form]:
     if kind in SAYS:
         table = {**table, SAYS[kind].replace("'s", " 's").replace(",", ""): ""}
     places = [f"{{{place}}}" for place in range(len(roles))]
+    is_numbered = roles[1:] == ("destination", "number")  # no remark matches `delta a b 1` by accident
     for form, doubt in table.items():
         whole = form.replace("…", " ".join(place for place in places if place not in form))
+        if is_numbered:
+            whole = re.sub(r"\{1\}!?", "{1}!", whole)
         if sorted(re.findall(r"\{\d+\}", whole)) == sorted(places):  # a user's event may have other arguments
             yield Form(kind, roles, whole.replace("VERB ", "VERB [:] ").split(), doubt)
 

@@ -18,7 +18,10 @@ SAYS = {  # an event that is not here is described by its name: ana adds milk
     "reset": "{0} loses its data and starts again",
     "observe": "{0} reports to {1}, but has no list",
 }
-KEYWORDS = "to", "as", "=", "at"  # without quotes, they would be read as in `set note to text at 5`
+WHOSE = {*"the my your his her its our their".split()}  # these stand before a name
+LINKS = {"to", "as", "="}  # in `set note to text`
+KEYWORDS = WHOSE | LINKS | {"at"}  # without quotes, they would be read as parts of a sentence
+LINE_BREAKS = str.maketrans({mark: json.dumps(mark).strip('"') for mark in "\x85\u2028\u2029"})  # JSON may keep these
 
 
 def show_event(event: Event) -> str:
@@ -37,7 +40,7 @@ def show_schedule(schedule: str | Sequence[Event]) -> str:
     if isinstance(schedule, str):  # it is text already
         return schedule
     if any(str(part).splitlines() != [str(part)] for event in schedule for part in event):
-        return json.dumps(schedule, ensure_ascii=False)
+        return json.dumps(schedule, ensure_ascii=False).translate(LINE_BREAKS)
     return "\n".join(show_event(event) for event in schedule)
 
 

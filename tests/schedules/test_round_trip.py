@@ -1,0 +1,54 @@
+"""What `show_schedule` writes reads back unchanged and without a warning, whatever the names are."""
+
+import pytest
+from hypothesis import given
+from hypothesis import strategies as st
+
+from crdtviz import FAMILIES, Playground, read_schedule, show_schedule
+
+pytestmark = pytest.mark.filterwarnings("error::crdtviz.ScheduleWarning")
+WORDS = """
+    her me my the The it its their this all nobody add adds merge set removed syncs purge deliver to as at on from with
+    and is step time shows = : ; , . ... 's @ @5 -> <-> # // ``` ~~~ > - * [ ] { ( ) " ' “ ” ’ « \\ 0 1 -1 5.0 1. 9:05
+    2026-06-19 03/04/2024 2026-06-19T14:18:00Z 1781878680 ERROR op device item x=1 a,b etc.
+    \u200b \ufeff e\u0301 \x1b[0m
+""".split()
+GAPS = ["", " ", "\t", "\xa0", "\n", "\r", "\x85", "\u2028", "\u2029"]
+WORD = st.sampled_from(WORDS)
+NAMES = WORD | st.tuples(WORD, st.sampled_from(GAPS), WORD).map("".join)
+COUNTS = {"timestamp": st.integers(0, 2**63 - 1), "number": st.integers(1, 9), "step sent": st.just(0)}
+COMMON = {"reset": ("device",), "deliver": ("source", "destination", "step sent")}
+
+
+def assert_reads_back(schedule, grammar):
+    replicas = {"someone"}
+    for kind, *arguments in schedule:
+        replicas |= {name for role, name in zip(grammar[kind], arguments) if role not in (*COUNTS, "outsider")}
+    if not any(event[0] == "observe" and event[1] in replicas for event in schedule):
+        assert read_schedule(show_schedule(schedule), sorted(replicas), grammar)[0] == schedule
+
+
+@pytest.mark.parametrize("family", FAMILIES)
+def test_each_word_can_be_each_name(family):
+    grammar = {**COMMON, **FAMILIES[family].events}
+    for word in [*WORDS, *(f"x{gap}```" for gap in GAPS)]:
+        for kind, roles in grammar.items():
+            counts = {"timestamp": 5, "number": 1, "step sent": 0, "outsider": f"{word}{word}"}
+            assert_reads_back([(kind, *(counts.get(role, word) for role in roles))] * 2, grammar)
+
+
+@pytest.mark.parametrize("family", FAMILIES)
+def test_schedules_with_generated_names_read_back(family):
+    grammar = {**COMMON, **FAMILIES[family].events}
+    events = [st.tuples(st.just(kind), *(COUNTS.get(role, NAMES) for role in grammar[kind])) for kind in grammar]
+
+    @given(st.lists(st.one_of(events), max_size=4))
+    def check(schedule):
+        assert_reads_back(schedule, grammar)
+
+    check()
+
+
+def test_the_playground_opens_a_schedule_whose_replicas_are_pronouns():
+    schedule = [("add", "her", "the"), ("merge", "her", "me")]
+    assert Playground("or_set", schedule, ["her", "me"]).told() == (schedule, ("her", "me"))
