@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from contextlib import suppress
 from datetime import datetime, timedelta, timezone
 
 from ..base.errors import ScheduleError
@@ -15,6 +16,7 @@ DAY = r"(?:\d{4}[-/.]\d\d?[-/.]\d\d?|\d\d?[-/.]\d\d?[-/.](?:\d{4}|\d\d))"
 LONG = rf"(?:{NAMED} +\d\d?(?:,? \d{{4}})?|\d\d?\.? {NAMED}(?: \d{{4}})?|\d\d?\.\d\d?\.),?"  # only before a time of day
 MOMENT = rf"(?:(?:{DAY}(?:T|,? )|{LONG} ){CLOCK}(?:Z| ?[+-]\d\d:?\d\d)?|{DAY})"
 EPOCH = datetime(1970, 1, 1, tzinfo=timezone.utc)
+LEAP_YEAR = 1972  # in which a log without years begins
 CLASH = [{"clock", "date"}, {"clock", "s"}, {"clock", "ms"}, {"clock", "n"}, {"date", "n"}, {"date", "ms"}, {"s", "ms"}]
 
 
@@ -28,11 +30,13 @@ class Calendar:
         self.day_first = any(one > 12 for one, _ in pairs) or (None if all(two < 13 for _, two in pairs) else False)
         self.latest, self.sorts = 0, set[str]()
         self.ticks = 0  # how many of the times make a second; 0 as long as they are plain numbers
+        self.previous: datetime | None = None  # the last date that was the time of an event
+        self.unclear = ""  # why a date was not read as a number
 
     def number(self, word: str) -> int | None:
         """Return a number, a date or a time of day as an integer, or None if a word is none of these.
 
-        Raises ScheduleError for a date that can be read in two ways.
+        A date that can be read in two ways is none either, because it may be a name; `unclear` then says why.
         """
         if re.fullmatch(r"\d{1,1000}(?:\.0+)?", word, re.ASCII):  # a spreadsheet may write 5.0
             return int(word.partition(".")[0])
@@ -46,6 +50,9 @@ class Calendar:
             day = self.day(word[: found.start()] if found else word)
             since = day.replace(hour=int(hour) % 12 + 12 * ("p" in clock) if "m" in clock else int(hour)) - EPOCH
             since += timedelta(minutes=int(minute), seconds=float((second or ["0"])[0].replace(",", ".")))
+        except ScheduleError as error:
+            self.unclear = str(error)
+            return None
         except ValueError:
             return None
         if zone:
@@ -68,8 +75,26 @@ class Calendar:
                 if self.day_first is None and day != month:
                     raise ScheduleError(f"{short(text.strip(' ,T'))} can mean two days; write dates as 2024-12-31")
                 day, month = (day, month) if self.day_first else (month, day)
-        full = int(year[0]) + 2000 * (len(year[0]) == 2) if year else 1972  # a leap year
+        if not year:
+            return self.day_without_year(int(month), int(day))
+        full = int(year[0]) + 2000 * (len(year[0]) == 2)
         return datetime(full, int(month), int(day), tzinfo=timezone.utc)
+
+    def day_without_year(self, month: int, day: int) -> datetime:
+        """Return the day that follows the previous date. Lines can be a little out of order, also around new year."""
+        named = datetime(LEAP_YEAR, month, day, tzinfo=timezone.utc)
+        if self.previous is None:
+            return named
+        year = self.previous.year
+        days_later = (named - self.previous.replace(year=LEAP_YEAR)).days
+        if days_later < -183:
+            year += 1
+        elif days_later > 358:
+            year -= 1
+        try:
+            return named.replace(year=year)
+        except ValueError:
+            raise ScheduleError("the year of 29 February is not clear; write dates as 2024-02-29") from None
 
     def use(self, word: str) -> None:
         """Note that a word is the time of an event. Raises ScheduleError if it cannot be compared with those before."""
@@ -82,8 +107,11 @@ class Calendar:
             if self.latest - number > 6 * 3600 * 10**self.digits:
                 raise ScheduleError(f"{word} is much earlier than the time before; if it is the next day, write dates")
             self.latest = max(self.latest, number)
+        if any(pair <= {sort, *self.sorts} for pair in CLASH):
+            raise ScheduleError(f"{short(word)} cannot be compared with the times before; write all in the same way")
         self.sorts.add(sort)
         if sort in ("date", "clock"):
             self.ticks = 10**self.digits
-        if any(pair <= self.sorts for pair in CLASH):
-            raise ScheduleError(f"{short(word)} cannot be compared with the times before; write all in the same way")
+        if sort == "date":
+            with suppress(OverflowError):  # the end of the year 9999
+                self.previous = EPOCH + timedelta(seconds=number // self.ticks)
