@@ -50,7 +50,10 @@ def as_json(held):
 
 
 def one_line(error):
-    assert len(str(error).encode().splitlines()) == 1 and len(str(error)) < 400, error
+    """One short line, and one more for each other bad event."""
+    first, *others = str(error).encode().splitlines()
+    assert all(len(line.decode()) < 400 for line in (first, *others)), error
+    assert all(line.startswith(b"event ") for line in others), error
 
 
 @given(

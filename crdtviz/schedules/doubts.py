@@ -83,7 +83,7 @@ def doubts(evidence: Evidence, grammar: Grammar) -> list[Doubt]:
         for mention, why in about_names:
             if mention.name not in reported:
                 reported.add(mention.name)
-                remedy = 'if it is meant as a name, put "…" around it, and otherwise correct the line'
+                remedy = remedy_for(mention)
                 replica = mention.name if mention.role in REPLICA_ROLES else ""
                 found.append(Doubt(f"{reading(step)}, but {short(mention.name)} {why}; {remedy}", step.line, replica))
         if step.doubt:
@@ -96,6 +96,14 @@ def doubts(evidence: Evidence, grammar: Grammar) -> list[Doubt]:
             what = f"{short(step.text)} was skipped as a heading or a remark"
             found.append(Doubt(f"line {step.line}: {what}; {remedy}", step.line))
     return [*dict.fromkeys(found)]
+
+
+def remedy_for(mention: Mention) -> str:
+    """Say how to remove the doubt about a name."""
+    has_quotes = any(f"{quote}{mention.name}{quote}" in mention.step.text for quote in "\"'")
+    if has_quotes and mention.step.event[0] == "merge":
+        return "if it is a replica, write an arrow; a line that only reads a value needs no step"
+    return 'if it is meant as a name, put "…" around it, and otherwise correct the line'
 
 
 def mentions_of(step: Step, grammar: Grammar) -> Iterator[Mention]:

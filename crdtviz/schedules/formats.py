@@ -16,11 +16,12 @@ from contextlib import suppress
 from typing import Any, BinaryIO, NamedTuple
 
 from ..base.errors import ScheduleError, bounded, check_integer
-from ..base.words import listed, short
-from .doubts import Doubt, Step, doubts
-from .events import COUNT_ROLES, EVENTS, Grammar, event_place, keyed, with_common
+from ..base.words import short
+from .doubts import Doubt, Step, doubts, mentions_of
+from .events import COUNT_ROLES, EVENTS, REPLICA_ROLES, Grammar, event_place, keyed, with_common
 from .forms import LINKS, SYNONYMS, WHOSE
 from .phrases import Reader, example
+from .refusals import REPORTED, explained, refuse
 from .tables import columns, header, labelled
 from .tokens import IN_FRONT
 from .writing import SAYS
@@ -39,6 +40,8 @@ COMMENT = re.compile(r"""("[^"]*"|(?<!\w)'[^']*'(?!\w))|(?:^\s*#|(?<!\S)(?:#(?!\
 FENCE = re.compile(r"\s*(?:>\s*)?(?:```|~~~)")
 DATA = re.compile(r"""\s*(?:[\[{]|\(\s*[(\["'])""")  # how JSON and Python literals begin
 
+Row = Mapping[str, str]  # the cells of a table's row by column; empty for any other line
+
 
 class Parsed(NamedTuple):
     """The content of a text. Nothing in it is checked yet."""
@@ -50,7 +53,10 @@ class Parsed(NamedTuple):
 
 
 class Reading(NamedTuple):
-    """The content of a text, and what may have been misread."""
+    """The content of a text, and what may have been misread.
+
+    A line or record that cannot be read has a ScheduleError in place of its event, so that all can be reported at once.
+    """
 
     parsed: Parsed
     doubts: list[Doubt]
@@ -93,11 +99,20 @@ def decoded(data: bytes) -> str:
 
 def parse(text: str, grammar: Grammar) -> Parsed:
     """Parse the text of a schedule. Raises ScheduleError if it cannot be read at all."""
-    return parse_with_doubts(text, grammar).parsed
+    parsed = parse_with_doubts(text, grammar).parsed
+    refuse(unreadable(parsed.events))
+    return parsed
+
+
+def unreadable(events: Any) -> list[ScheduleError]:
+    """Return the errors that stand in place of events."""
+    if not isinstance(events, list):
+        return []
+    return [event for event in events if isinstance(event, ScheduleError)]
 
 
 def parse_with_doubts(text: str, grammar: Grammar) -> Reading:
-    """Parse the text of a schedule as `parse` does, and also return what may have been misread."""
+    """Parse what can be read of a text, and also return what may have been misread."""
     text = text.removeprefix("\ufeff")  # a byte order mark, as some editors write it
     bounded(text, TEXT, "characters", "the schedule")
     if own := own_lines(text, grammar):
@@ -109,6 +124,8 @@ def parse_with_doubts(text: str, grammar: Grammar) -> Reading:
     parsed = data_or_lines(text, lines, reader)
     in_blocks = dict(lines)
     skip([line for line in enumerate(plain.splitlines(), 1) if line[0] not in in_blocks], reader)
+    if unreadable(parsed.events):
+        return Reading(parsed, [])  # without these lines, names would seem to occur nowhere else
     return Reading(parsed, doubts(reader.evidence, reader.grammar), reader.calendar.ticks)
 
 
@@ -217,13 +234,19 @@ def records(data: Any, reader: Reader) -> Parsed:
 
 
 def record(item: Any, reader: Reader, *, where: str = "") -> Any:
-    """Return the event that an item of a JSON list describes; or the item, if it describes none."""
+    """Return the event that an item of a JSON list describes; or else the item, or an error with `where`."""
     step = Step([*item] if isinstance(item, (list, tuple)) else [])
-    if isinstance(item, dict):
-        step = reader.record_step(item)
-    elif isinstance(item, str) and len(steps := reader.steps(item)) == 1:
-        step = steps[0]._replace(text=item)
-    if event := reader.event(step.event):
+    try:
+        if isinstance(item, dict):
+            step = reader.record_step(item)
+        elif isinstance(item, str) and len(steps := reader.steps(item)) == 1:
+            step = steps[0]._replace(text=item)
+        event = reader.event(step.event)
+    except ScheduleError as error:
+        if not where:
+            raise
+        return ScheduleError(f"{where}: {error}")
+    if event:
         reader.evidence.steps.append(step._replace(event=event, where=where))
         return event
     return step.event if isinstance(item, dict) and step.event[0] else item
@@ -236,31 +259,58 @@ def foreign_lines(lines: Sequence[tuple[int, str]], reader: Reader) -> Parsed:
     skipped = codes[: max(start - 1, 0)]  # a title above the table
     events: list = []
     numbers: list[int] = []
+    unplaced: list[tuple[int, str, str]] = []  # the lines that match no form: (index of the event, place, line)
     for number, code in codes[start:]:
         where = event_place(len(events) + 1, number)
         if len(events) > EVENTS:  # too many, which will be reported
             events.append(code)
             continue
-        if code.count('"') % 2 or re.search(r"(?<!\S)'[^']*$", code):
-            split_words(code, where)  # reports a missing quote
         row = labelled(names, columns(code, separator)) if names and separator in code else {}
         try:
-            steps = row_steps(row, reader) if row else line_steps(code, reader)
+            steps = steps_of(code, row, reader, where)
+            is_heading = not steps and code.endswith(":")
+            found: list = [step.event for step in steps]
+            if not steps and not is_heading:
+                found = [malformed(code, row, reader, where)]
         except ScheduleError as error:
-            raise ScheduleError(f"{where}: {error}") from None
-        if not steps and code.endswith(":"):  # a heading
+            steps, is_heading, found = [], False, [error]
+        if is_heading:
             skipped.append((number, code[:-1]))
             bounded(skipped, EVENTS, "headings", where)
-            continue
-        found = [step.event for step in steps] or [malformed(code, row, reader, where)]
+        if found == [None]:
+            unplaced.append((len(events), where, code))
         reader.evidence.steps += [step._replace(where=where, line=number, text=code) for step in steps]
         events += found
         numbers += [number] * len(found)
+    replicas = replicas_so_far(reader)
+    for count, (index, where, code) in enumerate(unplaced):
+        why = explained(code, reader.grammar, replicas) if count < REPORTED else "not understood"
+        events[index] = ScheduleError(f"{where}: {why}")
     skip(skipped, reader)
     return Parsed(events, None, numbers)
 
 
-def row_steps(row: Mapping[str, str], reader: Reader) -> list[Step]:
+def replicas_so_far(reader: Reader) -> set[str]:
+    """Return the replicas in the steps that were understood."""
+    mentions = [mention for step in reader.evidence.steps for mention in mentions_of(step, reader.grammar)]
+    return {mention.name for mention in mentions if mention.role in REPLICA_ROLES}
+
+
+def steps_of(code: str, row: Row, reader: Reader, where: str) -> list[Step]:
+    """Return the steps in a line or a row of a table. Raises ScheduleError if it is clear why it has none."""
+    if code.count('"') % 2 or re.search(r"(?<!\S)'[^']*$", code):
+        split_words(code, where)  # reports a missing quote
+    reader.calendar.unclear = ""
+    try:
+        steps = row_steps(row, reader) if row else line_steps(code, reader)
+    except ScheduleError as error:
+        raise ScheduleError(f"{where}: {error}") from None
+    if not steps and reader.calendar.unclear and not code.endswith(":"):
+        raise ScheduleError(f"{where}: {reader.calendar.unclear}")
+    return steps
+
+
+def row_steps(row: Row, reader: Reader) -> list[Step]:
     """Return the step in a row of a table, if it has one."""
     step = reader.record_step(row)
     event = reader.event(step.event)
@@ -276,17 +326,19 @@ def line_steps(code: str, reader: Reader) -> list[Step]:
     return [step._replace(own=bool(own)) for step in steps]
 
 
-def malformed(code: str, row: Mapping[str, str], reader: Reader, where: str) -> list:
-    """Return the words of a line with too few or too many of them, which will be reported; or raise ScheduleError."""
+def malformed(code: str, row: Row, reader: Reader, where: str) -> list | None:
+    """Return the words of a line that names an event, for `check_event` to report; or None if they have no place.
+
+    Raises ScheduleError if they have the right number.
+    """
     words = reader.record(row) if row else [""]
     if not words[0]:
         words = reader.closest(code) or code.split()
+        if words[0] not in {*reader.grammar, *SYNONYMS, *SAYS}:
+            return None
         too_many = len(words) > len(reader.grammar.get(words[0], ())) + 1
-        if words[0] not in {*reader.grammar, *SYNONYMS, *SAYS} or (too_many and not code.startswith(f"{words[0]} ")):
-            use = f"use one of {listed(reader.grammar)}, with one step per line"
-            as_in = f'as in "{example(reader.grammar)}" or "phone -> tablet"'
-            put = 'put "…" around a name with a space, and # before what is no step'
-            raise ScheduleError(f"{where}: {short(code)} is not understood; {use}, {as_in}; {put}")
+        if too_many and (words[0] in reader.grammar or not code.startswith(f"{words[0]} ")):
+            return None
     event = with_counts(words, roles := reader.grammar.get(words[0], ()), where)
     if roles and len(words) == len(roles) + 1:
         remedy = f'write it as in "{example({words[0]: roles})}", and put "…" around a name such as "the" or "to"'

@@ -15,10 +15,11 @@ from .dates import Calendar
 from .doubts import Evidence, Step
 from .events import COUNT_ROLES, REPLICA_ROLES, Grammar, keyed, with_common
 from .forms import LINKS, NO_DIRECTION, NO_NAMES, SYNONYMS, VERBS, Form, Name, Sentence, Trust, forms_of, stems
-from .tokens import ARROWS, Token, as_sentence, tokens_of, undecorated
+from .tokens import ARROWS, CALL, Token, as_sentence, tokens_of, undecorated
 
 BEFORE_A_TIME = [words.split() for words in ("at time", "at t =", "at", "time", "@", "t =", "ts =", "time =")]
 LONGEST = 500  # most tokens in a sentence; a name such as x=1 has several
+POSITION = re.compile(r"\d{1,8}")  # a longer number is a time
 NEXT_TO_AN_ARROW = Form("merge", ("source",), ("{0}!",))
 MERGE_CALL = re.compile(rf"\s*(?:{'|'.join(SYNONYMS['merge'].split())})\s*\(", re.IGNORECASE)
 
@@ -153,11 +154,14 @@ class Reader:
         """Read a line without its decoration. One that begins with a verb is a row if it can be."""
         if merges := nested(text):
             return [Step(event) for event in merges[0]]
+        is_call = CALL.fullmatch(text)
         text = as_sentence(text)
         tokens = tokens_of(text)
         if tokens and self.kind(tokens[0].text):
-            return self.row(text, tokens, time) or self.sentences(tokens, time)
-        return self.sentences(tokens, time) or self.row(text, tokens, time)
+            steps = self.row(text, tokens, time) or self.sentences(tokens, time)
+        else:
+            steps = self.sentences(tokens, time) or self.row(text, tokens, time)
+        return [as_call(step) for step in steps] if is_call else steps
 
     def row(self, text: str, tokens: Sequence[Token], time: str) -> list[Step]:
         """Read a row of a table without a header, in which a cell can have several words: `add,phone,oat milk`."""
@@ -201,8 +205,24 @@ class Reader:
             for words in BEFORE_A_TIME:
                 if keywords[-1 - len(words) : -1] == words:
                     rest = tokens[: -1 - len(words)]
-                    return self.by_form(rest, tokens[-1].text, timed=True) or self.arrows(rest)
+                    steps = self.by_form(rest, tokens[-1].text, timed=True)
+                    return [self.with_position(step, tokens) for step in steps] or self.arrows(rest)
         return self.by_form(tokens, time) or self.arrows(tokens)
+
+    def with_position(self, step: Step, tokens: Sequence[Token]) -> Step:
+        """Return a step with a doubt if the time at the end of its sentence may be a position: `inserts y at 0`."""
+        roles = self.grammar[step.event[0]]
+        number = tokens[-1].text
+        has_element = any(role.endswith("element") for role in roles)
+        if tokens[-2].keyword != "at" or not POSITION.fullmatch(number) or not has_element:
+            return step
+        if "timestamp" not in roles:
+            doubt = f'"at {number}" is ignored, because this data type has neither positions nor times; leave it out'
+        elif any("insert" in stems(token.keyword) for token in tokens[:2]):
+            doubt = f'this data type has no positions; if {number} is a time, write "at time {number}"'
+        else:
+            return step
+        return step._replace(doubt=step.doubt or doubt)
 
     def by_form(self, tokens: Sequence[Token], time: str, timed: bool = False) -> list[Step]:
         """Return the step of the first form that the tokens match, if there is one.
@@ -260,11 +280,20 @@ class Reader:
 
 def as_step(event: list, names: Sequence[Name], form: Form, tokens: Sequence[Token]) -> Step:
     """Return an event as a step. Its names are trusted more if it has the words and order of our own format."""
-    if [token.text for token in tokens[: len(names) + 1]] != event[: len(names) + 1]:
+    written = [token.text for token in tokens[: len(names) + 1]]
+    if written != [form.kind, *(name.text for name in names)]:
         return Step(event, tuple(name.trust for name in names), form.doubt)
     replica = Trust.CLEAR if "destination" in form.roles else Trust.ACTOR
     least = [replica if role in REPLICA_ROLES else Trust.LITERAL for role in form.roles]
     return Step(event, tuple(max(name.trust, trust) for name, trust in zip(names, least)))
+
+
+def as_call(step: Step) -> Step:
+    """Return a step that was written as code, where quotes do not confirm a replica: `phone.get("title")`."""
+    if step.event[0] != "merge" or Trust.ACTOR not in step.trust:
+        return step
+    lowered = [Trust.GUESS if trust == Trust.LITERAL else trust for trust in step.trust]
+    return step._replace(trust=lowered)
 
 
 def split(tokens: Sequence[Token], marks: Sequence[str] | Mapping[str, str]) -> Iterator[Sequence[Token]]:

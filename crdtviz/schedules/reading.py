@@ -8,10 +8,14 @@ from typing import Any
 from ..base.errors import ScheduleError, check_integer, check_list, check_name, warn
 from ..base.words import amount, listed, short
 from .events import COUNT_ROLES, EVENTS, REPLICA_ROLES, Event, Grammar, event_place, with_common
-from .formats import Parsed, Reading, parse, parse_with_doubts
+from .formats import Parsed, Reading, parse_with_doubts, unreadable
+from .refusals import data_type_with, refuse
 from .spelling import check_names
 
 NAMES = 50  # most replicas in a schedule
+STRANGER = "unknown replica"  # reported once for each name, because one correction is enough
+
+Replicas = frozenset[str] | None  # None as long as they are not known
 
 
 def read_schedule(schedule: Any, replicas: Any, grammar: Grammar) -> tuple[list[Event], tuple[str, ...]]:
@@ -22,18 +26,39 @@ def read_schedule(schedule: Any, replicas: Any, grammar: Grammar) -> tuple[list[
     replicas: a list of names.
     grammar: the events of the data type, such as `FAMILIES["or_set"].events`.
 
-    Raises ScheduleError for any other input. Issues a ScheduleWarning for each line that may have been misread.
+    Raises ScheduleError for any other input, with a line of its message for each bad event. Issues a ScheduleWarning
+    for each line that may have been misread.
     """
     names = check_replicas(replicas)
-    (events, _, lines, _), doubts, _ = as_reading(schedule, grammar)
-    known, checked = frozenset(names), []
-    for number, event in enumerate(check_list(events, EVENTS, "events", "the schedule"), 1):
-        where = event_place(number, lines[number - 1]) if lines else ""
-        checked.append(check_event(event, number, known, grammar, where))
+    parsed, doubts, _ = as_reading(schedule, grammar)
+    checked = check_events(parsed, frozenset(names), grammar)
     for doubt in doubts:
         if not doubt.replica:
             warn(doubt.message)
     return checked, names
+
+
+def check_events(parsed: Parsed, replicas: Replicas, grammar: Grammar) -> list[Event]:
+    """Return events as tuples; raises one ScheduleError for all bad ones."""
+    checked = []
+    problems: dict[str, ScheduleError] = {}
+    for number, event in enumerate(check_list(parsed.events, EVENTS, "events", "the schedule"), 1):
+        where = event_place(number, parsed.lines[number - 1]) if parsed.lines else ""
+        try:
+            checked.append(check_event(event, number, replicas, grammar, where))
+        except ScheduleError as error:
+            cause = str(error).partition(": ")[2]
+            problems.setdefault(cause if cause.startswith(STRANGER) else str(error), error)
+    refuse([*problems.values()])
+    return checked
+
+
+def readable(schedule: Any, grammar: Grammar) -> Reading:
+    """Return the content of a schedule. If a line cannot be read, raise ScheduleError for it and all other bad ones."""
+    reading = as_reading(schedule, grammar)
+    if unreadable(reading.parsed.events):
+        check_events(reading.parsed, None, grammar)
+    return reading
 
 
 def as_reading(schedule: Any, grammar: Grammar) -> Reading:
@@ -47,7 +72,7 @@ def as_reading(schedule: Any, grammar: Grammar) -> Reading:
 
 def parse_text(text: str, grammar: Grammar) -> Any:
     """Return the events that a text contains, with counts as integers; raises ScheduleError."""
-    return parse(text, grammar).events
+    return readable(text, grammar).parsed.events
 
 
 def named_replicas(schedule: Any, grammar: Grammar) -> list[str]:
@@ -57,7 +82,7 @@ def named_replicas(schedule: Any, grammar: Grammar) -> list[str]:
     ScheduleError for text that cannot be parsed, or in which a replica seems to be spelled in two ways. Issues a
     ScheduleWarning for each word that may not be meant as a replica.
     """
-    (events, given, lines, _), doubts, _ = as_reading(schedule, grammar)
+    (events, given, lines, _), doubts, _ = readable(schedule, grammar)
     if given:
         return [*check_replicas(given)]
     uses: dict[str, list[int]] = {}  # the events that name a replica
@@ -77,16 +102,25 @@ def named_replicas(schedule: Any, grammar: Grammar) -> list[str]:
     return list(uses)
 
 
-def check_event(event: Any, number: int, replicas: frozenset[str], grammar: Grammar, where: str = "") -> Event:
+def check_event(
+    event: Any,
+    number: int,
+    replicas: Replicas,
+    grammar: Grammar,
+    where: str = "",
+) -> Event:
     """Return event `number` as a tuple if the grammar and the replicas allow it; raises ScheduleError otherwise."""
     where = where or f"event {number}"
+    if isinstance(event, ScheduleError):  # a line that could not be read
+        raise ScheduleError(str(event))
     if not isinstance(event, (list, tuple)) or not event:
         raise ScheduleError(f"{where}: an event is a list such as {as_list(grammar)}, not {short(event)}")
     kind, *arguments = event
     known = with_common(grammar)
     roles = known.get(kind) if isinstance(kind, str) else None
     if roles is None:
-        raise ScheduleError(f"{where}: unknown event {short(kind)}; use one of {listed(known)}")
+        other = f", or the data type {name}" if (name := data_type_with(kind)) else ""
+        raise ScheduleError(f"{where}: unknown event {short(kind)}; use one of {listed(known)}{other}")
     if len(arguments) != len(roles):
         what = f"{kind} takes {amount(len(roles), 'argument')} ({' '.join((kind, *roles))}), not {len(arguments)}"
         if len(arguments) > len(roles):
@@ -99,11 +133,11 @@ def check_event(event: Any, number: int, replicas: frozenset[str], grammar: Gram
             check_integer(value, role, where, COUNT_ROLES[role])
         else:
             check_name(value, role, where)
-        if role in REPLICA_ROLES and value not in replicas:
-            raise ScheduleError(f"{where}: unknown replica {short(value)}; use one of {listed(sorted(replicas))}")
+        if role in REPLICA_ROLES and replicas is not None and value not in replicas:
+            raise ScheduleError(f"{where}: {STRANGER} {short(value)}; use one of {listed(sorted(replicas))}")
         if role == "step sent" and value >= number:
             raise ScheduleError(f"{where}: step {value} has not happened yet; name an earlier step, or 0 for the start")
-        if role == "outsider" and value in replicas:
+        if role == "outsider" and replicas and value in replicas:
             raise ScheduleError(f"{where}: {short(value)} is a member; an observer needs a name of its own")
     return tuple(event)
 

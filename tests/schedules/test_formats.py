@@ -355,7 +355,7 @@ def test_a_number_in_a_list_is_no_time():
         ("add phone milk\nmerge phone tablet\nrem tabet milk", 'line 3 … "tablet" … "tabet"'),
         ("add phone milk\nmerge phome tablet", 'line 2 … "phone" … "phome"'),
         ('[["add", "phone", "milk"], ["merge", "phone ", "tablet"]]', 'event 2 … "phone" … "phone "'),
-        ("Create a note on Android.\nSync with the target.", 'line 1 … "Create a note … "add", "rem", "merge"'),
+        ("Move a note to Android.", 'line 1 … "Move a note … "add", "rem", "merge"'),
         ("add phone milk\nsync phone with tablet", "line 2 … phone -> tablet … phone <-> tablet"),
         ("add phone oat milk", 'line 1 … "…" around a name with a space'),
         ('phone: add "oat milk', 'line 1 … "…"'),

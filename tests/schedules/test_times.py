@@ -1,9 +1,11 @@
 """The times of a log: a wrong clock is as wrong in milliseconds as in seconds, and the new year follows the old one."""
 
 import json
+from itertools import pairwise
 
 import pytest
 
+from crdtviz import FAMILIES, ScheduleError, read_schedule
 from crdtviz.cli.entry import main
 from tests import says
 
@@ -80,3 +82,45 @@ def test_draw_converts_a_duration_too(tmp_path):
 def test_a_hunt_counts_in_seconds_and_its_result_can_be_run(run, capsys):
     assert main(["hunt", "lww_map", "fixed", "--clocks", "a=-5min", "--json"]) == 0
     assert "300 behind" in run(capsys.readouterr().out)
+
+
+def times_of(*dates):
+    text = "\n".join(f"{date} a adds x" for date in dates)
+    return [event[-1] for event in read_schedule(text, ["a"], FAMILIES["lww_element_set"].events)[0]]
+
+
+def test_an_edit_in_the_new_year_wins(run):
+    text = """
+    Dec 31 23:58:00 phone: set note to old
+    Dec 31 23:59:00 phone -> tablet
+    Jan 1 00:01:00 tablet: set note to new
+    Jan 1 00:02:00 tablet -> phone
+    """
+    assert end(run(text, "--json")) == KEPT
+
+
+@pytest.mark.parametrize(
+    ("dates", "days"),
+    [
+        (["31.12. 9:00", "1.1. 9:00"], [1]),
+        (["20 Nov 9:00", "3 Feb 9:00"], [75]),
+        (["2025-12-31 9:00", "Jan 2 9:00"], [2]),
+        (["Dec 31 9:00", "Jan 1 9:00", "Dec 31 9:00", "Jan 2 9:00"], [1, -1, 2]),
+        (["Jan 1 9:00", "Dec 31 9:00"], [-1]),
+        (["Dec 1 9:00", "Apr 1 9:00", "Oct 1 9:00", "Jan 1 9:00"], [121, 183, 92]),
+        (["Jan 5 9:00", "Nov 5 9:00"], [305]),
+        (["Mar 5 9:00", "Feb 29 9:00"], [-5]),
+    ],
+)
+def test_a_date_without_a_year_follows_the_one_before(dates, days):
+    assert [(later - earlier) / 86_400 for earlier, later in pairwise(times_of(*dates))] == days
+
+
+@pytest.mark.parametrize(
+    ("dates", "said"),
+    [(["Dec 31 9:00", "Feb 29 9:00"], "line 2 … year"), (["03/04/2024 9:00"], "line 1 … 03/04/2024 … two days")],
+)
+def test_an_unclear_date_is_named_as_the_cause(dates, said):
+    with pytest.raises(ScheduleError) as caught:
+        times_of(*dates)
+    assert says(str(caught.value), said)

@@ -6,12 +6,14 @@ import json
 import re
 from collections.abc import Callable, Mapping, Sequence
 from difflib import SequenceMatcher
+from typing import Any
 
 from ...base.errors import ScheduleError
 from ...base.words import isolate, series, short
-from ...schedules.events import REPLICA_ROLES, Event, with_common
+from ...schedules.events import EVENTS, REPLICA_ROLES, Event, with_common
 from ...schedules.formats import COMMENT, is_json, own_lines, parse_with_doubts, split_words, without_comment
-from ...schedules.reading import named_replicas, parse_text, read_schedule
+from ...schedules.reading import check_event, named_replicas, parse_text, read_schedule
+from ...schedules.refusals import data_type_with, refuse
 from ...schedules.writing import show_event
 from ...types import FAMILIES, Family
 
@@ -160,12 +162,28 @@ def read(text: str, replicas: Sequence[str], family: Family) -> tuple[list[Event
     if not replicas:
         raise Mismatch("Nobody takes part", "write a name under “Who takes part”, for example ana")
     events = parse_text(text, family.events)
-    for step, event in enumerate(events if isinstance(events, list) else (), 1):
-        kind = event[0] if event and isinstance(event, list) else None
-        if isinstance(kind, str) and kind not in with_common(family.events):
-            remedy = f"use {series([*family.events], 'or')} instead, or choose another data type"
-            raise Mismatch(f"Step {step} uses {short(kind)}, which this data type does not have", remedy)
-        if strangers := [name for name in named_replicas([event], family.events) if name not in replicas]:
-            cause = f"Step {step} needs {short(strangers[0])}, which is not listed under “Who takes part”"
-            raise Mismatch(cause, "add it there, or change the step")
+    problems = []
+    known = frozenset(replicas)
+    listed = events[:EVENTS] if isinstance(events, list) else []  # `read_schedule` reports anything else
+    for step, event in enumerate(listed, 1):
+        try:
+            check_fit(event, step, known, family)
+            check_event(event, step, known, family.events)
+        except ScheduleError as error:
+            problems.append(error)
+            known |= {*named_replicas([event], family.events)}  # a missing name is reported once
+    refuse(problems)
     return read_schedule(events, replicas, family.events)
+
+
+def check_fit(event: Any, step: int, replicas: frozenset[str], family: Family) -> None:
+    """Raise Mismatch if a step needs another data type, or a replica that does not take part."""
+    kind = event[0] if event and isinstance(event, list) else None
+    if isinstance(kind, str) and kind not in with_common(family.events):
+        remedy = f"use {series([*family.events], 'or')} instead, or choose another data type"
+        if other := data_type_with(kind):
+            remedy += f", such as “{FAMILIES[other].title}”"
+        raise Mismatch(f"Step {step} uses {short(kind)}, which this data type does not have", remedy)
+    if strangers := [name for name in named_replicas([event], family.events) if name not in replicas]:
+        cause = f"Step {step} needs {short(strangers[0])}, which is not listed under “Who takes part”"
+        raise Mismatch(cause, "add it there, or change the step")

@@ -1,0 +1,188 @@
+"""A refusal names every bad line with its cause, and what is read in a surprising way gets a warning."""
+
+import json
+from html import unescape
+from time import process_time
+
+import pytest
+
+from crdtviz import FAMILIES, Playground, Trace
+from crdtviz.cli.entry import main
+from crdtviz.schedules.refusals import ELSEWHERE
+from tests import says
+from tests.schedules.test_doubts import read
+
+THREE = "a adds x\na adds y to the list\na -> b\nb goes offline\n# a remark\nadd b\n"
+
+
+def refusal(text, family="or_set", replicas=None):
+    events, [message] = read(text, family, replicas)
+    assert events is None
+    return message
+
+
+@pytest.mark.parametrize(
+    ("text", "places"),
+    [
+        (THREE, ["line 2", "line 4", "line 6"]),
+        ('a adds "x\na syncs with b\nadd eva x\na adds y\nwrite a x', ["line 1", "line 2", "line 3", "line 5"]),
+        ("add eva x\nmerge a b\ndeliver a b 7", ["line 1", "line 3"]),
+        ("op,device,item\nadd,a,\nadd,a,x\njump,a,x", ["line 2", "line 4"]),
+        ('[["add", "a"], {"op": "add", "device": "a", "food": "x"}, "a syncs with b"]', ["1", "2", "3"]),
+        ([("add", "a"), ("add", "a", "x"), ("fly", "a")], ["event 1", "event 3"]),
+    ],
+)
+def test_all_bad_lines_are_reported_at_once(text, places):
+    lines = refusal(text, replicas=["a", "b"]).splitlines()
+    assert len(lines) == len(places)
+    assert all(place in line.partition(":")[0] for place, line in zip(places, lines))
+
+
+def test_a_replica_that_is_not_listed_is_reported_once():
+    text = "add ana x\nadd eva x\nadd eva y\nadd zoe x"
+    message = refusal(text, replicas=["ana", "ben"])
+    assert message.count("eva") == message.count("zoe") == 1
+    page = Playground("or_set", text, ["ana", "ben"]).says.value
+    assert page.count("eva") == page.count("zoe") == 1
+
+
+def test_one_time_in_another_style_does_not_make_the_later_lines_bad():
+    message = refusal("9:00 a adds x\n2026-06-19 9:01 a adds y\n9:02 a adds z", "lww_element_set")
+    assert "line 2" in message and "line 3" not in message
+
+
+@pytest.mark.parametrize("flags", [[], ["--replicas", "a,b"]])
+def test_the_command_line_prints_a_line_for_each_bad_one(tmp_path, capsys, flags):
+    (tmp_path / "report.txt").write_text(THREE + "a adds \x07 to it", encoding="utf-8")
+    assert main(["run", "or_set", "fixed", str(tmp_path / "report.txt"), *flags]) == 2
+    output, errors = capsys.readouterr()
+    assert says(errors, "line 2 … \n … line 4 … \n … line 6 … \n … line 7") and len(errors.splitlines()) == 4
+    assert not output and "\x07" not in errors
+
+
+def test_the_playground_shows_each_bad_line_once_and_as_text():
+    playground = Playground("or_set", "add ana tea")
+    playground.story.value = "ana adds <b>tea</b> to the <i>list\nben goes offline\nadd ana"
+    page = playground.says.value
+    assert [page.count(f"(line {number})") for number in (1, 2, 3)] == [1, 1, 1]
+    assert "<b>" not in page and "<i>" not in page and "ana adds <b>tea</b>" in unescape(page)
+
+
+def test_the_playground_names_all_steps_that_do_not_fit():
+    playground = Playground("or_set", "add ana tea")
+    playground.story.value = "add eva tea\nadd ana tea\nwrite ana tea\nadd ben"
+    assert says(unescape(playground.says.value), f"1 … eva … 3 … write … {FAMILIES['mv_register'].title} … 4")
+
+
+def test_a_long_text_of_bad_lines_gets_a_short_answer_soon():
+    began = process_time()
+    lines = refusal("a adds b c d e f g\n" * 1000).splitlines()
+    assert len(lines) < 60 and str(1001 - len(lines)) in lines[-1] and process_time() - began < 20
+
+
+@pytest.mark.parametrize(
+    ("family", "line", "words", "meant"),
+    [
+        ("or_set", "a adds x to the list", "to the list", "add a x"),
+        ("or_set", "a removes x from cart", "from cart", "rem a x"),
+        ("or_set", "a adds x, y", "y", "add a x"),
+        ("or_set", "b receives update 1 from a", "update 1", "merge a b"),
+        ("causal_context", "b receives update 1 from a", "update 1", "delta a b 1"),
+        ("causal_context", "a sends delta 2 to b", "delta 2", "delta a b 2"),
+        ("or_set", "b fetches the second message from a", "the second message", "merge a b"),
+        ("or_set", "add a x to the list", "to the list", "add a x"),
+        ("or_set", "add a x 5", "5", "add a x"),
+        ("or_set", "a removes it from the list", "from the list", "rem a it"),
+        ("or_set", '3. a quickly adds "oat milk" at home', "quickly … at home", "add a 'oat milk'"),
+        ("or_set", "milk was added on a yesterday", "yesterday", "add a milk"),
+        ("or_set", "a -> b over wifi", "over wifi", "merge a b"),
+        ("or_set", "a adds x; a -> b; b adds y as well", "as well", "add b y"),
+        ("lww_element_set", "a adds x to the shopping list at 5", "to the shopping list", "add a x 5"),
+        ("lww_element_set", "a adds x to the list", "to the list", "add a x 1"),
+        ("lww_map", "9:05 a sets note to x on the train", "on the train", "set a note x 32700"),
+    ],
+)
+@pytest.mark.parametrize("context", ["", "merge a b\n"])
+def test_a_refusal_names_the_words_without_a_place_and_ends_with_a_valid_line(family, line, words, meant, context):
+    message = refusal(context + line, family)
+    assert f'"{words}"' in message
+    assert read(message.rpartition(": ")[2], family)[0] == read(meant, family)[0] is not None
+
+
+@pytest.mark.parametrize(
+    "line",
+    ["b goes offline", "a and b reconnect", "wait 5 seconds", "b shows x", "a does not add x", "a fails to sync to b"],
+)
+def test_what_needs_no_step_is_told_so(line):
+    assert says(refusal(line), f"{line} … no step … #")
+
+
+@pytest.mark.parametrize("family", ["lww_map", "mv_register", "or_set"])
+@pytest.mark.parametrize("line", ["a's clock is 1 hour ahead", "b sets its clock back by 5 minutes"])
+def test_a_wrong_clock_points_to_the_flag(family, line):
+    message = refusal(line, family)
+    assert "--clocks" in message and ("lww_map" in message) == (family != "lww_map")
+
+
+@pytest.mark.parametrize(
+    ("family", "line", "other"),
+    [
+        ("mv_register", "a sets colour to red", "lww_map"),
+        ("or_set", "a sets colour to red at 5", "lww_map"),
+        ("or_set", "write a x", "mv_register"),
+        ("or_set", "a leaves", "tombstone_gc"),
+        ("or_set", "b gets a's change 1", "causal_context"),
+        ("mv_register", "a adds x to the list", "or_set"),
+        ("or_set", json.dumps([["purge", "a"]]), "tombstone_gc"),
+        ("or_set", "a increments score", "counter"),
+        ("lww_map", "b decreased the stock by 2", "counter"),
+    ],
+)
+def test_an_event_of_another_data_type_points_to_it(family, line, other):
+    assert other in refusal(line, family)
+
+
+def test_the_data_types_that_refusals_name_have_these_events():
+    for name, events in ELSEWHERE.items():
+        assert events.items() <= FAMILIES[name].events.items()
+
+
+@pytest.mark.parametrize(
+    ("family", "text", "said"),
+    [
+        ("or_set", "a inserts y at 0", "add a y … at 0 … position"),
+        ("tombstone_gc", "a adds y\na deleted y at 2", "rem a y … at 2 … position"),
+        ("lww_element_set", "a inserts y at 0", "add a y 0 … position"),
+        ("lww_map", 'set phone title draft 1\nphone.get("title")', 'title -> phone … "title" … element … no step'),
+        ("lww_map", "set phone title draft 1\nphone.read('owner');", '"owner" … nowhere else … arrow'),
+        ("or_set", 'phone adds milk\nphone.push("milk")', 'phone -> milk … "milk" … element'),
+    ],
+)
+def test_a_position_or_a_read_is_not_taken_silently(family, text, said):
+    events, [message] = read(text, family)
+    assert events and says(message, said)
+
+
+@pytest.mark.parametrize(
+    ("family", "text"),
+    [
+        ("causal_context", "a adds x\na adds y\ndelta a b 1\ndelta a b 2"),
+        ("causal_context", "a adds x\nb gets a's change 1"),
+        ("or_set", "a adds x\ndeliver a b 1"),
+        ("or_set", "a adds x at 9:05\na adds y at time 2\na adds z at 1781878680\na -> b at 3"),
+        ("lww_element_set", "a adds x at 0\na inserts y at time 1"),
+        ("or_set", 'phone.add("milk")\ntablet.merge("phone")\ntablet.remove("milk")'),
+    ],
+)
+def test_what_is_clear_gets_no_warning(family, text):
+    events, messages = read(text, family)
+    assert events and not messages
+
+
+def test_deleted_data_comes_back_as_the_manual_says(tmp_path, capsys):
+    (tmp_path / "plain.txt").write_text("a adds x\na -> b\nb removes x\na -> b", encoding="utf-8")
+    assert main(["run", "tombstone_gc", "crdtviz.types.tombstone_gc:PlainSet", str(tmp_path / "plain.txt")]) == 0
+    assert says(capsys.readouterr().out, "4. … b shows x … Should be")
+    purged = "a adds x\na -> b\nb removes x\nb purges\na -> b"
+    assert Trace("tombstone_gc", "broken", purged, ["a", "b"]).view(5, "b") == ["x"]
+    assert Trace("tombstone_gc", "fixed", purged, ["a", "b"]).view(5, "b") == []
