@@ -85,7 +85,7 @@ def guarded(
             return Result(outcome, nothing, error, origin or Case(), output.getvalue())
 
 
-def goes_wrong(test: Callable[..., object], *arguments: Any, seconds: float = inf) -> bool:
+def goes_wrong(test: Callable, *arguments: Any, seconds: float = inf) -> bool:
     """Return whether a test finds a mistake. An error in the user's code counts as one, and so does a time-out."""
     result = guarded(test, *arguments, seconds=seconds)
     return result.failed or bool(result.value)
@@ -112,7 +112,7 @@ def users_call(function: Callable, *arguments: Any) -> Any:
         raise
 
 
-def attribute(error: BaseException, schedule: Sequence = (), replicas: Sequence[str] = ()) -> None:
+def attribute(error: BaseException, schedule: Sequence = (), replicas: Sequence = ()) -> None:
     """Record that an error was raised in a user's code, and where."""
     vars(error)["_origin"] = Case(tuple(schedule), tuple(replicas))
 

@@ -171,8 +171,9 @@ def go_on(
     """Try longer and longer schedules after a search that `found` nothing. Return what is `known` from both."""
     known = known or Tally(found.most, found.tried)
     tally = Tally()
+    search = partial(hunt, family, version, found.law, max_events=None)
     try:
-        longer = hunt(family, version, found.law, max_events=None, seconds=seconds, progress=progress, tally=tally)
+        longer = search(seconds=seconds, progress=progress, tally=tally)
     finally:  # also after a Ctrl+C
         known.reach(tally.done, tally.tried)
     if longer.schedule is not None:

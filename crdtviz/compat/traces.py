@@ -18,7 +18,8 @@ def repaired(self: Trace) -> dict:
     shown = {}
     for k in range(1, len(self) + 1):
         for at in range(1, k + 1):
-            shown[at, k] = {name: self.repaired_view(at, k, name) for name in self.replicas}
+            views = {name: self.repaired_view(at, k, name) for name in self.replicas}
+            shown[at, k] = views
     return shown
 
 

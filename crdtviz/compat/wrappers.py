@@ -14,10 +14,11 @@ from ..records.arguments import PARTS
 from ..runs.laws import Knowledge
 from ..runs.network import Network
 from ..runs.possible import first_schedule
+from ..runs.trace import Trace
 from ..schedules.events import Event, Grammar
 from ..search.advice import IGNORED, MEANT, shared_state
 from ..search.exhaustive import Progress
-from ..search.found import Found
+from ..search.found import Found, explained
 from ..search.random_runs import STORIES, random_schedules, until_wrong
 from ..search.shrink import shrink, with_distinct_values
 from ..search.user_classes import check_class, check_repeatable
@@ -47,12 +48,12 @@ def knowledge(schedule: Sequence[Event], replicas: Sequence[str], events: Gramma
     return Knowledge(replicas, family).follow(schedule)
 
 
-def play(world: World, event: Event, family: Family, identities: Sequence[str] = ()) -> None:
+def play(world: World, event: Event, family: Family, identities: Sequence = ()) -> None:
     """Apply `event` to `world`. For a reset, `identities` has the new names of replicas, up to this event."""
     if family.is_late(event):
         raise ScheduleError("a late state needs the steps before it; run the whole schedule with Trace")
     if event[0] in family.events:
-        Network(replace(family, clocks={}) if family.clocks else family, world).play(event)
+        Network(family.with_wrong_clocks(), world).play(event)
     else:
         Network(family, world).reset(event[1], identities)
 
@@ -61,6 +62,15 @@ def play(world: World, event: Event, family: Family, identities: Sequence[str] =
 def fails(family: str | Family, version: str | type, schedule: Sequence[Event], replicas: Sequence[str]) -> bool:
     """Return whether a version ever shows a wrong state or raises an exception."""
     return until_wrong(family, version, schedule, replicas) is not None
+
+
+def varied(family: Family, version: type, found: Found, elements: Sequence[str]) -> Found:
+    """Return a find in which each write writes another value, if it fails then too."""
+    if found.error or not found.schedule:
+        return found
+    schedule = with_distinct_values(family, version, *found.case, elements, found.law)
+    trace = Trace(family, version, schedule, found.replicas)
+    return explained(found.at(trace.case), trace)
 
 
 def as_state(given: Any) -> Any:

@@ -118,7 +118,8 @@ class Guard:
             if not self.counts:
                 return method(*given, **named)
             source = None
-            if name == "merge" and self.copies and len(given) == 2 and isinstance(given[1], self.version):
+            is_merge = name == "merge" and len(given) == 2 and isinstance(given[1], self.version)
+            if is_merge and self.copies:
                 replica, source = given
                 given = replica, self.freezer.copy(source)
             lines = 0

@@ -109,7 +109,11 @@ def answer(family: str, version: str | type, case: Fixture) -> Any:
     return as_answer(run_case(family, version, case))
 
 
-def run_cases(family: str, version: str | type, variant: int | None = None) -> list[tuple[Fixture, Result]]:
+def run_cases(
+    family: str,
+    version: str | type,
+    variant: int | None = None,
+) -> list[tuple[Fixture, Result]]:
     """Return the cases that apply (see `answers`) with their results. After one time-out, the others are not run."""
     data_type = find(family)
     version = data_type.version(version)

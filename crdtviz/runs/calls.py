@@ -4,9 +4,7 @@ from __future__ import annotations
 
 from typing import Any, NamedTuple
 
-from .network import Network
 from .trace import Trace
-from .world import new_world
 
 
 class Call(NamedTuple):
@@ -29,8 +27,8 @@ def rule_calls(trace: Trace) -> list[list[Call]]:
 
     attributes = {family.rule: recorded, "__slots__": ()}
     recording: Any = type(trace.version.__name__, (trace.version,), attributes)
-    world = new_world(recording, trace.replicas, trace.members)
-    network = Network(family, world, trace.schedule, True, trace.members)
+    network = trace.branch(0, recording)
+    network.copies = True  # so that later events do not change the arguments
     for event in trace.schedule:
         calls.append([])
         network.play(event)

@@ -42,7 +42,8 @@ class Network:
 
     def send(self, name: str) -> None:
         """Keep a copy of the present state of a replica."""
-        self.sent[name, len(self.schedule)] = self.freezer.copy(self.world[name])
+        step = len(self.schedule)
+        self.sent[name, step] = self.freezer.copy(self.world[name])
 
     def advance(self, event: Event) -> None:
         """Send the states that leave before an event, and add it to the schedule without applying it."""

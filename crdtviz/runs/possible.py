@@ -42,7 +42,7 @@ def new_colour(element: str, shown: dict[str, list[tuple]]) -> str:
 
 def first_schedule(family: Family, replicas: Sequence[str], elements: Sequence[str] = ("x",)) -> list[Event]:
     """Return the simplest schedule: one change and, if there are two replicas, a merge of it."""
-    change = next(following(new_world(family.fixed, replicas), family, elements, times=[1]))
+    change = next(following(new_world(family.fixed, replicas), family, elements, [1]))
     return [change, *(("merge", replicas[0], name) for name in replicas[1:2])]
 
 

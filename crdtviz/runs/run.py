@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
-from dataclasses import replace
 from functools import partial
 from typing import Any, Self
 
@@ -73,7 +72,7 @@ class Run:
         if family.purging and any(map(family.is_late, planned)):
             reference = family.purging.reference
         self.model = new_world(reference, self.replicas, self.members)
-        right_clocks = replace(family, clocks={}) if family.clocks else family
+        right_clocks = family.with_wrong_clocks()
         self.model_network = Network(right_clocks, self.model, planned, members=self.members)
         self.knowledge = Knowledge(self.replicas, family)
         self.seen: dict[str, list] = {}  # what each replica shows now

@@ -9,7 +9,6 @@ from __future__ import annotations
 from bisect import bisect_left
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import replace
 from functools import cached_property
 from math import inf
 from typing import Any
@@ -73,8 +72,10 @@ class Trace(Run):
 
     def drawn(self, k: int, name: str) -> list:
         """Return what `name` shows after k events, plus what a picture adds, such as †lamp for a tombstone."""
-        beside = self.family.beside(self.worlds[k][name]) if self.family.knows(self.version) else []
-        return self.view(k, name) + beside
+        drawn = self.view(k, name)
+        if self.family.knows(self.version):
+            drawn += self.family.beside(self.worlds[k][name])
+        return drawn
 
     def views(self, k: int) -> list[list]:
         """Return what each replica shows after k events, in the order of `replicas`."""
@@ -119,7 +120,13 @@ class Trace(Run):
         self.effort += len(events) + 1
         return view_of(network.world[name])
 
-    def why(self, k: int, *, replicas: Sequence[str] = (), effort: float = inf) -> dict[int, str]:
+    def why(
+        self,
+        k: int,
+        *,
+        replicas: Sequence[str] = (),
+        effort: float = inf,
+    ) -> dict[int, str]:
         """Return the causes of the mistakes after k events, as {number of the event: sentence}.
 
         A wrong element is due to a wrong clock if correcting that clock makes it right. Otherwise, its cause is the
@@ -147,7 +154,7 @@ class Trace(Run):
             return self.changed_sources(k)
         return {at: ", and ".join(causes[at]) for at in sorted(causes)}
 
-    def causes(self, k: int, name: str, item: Any, count: int) -> Iterator[tuple]:
+    def causes(self, k: int, name: str, item: Any, count: int) -> Iterator:
         """Yield why `name` does not show an item `count` times after k events, as (number of an event, sentence)."""
         family = self.family
         element = family.element(item)
@@ -181,9 +188,8 @@ class Trace(Run):
     def with_wrong_clocks(self, *names: str) -> Trace:
         """Return the same run, in which only some of the clocks are still wrong."""
         if names not in self.clock_runs:
-            clocks = {name: self.family.clocks[name] for name in names}
-            family = replace(self.family, clocks=clocks)
-            self.clock_runs[names] = Trace(family, self.version, self.schedule, self.replicas)
+            family = self.family.with_wrong_clocks(*names)
+            self.clock_runs[names] = Trace(family, self.version, *self.case)
             self.effort += 4 * len(self)  # a Trace plays each event twice, and copies
         return self.clock_runs[names]
 
@@ -192,8 +198,9 @@ class Trace(Run):
         """The events that violate what the fixed version assumes about the network, as {number: sentence}."""
         purging, found = self.family.purging, {}
         for k, event in enumerate(self.schedule, 1):
-            if purging and self.family.is_late(event) and (text := purging.violation(self.schedule[:k])):
-                found[k] = f"{text}, but even the fixed rule is safe only if {purging.assumption}"
+            if purging and self.family.is_late(event):
+                if text := purging.violation(self.schedule[:k]):
+                    found[k] = f"{text}, but even the fixed rule is safe only if {purging.assumption}"
         return found
 
     @cached_property
@@ -219,14 +226,15 @@ class Trace(Run):
     def twin(self) -> Trace:
         """The same schedule run by the fixed version."""
         same = self.version is self.family.fixed
-        return self if same else Trace(self.family, "fixed", self.schedule, self.replicas)
+        return self if same else Trace(self.family, "fixed", *self.case)
 
     def surprises(self, k: int) -> list[str]:
         """Explain why the result of event k is right if it may be surprising; usually there is nothing to explain."""
-        if not k or not self.family.surprises or self.schedule[k - 1][0] not in self.family.events:
+        family = self.family
+        made = [stamped(event, family) for event in self.schedule[:k]]
+        if not k or not family.surprises or made[-1][0] not in family.events:
             return []
-        made = [stamped(event, self.family) for event in self.schedule[:k]]
-        return [*self.family.surprises(made, self.twin.worlds[: k + 1])]
+        return [*family.surprises(made, self.twin.worlds[: k + 1])]
 
     def too_late(self, k: int, name: str, element: Any, count: int) -> int:
         """Return the last event at which the fixed rule would still have made `element` right after event k, or 0.
@@ -239,7 +247,10 @@ class Trace(Run):
 
         if len(self) > LONG:
             return bisect_left(range(1, len(self) + 1), True, key=is_too_late)
-        return next((at for at in range(k, 0, -1) if not is_too_late(at)), 0)
+        at = k
+        while at and is_too_late(at):
+            at -= 1
+        return at
 
     def fault(self, at: int, element: Any) -> str:
         """Return how event `at` violated the invariant for `element` or, if it did not, a description of the event."""
@@ -250,7 +261,7 @@ class Trace(Run):
     def changed_sources(self, k: int) -> dict[int, str]:
         """Return the merges after which their source is wrong: the only cause known for a user's own class."""
         causes = {}
-        for at, (kind, *parts) in enumerate(self.schedule[:k], 1):
-            if kind == "merge" and parts[0] in self.wrong(at) and parts[0] not in self.wrong(at - 1):
-                causes[at] = f"{parts[1]}'s merge changes {parts[0]}"
+        for at, (kind, source, *rest) in enumerate(self.schedule[:k], 1):
+            if kind == "merge" and source in self.wrong(at) and source not in self.wrong(at - 1):
+                causes[at] = f"{rest[0]}'s merge changes {source}"
         return causes

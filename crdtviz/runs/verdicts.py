@@ -68,7 +68,7 @@ def expected(seen: list[Any], right: list[Any]) -> str:
     return only + items(right)
 
 
-def wrong_screens(trace: Trace, k: int, *, replicas: Sequence[str] = ()) -> str:
+def wrong_screens(trace: Trace, k: int, *, replicas: Sequence = ()) -> str:
     """Describe what the wrong screens show after k events, and what they should show. Equal ones share a sentence."""
     alike: dict[str, list[str]] = {}
     for name in replicas or trace.wrong(k):

@@ -24,8 +24,13 @@ def new_world(version: type, replicas: Sequence, members: Sequence = ()) -> Worl
 
 def identities(schedule: Sequence[Event]) -> list[str]:
     """Return what replicas call themselves after each reset in a schedule: the name, with one more prime each time."""
-    names = [event[1] for event in schedule if event[0] == "reset"]
-    return [name + PRIME * names[:k].count(name) for k, name in enumerate(names, 1)]
+    resets: list[str] = []
+    names = []
+    for kind, name, *_ in schedule:
+        if kind == "reset":
+            resets.append(name)
+            names.append(name + PRIME * resets.count(name))
+    return names
 
 
 def call_parts(event: Event, world: World, family: Family) -> tuple[list, list, list]:

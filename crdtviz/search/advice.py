@@ -45,39 +45,45 @@ RANDOM = Message("What it shows must depend only on the steps, not on random num
 APART = "These steps pass if the replicas share objects in one program. Replicas on different machines cannot do that."
 SAMPLES = 100  # short random runs on which a cause is tested
 CAUSAL = (
-    f"It is right under causal delivery: it passes {SAMPLES} short random schedules in which each delta arrives once, "
-    "and after all updates that its sender had. But in this data type, deltas can arrive in any order, and twice."
+    f"It is right under causal delivery, as far as {SAMPLES} short random schedules show: in these, each delta arrives "
+    "once, and after all updates that its sender had. But in this data type, deltas can arrive in any order, and twice."
 )
 SECONDS = 5  # for all experiments; what is not confirmed by then is not said
 CLOCKS: set[Any] = {time.time, time.time_ns, time.monotonic, time.monotonic_ns, time.perf_counter, time.perf_counter_ns}
 CLOCKS |= {datetime.now, datetime.utcnow, datetime.today, date.today}
 
 
-def with_advice(found: Found, subject: Subject, names: Names, seconds: float, omit: Collection[str] = ()) -> Found:
+def with_advice(
+    found: Found,
+    subject: Subject,
+    names: Names,
+    seconds: float,
+    omit: Collection[str],
+) -> Found:
     """Return a find with a note: the law of merging that it violates, what it needs to fail, and advice."""
     if found.schedule == () and found.error:
         return found._replace(note=f"This happens before the first step, with the replicas {series(found.replicas)}.")
     if not found.schedule or found.law in STORAGE_LAWS or (found.error and not found.line):
         return found
+    family, case = subject.family, found.case
+    own = not family.knows(subject.version)
     notes: list[str] = []
 
-    def experiment(subject: Subject, case: Case) -> None:
-        family = subject.family
+    def experiment() -> None:
         fails = partial(failure, subject, copies=True)
         if fails(case) and not family.clocks:
             notes.extend(circumstances(family, case, names, fails))
         if fails(case) and not failure(subject, case):
             notes.append(APART)
-        if not family.knows(subject.version) and needs_causal_delivery(subject, case):
+        if own and needs_causal_delivery(subject, case):
             notes.append(CAUSAL)
         if found.outcome is Outcome.VIOLATION:
             trace = subject.trace(case)
             notes.append(violated_law(trace))
-            if not family.knows(subject.version):
+            if own:
                 notes.append(other_reason(trace, "" if any(notes) else intended(trace)))
 
-    # whatever goes wrong in an experiment, the find must not get lost
-    guarded(users_call, experiment, subject._replace(law=found.law), found.case, seconds=min(seconds, SECONDS))
+    guarded(users_call, experiment, seconds=min(seconds, SECONDS))  # whatever goes wrong, the find must not get lost
     return found._replace(note=without_kinds(combined(*notes, separator=" "), *omit))
 
 
@@ -133,7 +139,12 @@ def changes(family: Family, version: type, case: Case) -> list[list[str]]:
     return changed
 
 
-def shared_state(family: Family, version: type, replicas: Sequence[str], elements: Sequence[str] = ("x", "y")) -> str:
+def shared_state(
+    family: Family,
+    version: type,
+    replicas: Sequence[str],
+    elements: Sequence[str] = ("x", "y"),
+) -> str:
     """Return a warning if two replicas of a user's class in one memory still share data after a merge, or else ""."""
     if family.knows(version):
         return ""
@@ -141,7 +152,8 @@ def shared_state(family: Family, version: type, replicas: Sequence[str], element
     model = Trace(family, "fixed", first, replicas).model
     for event in following(model, family, elements, [3]):
         called, given, _ = call_parts(event, model, family)
-        for changed in changes(family, version, Case([*first, event], replicas))[len(first) :]:
+        case = Case([*first, event], replicas)
+        for changed in changes(family, version, case)[len(first) :]:
             for name in changed:
                 if not given and name not in called:
                     what = f"After a merge, the replicas share data: when {sentence(event)}, {name} changes as well. "
@@ -152,8 +164,6 @@ def shared_state(family: Family, version: type, replicas: Sequence[str], element
 def other_reason(trace: Trace, note: str) -> str:
     """Return a likely reason why a schedule fails though a package is right, and the remedy; or else `note`."""
     family, version, schedule, replicas = trace.family, trace.version, trace.schedule, trace.replicas
-    if not schedule:
-        return note
     if (clock := clock_use(family, version, schedule, replicas)) and depends_on_real_time(trace):
         return clock
     if family.clocks and trace.fails() and not trace.punctual.fails():

@@ -71,7 +71,7 @@ def shortest(
 
     `tally` records how far the search has come, also if an exception ends it.
     """
-    roles = {role for arguments in family.events.values() for role in arguments}
+    roles = family.all_roles
     # by its own rules, a class may show what the fixed version does not, and the other way round
     twins = Twins(family, elements, blind=law == "agrees")
     tally = tally or Tally()

@@ -3,24 +3,22 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Mapping, Sequence
-from contextlib import suppress
-from inspect import Parameter, signature
+from functools import partial
 from typing import Any
 
 from ..base.aliases import formerly
+from ..base.callbacks import with_four_arguments
 from ..base.errors import ScheduleError, check_integer, check_seconds, pick
 from ..base.guard import Outcome
 from ..base.words import amount
 from ..runs.clocks import with_clocks
 from ..runs.laws import LAWS
-from ..runs.trace import Trace
 from ..schedules.reading import check_replicas
 from ..types import Family, find
-from .advice import shared_state, with_advice
+from .advice import shared_state
 from .exhaustive import Progress, deepest, shortest
-from .found import Found, explained, nothing_found
-from .replay import confirmed
-from .shrink import with_distinct_values
+from .found import Found, nothing_found
+from .replay import report
 from .stopping import Tally, within_limits
 from .swarm import Names
 from .trial import Subject
@@ -76,30 +74,12 @@ def hunt(
     version = family.version(version)
     check_law(family, version, law)
     subject = Subject(family, version, law)
-    nothing = nothing_found(subject, replicas)
     unbounded = max_events is None
-    scope = family, version, law, replicas, elements
-    report = with_four_arguments(progress)
     tally = tally or Tally()
-
-    def search() -> Found:
-        if not family.knows(version):
-            check_class(family, version, replicas, elements, law)
-        if max_events is None:
-            path, tried, most = deepest(*scope, report, tally=tally)
-        else:
-            most = max_events
-            path, tried = shortest(*scope, most, report, tally=tally)
-        found = nothing._replace(most=most, tried=tried)
-        if path is None:
-            return found._replace(note="Longer ones lead to no new state." if unbounded else "")
-        schedule = with_distinct_values(family, version, path, replicas, elements, law)
-        return found._replace(schedule=schedule, how=SHORTEST)
-
-    found = within_limits(family, version, search, nothing, seconds, unbounded, tally=tally)
+    search = partial(try_all, subject, replicas, elements, max_events, with_four_arguments(progress), tally)
+    found = within_limits(family, version, search, nothing_found(subject, replicas), seconds, unbounded, tally=tally)
     if found.schedule is not None:
-        found = confirmed(subject, found, elements, seconds, passed_first=True)
-        return with_advice(found, subject, Names([replicas], [elements]), seconds, omit_advice)
+        return report(subject, found, Names([replicas], [elements]), seconds, omit_advice, True)
     if found.outcome is not Outcome.PASSED:
         return found
     names = bounds(family, replicas, elements)
@@ -110,24 +90,28 @@ def hunt(
     return found._replace(note=" ".join(filter(None, notes)))
 
 
-def with_four_arguments(progress: Progress) -> Progress:
-    """Return a function of four arguments that calls `progress` with as many as it takes."""
-    if not takes_four(progress):
-        return lambda *numbers: progress(*numbers[:3])
-    fourth = list(signature(progress).parameters.values())[3]
-    if fourth.kind is Parameter.KEYWORD_ONLY:
-        return lambda *numbers: progress(*numbers[:3], **{fourth.name: numbers[3]})
-    return progress
-
-
-def takes_four(progress: Progress) -> bool:
-    """Return whether a function needs a fourth argument, or has exactly four that can be given by position."""
-    with suppress(ValueError):  # it has fewer; or no signature is known, for example because it is written in C
-        _, _, _, fourth, *more = signature(progress).parameters.values()
-        if fourth.default is Parameter.empty:
-            return fourth.kind is not Parameter.VAR_KEYWORD
-        return not more and fourth.kind is not Parameter.KEYWORD_ONLY
-    return False
+def try_all(
+    subject: Subject,
+    replicas: tuple[str, ...],
+    elements: Sequence[str],
+    most: int | None,
+    progress: Progress,
+    tally: Tally,
+) -> Found:
+    """Do the search of a hunt, without a time limit. A find is not yet confirmed or described."""
+    family, version, law, _ = subject
+    if not family.knows(version):
+        check_class(family, version, replicas, elements, law)
+    scope = family, version, law, replicas, elements
+    found = nothing_found(subject, replicas)
+    if most is None:
+        path, tried, most = deepest(*scope, progress, tally=tally)
+        found = found._replace(note="Longer ones lead to no new state.")
+    else:
+        path, tried = shortest(*scope, most, progress, tally=tally)
+    if path is not None:
+        found = found._replace(schedule=path, how=SHORTEST, note="")
+    return found._replace(most=most, tried=tried)
 
 
 def check_law(family: Family, version: type, law: str) -> None:
@@ -138,14 +122,6 @@ def check_law(family: Family, version: type, law: str) -> None:
 
 def bounds(family: Family, replicas: Sequence[str], elements: Sequence[str]) -> str:
     """Count the names in a hunt: "2 replicas and 1 element"."""
-    if any(role.endswith(("element", "value")) for roles in family.events.values() for role in roles):
+    if any(role.endswith(("element", "value")) for role in family.all_roles):
         return f"{amount(len(replicas), 'replica')} and {amount(len(elements), 'element')}"
     return amount(len(replicas), "replica")
-
-
-def with_more_values(family: Family, version: type, found: Found, elements: Sequence[str]) -> Found:
-    """Return a find in which each write writes another value, if it fails then too."""
-    if found.error or not found.schedule:
-        return found
-    schedule = with_distinct_values(family, version, found.schedule, found.replicas, elements, found.law)
-    return explained(found._replace(schedule=schedule), Trace(family, version, schedule, found.replicas))

@@ -7,18 +7,19 @@ from math import inf
 from time import monotonic
 from typing import NamedTuple
 
+from ..base.callbacks import with_four_arguments
 from ..base.errors import check_seconds
 from ..base.guard import Case, Outcome, guarded
 from ..base.words import amount, series
 from ..schedules.reading import check_replicas
 from ..types import Family, find
-from .advice import shared_state, with_advice
+from .advice import shared_state
 from .exhaustive import Progress, shortest
 from .found import Found, nothing_found
-from .hunt import bounds, check_law, hunt, with_four_arguments, with_more_values
-from .replay import confirmed
+from .hunt import bounds, check_law, try_all
+from .replay import report
 from .simplify import simpler_finds, violates
-from .stopping import Tally, TooLarge, within_limits
+from .stopping import Tally, within_limits
 from .swarm import (
     BurstRun,
     CountingRun,
@@ -46,14 +47,20 @@ REPEATED = 10  # short runs whose merges are repeated
 RANDOM = "A random schedule, reduced to the steps it needs, breaks it"  # … after 8 steps:
 
 
+class FarEnough(Exception):
+    """Ends a stage whose schedules lead to more than SITUATIONS different situations."""
+
+
 class Stage(NamedTuple):
     """One part of the search: what it tries, in words, and the function that does it.
 
-    If that finds nothing, its result has a `note` only if it has tried less.
+    The function returns a find that is not explained yet. If it finds nothing, its result has a `note` only if it has
+    tried less.
     """
 
     tries: str
     search: Callable[[], Found]
+    is_hunt: bool = False
 
 
 class Judge:
@@ -113,11 +120,10 @@ class Judge:
             if unfinished and monotonic() > self.end:
                 unfinished.append(stage.tries)
                 continue
-            before = self.tally.tried
-            found = stage.search()
-            self.tally.reach(0, before + found.tried)
+            limits = self.nothing, self.time_limit()
+            found = within_limits(self.family, self.version, stage.search, *limits, copied=stage.is_hunt)
             if found.schedule is not None:
-                return found._replace(tried=self.tally.tried)
+                return self.explain(found._replace(tried=self.tally.tried), stage.is_hunt)
             if found.outcome is Outcome.UNFINISHED:
                 unfinished.append(stage.tries)
                 reason = reason or found.error
@@ -145,12 +151,12 @@ class Judge:
             hidden = self.exhaustive("own", two, one, DEEP, how)
             yield hidden._replace(tries="the same for mistakes that no screen shows")
         if purging:
-            yield self.shrinking(f"all ways to go on for {AFTER_REMOVAL} steps after a removal", self.after_removal)
+            yield Stage(f"all ways to go on for {AFTER_REMOVAL} steps after a removal", self.after_removal)
         # before the long runs, in which a state that doubles with each merge would fill the memory
-        yield self.shrinking("whether repeated merges make a state grow", self.repeated_merges)
-        yield self.shrinking(self.describe_runs(), self.random_runs)
+        yield Stage("whether repeated merges make a state grow", self.repeated_merges)
+        yield Stage(self.describe_runs(), self.random_runs)
         if purging and self.law == "shows" and self.names.elements[1:]:
-            yield self.shrinking("whether purges free memory", self.repeated_purges)
+            yield Stage("whether purges free memory", self.repeated_purges)
 
     def time_limit(self) -> float:
         """Return the seconds for a stage that begins now."""
@@ -159,70 +165,55 @@ class Judge:
     def exhaustive(
         self,
         law: str,
-        replicas: Sequence,
-        elements: Sequence,
+        replicas: tuple[str, ...],
+        elements: Sequence[str],
         most: int,
         how: str = "",
     ) -> Stage:
         """Return a stage that is a hunt. All but the first have a `how`, which introduces their find."""
-        reached = most
+        tally = Tally() if how else self.tally
 
-        def tries() -> str:
-            return f"all schedules of up to {reached} steps with {bounds(self.family, replicas, elements)}"
+        def tries(length: int) -> str:
+            return f"all schedules of up to {length} steps with {bounds(self.family, replicas, elements)}"
 
-        def report(length: int, done: int, total: int, tried: int) -> None:
-            nonlocal reached
+        def progress(length: int, done: int, total: int, tried: int) -> None:
             if how and total > SITUATIONS:
-                reached = length - 1
-                raise TooLarge
+                raise FarEnough
             self.progress(length, done, total, tried)
 
         def search() -> Found:
-            limits = replicas, elements, most, self.time_limit(), report
-            tally = None if how else self.tally
-            found = hunt(self.family, self.version, law, *limits, omit_advice=self.omit_advice, tally=tally)
-            if reached < most:  # that is all this stage has to try
-                return found._replace(error="", note=tries())
-            if found.schedule is None:
-                return found._replace(note="")
-            if not how:
-                return found
-            varied = with_more_values(self.family, self.version, found, self.elements)._replace(how=how)
-            return varied if varied.schedule == found.schedule else self.with_advice(varied)
+            try:
+                found = try_all(self.subject._replace(law=law), replicas, elements, most, progress, tally)
+                return found._replace(how=how or found.how)
+            except FarEnough:
+                return self.nothing._replace(note=tries(tally.done))
+            finally:
+                if how:
+                    self.tally.tried += tally.tried
 
-        return Stage(tries(), search)
+        return Stage(tries(most), search, is_hunt=True)
 
-    def shrinking(self, tries: str, search: Callable[[], Found]) -> Stage:
-        """Return a stage whose search returns only a schedule, its replicas and the law. The stage explains it."""
-
-        def explaining() -> Found:
-            found = within_limits(self.family, self.version, search, self.nothing, self.time_limit(), copied=False)
-            if found.schedule is None:
-                return found
-            finds = [found]
-            if found.outcome is Outcome.VIOLATION:  # at the time limit, a long counterexample is better than none
-                simpler = simpler_finds(self.subject, self.names, found)
-                guarded(finds.extend, simpler, seconds=self.time_limit())
-            found = confirmed(self.subject, finds[-1], self.elements, self.seconds, passed_first=False)
-            # a class with semantics of its own would have differed in a short schedule
-            return self.with_advice(found, "intended")
-
-        return Stage(tries, explaining)
-
-    def with_advice(self, found: Found, *omit: str) -> Found:
-        """Return a find with its note."""
-        return with_advice(found, self.subject, self.names, self.seconds, [*self.omit_advice, *omit])
+    def explain(self, found: Found, is_hunt: bool) -> Found:
+        """Return a find as it is shown. A hunt's is the shortest; any other is simplified first."""
+        finds, omit = [found], [*self.omit_advice]
+        if not is_hunt:
+            omit.append("intended")  # a class with semantics of its own would have differed in a short schedule
+        if not is_hunt and found.outcome is Outcome.VIOLATION:
+            simpler = simpler_finds(self.subject, self.names, found)
+            guarded(finds.extend, simpler, seconds=self.time_limit())  # a long counterexample is better than none
+        return report(self.subject, finds[-1], self.names, self.seconds, omit, is_hunt)
 
     def find(self, case: Case, law: str, how: str) -> Found:
         """Return a failing case as a find that is not explained yet."""
-        return self.nothing.at(case)._replace(most=self.tally.done, law=law, how=how)
+        found = self.nothing.at(case)
+        return found._replace(most=self.tally.done, law=law, how=how)
 
     # The searches of the other stages
 
     def after_removal(self) -> Found:
         assert self.family.purging
         start = self.family.purging.opening(self.three, self.elements[0])
-        scope = self.family, self.version, self.law, self.three, self.elements[:1]
+        scope = *self.subject[:3], self.three, self.elements[:1]
         path, tried = shortest(*scope, AFTER_REMOVAL, self.progress, start=start)
         self.tally.tried += tried
         if path is None:

@@ -16,7 +16,11 @@ from ..types import Family
 STORIES, LENGTH = 200, 20  # random schedules, and the events in each
 
 
-def random_schedules(family: Family, replicas: Sequence[str], elements: Sequence[str]) -> Iterator[list[Event]]:
+def random_schedules(
+    family: Family,
+    replicas: Sequence[str],
+    elements: Sequence[str],
+) -> Iterator[list[Event]]:
     """Yield STORIES random schedules of LENGTH events, the same in every run. Few elements, so that much repeats."""
     # with timestamps, a remove has an effect even if it comes before the add
     chance, timed = Random(0), "rem" in family.timed

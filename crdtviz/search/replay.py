@@ -2,17 +2,21 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Collection
 from functools import partial
 
 from ..base.errors import ScheduleError
 from ..base.guard import Outcome, goes_wrong
 from ..base.messages import Message, combined
 from ..runs.run import users_code
+from ..runs.trace import Trace
 from ..schedules.events import Event
 from ..schedules.writing import plot
+from .advice import with_advice
 from .found import Found, explained
+from .shrink import with_distinct_values
 from .stopping import within_limits
+from .swarm import Names
 from .trial import Subject, Trial, failure
 from .user_classes import check_repeatable
 
@@ -23,34 +27,42 @@ LOSSY = (
 )
 
 
-def confirmed(
+def report(
     subject: Subject,
     found: Found,
-    elements: Sequence[str],
+    names: Names,
     seconds: float,
-    passed_first: bool,
+    omit_advice: Collection[str],
+    exhaustive: bool,
 ) -> Found:
-    """Run a find again as its regression test will, and describe it. Raises ScheduleError if it is not confirmed.
+    """Run a find again as its regression test will, describe it, and add advice.
 
-    passed_first: as for `check_repeatable`.
+    exhaustive: whether a hunt has found it, after `check_class` has accepted the class with these replicas.
+
+    Raises ScheduleError if the find is not confirmed.
     """
     family, version, _, _ = subject
     schedule, replicas = case = found.case
+    elements = names.elements[0]
 
     def replay() -> Found:
         law = found.law
         if law == subject.law and not subject.fails(case) and failure(subject, case):
             law = "isolated"  # a trial differs from a Trace only in that it makes no copies
-        check_repeatable(
-            family, version, replicas, schedule, law, elements, passed_first=passed_first, error=found.error
-        )
+        check_repeatable(family, version, replicas, schedule, law, elements, passed_first=exhaustive, error=found.error)
         check_copies(subject, found)
-        return explained(found._replace(law=law, error="", line=""), subject.trace(case))
+        clearest = schedule
+        if exhaustive and not found.error:
+            clearest = with_distinct_values(family, version, schedule, replicas, elements, law)
+        trace = Trace(family, version, clearest, replicas)
+        confirmed = found.at(trace.case)._replace(law=law, error="", line="")
+        return explained(confirmed, trace)
 
-    if found.outcome is not Outcome.ENDLESS_LOOP:
-        return within_limits(family, version, replay, found, seconds)
-    check_copies(subject, found)
-    return found
+    if found.outcome is Outcome.ENDLESS_LOOP:
+        check_copies(subject, found)
+    else:
+        found = within_limits(family, version, replay, found, seconds)
+    return with_advice(found, subject._replace(law=found.law), names, seconds, omit_advice)
 
 
 class CopiedTogether(Trial):

@@ -68,7 +68,8 @@ def within_limits(
         result = guarded(search, seconds=seconds)
     except TooLarge as error:
         known = nothing._replace(most=tally.done, tried=tally.tried)
-        return known._replace(note=str(error)) if unbounded else known._replace(error=str(error))
+        reason = str(error)
+        return known._replace(note=reason) if unbounded else known._replace(error=reason)
     if not result.failed:
         return result.value
     if not result.timed_out:

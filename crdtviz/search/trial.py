@@ -90,7 +90,12 @@ class Trial(Run):
         return False
 
 
-def failure(subject: Subject, case: Case, copies: bool = False, kind: type = Trial) -> Case | None:
+def failure(
+    subject: Subject,
+    case: Case,
+    copies: bool = False,
+    kind: type[Trial] = Trial,
+) -> Case | None:
     """Return a case up to the event at which it fails; None if it passes, or if one of its events cannot happen."""
     trial = kind(subject, case.replicas, case.schedule, copies)
     trial.run(takewhile(trial.allows, case.schedule))

@@ -32,7 +32,8 @@ class Playlist:
 
     def note(self, kind, song):
         seen = {guest: number for guest, number, *_ in self.steps}  # sorted, so the last number stays
-        self.merged([(self.me, seen.get(self.me, 0) + 1, kind, song, json.dumps(seen))])
+        number = seen.get(self.me, 0) + 1
+        self.merged([(self.me, number, kind, song, json.dumps(seen))])
 
     def merge(self, source):
         self.merged(source.steps)
@@ -42,18 +43,15 @@ class Playlist:
 
     def view(self):
         # Of a guest's steps for a song, a later wish outlasts an earlier one, and a later removal cancels no less.
-        latest = {(step[0], step[2], step[3]): step for step in self.steps}
-        wishes, removals = [], {}
-        for guest, number, kind, song, seen in latest.values():
-            step = guest, number, counts(seen)
-            if kind == "add":
-                wishes.append((song, step))
-            else:
-                removals.setdefault(song, []).append(step)
+        wishes, removals = {}, {}
+        for guest, number, kind, song, seen in self.steps:
+            latest = wishes if kind == "add" else removals
+            latest.setdefault(song, {})[guest] = guest, number, counts(seen)
         wanted = Counter()
-        for song, wish in wishes:
-            if not any(self.cancels(removal, wish) for removal in removals.get(song, ())):
-                wanted[song] += 1
+        for song in wishes:
+            against = removals.get(song, {}).values()
+            for wish in wishes[song].values():
+                wanted[song] += not any(self.cancels(removal, wish) for removal in against)
         return sorted(song for song in wanted if wanted[song] >= self.needed)
 
 

@@ -32,7 +32,7 @@ from .solved import solved
 SECONDS = 10  # for what a user's own class does after one tap
 
 
-def run_versions(action: Callable[[], Any], versions: Sequence[str | type]) -> tuple[Result, str]:
+def run_versions(action: Callable, versions: Sequence[str | type]) -> tuple[Result, str]:
     """Call a function that runs some versions. Return its result and, if a user's own class fails, the problem."""
     names = [version.__name__ for version in versions if isinstance(version, type)]
     result = guarded(action, seconds=SECONDS if names else inf, quiet=True)
@@ -180,8 +180,9 @@ class BreakIt(Panel):
     def fewest(self) -> str:
         """Return whether fewer steps would do, as far as a short search can tell."""
         (family, version, replicas), deep = self.case, min(len(self.past) - 1, 5)
+        search = partial(hunt, family, version, self.law, replicas, self.elements, deep, SECONDS)
         try:
-            found = guarded(hunt, family, version, self.law, replicas, self.elements, deep, SECONDS, quiet=True).value
+            found = guarded(search, quiet=True).value
         except ScheduleError as error:  # a user's own class that gives another result each time
             return str(error)
         if found.schedule:

@@ -178,7 +178,7 @@ class Workshop:
         if elsewhere(rule):
             self.said.append(f"(This cell does not define `{rule.__name__}`: the one from another cell was tested.)")
 
-    def test(self, rule: Callable, replicas: Sequence[str], elements: Sequence[str], seconds: float) -> None:
+    def test(self, rule: Callable, replicas: Sequence, elements: Sequence, seconds: float) -> None:
         """Judge a rule. Report it if it cannot be tested, or if the user interrupts the search."""
         try:
             if said := "" if isinstance(rule, type) else misfit(find(self.family), rule):

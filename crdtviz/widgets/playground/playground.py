@@ -320,7 +320,9 @@ class Playground(Panel):
         if result.timed_out:  # each shorter schedule could take as long
             return f"✗ {trouble}."
         for law in ("shows", "own"):
-            wrong = self.versions[:1] if trouble else [one.version for one in result.value.traces if one.fails(law)]
+            wrong = self.versions[:1]
+            if not trouble:
+                wrong = [trace.version for trace in result.value.traces if trace.fails(law)]
             if wrong:
                 shrunk, trouble = run_versions(partial(shrink, family, wrong, schedule, replicas, law), self.versions)
                 if trouble:

@@ -1,0 +1,28 @@
+"""Call a user's callback with the arguments that it takes."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from contextlib import suppress
+from inspect import Parameter, signature
+
+
+def with_four_arguments(progress: Callable) -> Callable:
+    """Return a function of four arguments that calls `progress` with all of them, or with the first three."""
+    if not takes_four(progress):
+        return lambda *numbers: progress(*numbers[:3])
+    _, _, _, fourth, *_ = signature(progress).parameters.values()
+    if fourth.kind is not Parameter.KEYWORD_ONLY:
+        return progress
+    name = fourth.name
+    return lambda *numbers: progress(*numbers[:3], **{name: numbers[3]})
+
+
+def takes_four(progress: Callable) -> bool:
+    """Return whether a function needs a fourth argument, or has exactly four that can be given by position."""
+    with suppress(ValueError):  # it has fewer; or no signature is known, for example because it is written in C
+        _, _, _, fourth, *more = signature(progress).parameters.values()
+        if fourth.default is Parameter.empty:
+            return fourth.kind is not Parameter.VAR_KEYWORD
+        return not more and fourth.kind is not Parameter.KEYWORD_ONLY
+    return False
