@@ -1,6 +1,6 @@
-"""Small tools that the other folders use. Nothing here knows about events or data types.
+"""Small tools that the other folders use. Nothing here knows what events mean, or about data types.
 
-`errors` checks input, `words` writes values as text, and `messages` gives a text a kind. For users' code, `limits` has
-a time limit (`browser`: on the web site), `tracebacks` describes its errors, and `copies` copies its objects. `aliases`
-accepts former names of arguments.
+`errors` checks input, `words` writes values as text, and `messages` gives a text a kind. `guard` runs users' code, with
+the time limit and the captured output of `limits` (`browser`: on the web site). `tracebacks` describes its errors,
+`copies` copies its objects, and `callbacks` calls its functions. `aliases` accepts former names of arguments.
 """

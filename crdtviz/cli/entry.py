@@ -1,6 +1,7 @@
 """Run one command, and turn its result or its error into output and an exit status.
 
-Exit status: 0; 1 if `check` finds a mistake; 2 for invalid input, with one line on stderr; 130 after Ctrl+C.
+Exit status: 0; 1 if `check` finds a mistake; 2 for invalid input, with one line on stderr, or one for each bad
+event; 130 after Ctrl+C.
 """
 
 from __future__ import annotations

@@ -42,6 +42,10 @@ MEANT = Message(
 IGNORED = "A method must change self: if the package returns a new object, store it, as in self.set = self.set.add(…)"
 SHARED = Message("Store all data in self, not in the class or a default argument", "shared-data")
 RANDOM = Message("What it shows must depend only on the steps, not on random numbers or data outside self.", "random")
+SHARING = (
+    "After a merge, the replicas share data: when {event}, {name} changes as well. "
+    "That is harmless only if replicas live on different machines."
+)
 APART = "These steps pass if the replicas share objects in one program. Replicas on different machines cannot do that."
 SAMPLES = 100  # short random runs on which a cause is tested
 CAUSAL = (
@@ -146,19 +150,20 @@ def shared_state(
     elements: Sequence[str] = ("x", "y"),
 ) -> str:
     """Return a warning if two replicas of a user's class in one memory still share data after a merge, or else ""."""
-    if family.knows(version):
-        return ""
     first = first_schedule(family, replicas, elements)
     model = Trace(family, "fixed", first, replicas).model
-    for event in following(model, family, elements, [3]):
-        called, given, _ = call_parts(event, model, family)
-        case = Case([*first, event], replicas)
-        for changed in changes(family, version, case)[len(first) :]:
-            for name in changed:
-                if not given and name not in called:
-                    what = f"After a merge, the replicas share data: when {sentence(event)}, {name} changes as well. "
-                    return f"{what}That is harmless only if replicas live on different machines."
-    return ""
+
+    def warning() -> str:
+        for event in following(model, family, elements, [3]):
+            called, given, _ = call_parts(event, model, family)
+            case = Case([*first, event], replicas)
+            for changed in changes(family, version, case)[len(first) :]:
+                others = [name for name in changed if name not in called]
+                if others and not given:
+                    return SHARING.format(event=sentence(event), name=others[0])
+        return ""
+
+    return "" if family.knows(version) else guarded(warning, seconds=1).value or ""
 
 
 def other_reason(trace: Trace, note: str) -> str:

@@ -20,7 +20,7 @@ from .swarm import Names
 from .trial import Subject, Trial, failure
 from .user_classes import check_repeatable
 
-LIVE = 2  # seconds for a run on live objects; one that takes longer does not refute a counterexample
+LIVE = 1  # seconds for a run on live objects; one that takes longer does not refute a counterexample
 LOSSY = (
     "Let __getstate__ return all that a replica stores, also updates that still wait for earlier ones, "
     "and let __setstate__ restore it."

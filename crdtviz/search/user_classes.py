@@ -79,7 +79,8 @@ def first_problem(family: Family, version: type, replicas: Sequence[str], elemen
     traced = guarded(Trace, family, version, schedule, replicas)
     result = traced if traced.failed else guarded(live.run_schedule)
     if result.failed:
-        return describe(result.error) + remark_on(result.error, family, version)
+        when = f". The steps: {plot(result.origin.schedule)}" if result.origin.schedule else ""
+        return describe(result.error) + remark_on(result.error, family, version) + when
     trace = traced.value
     for name in replicas[1:]:
         if live.view(0, name) != live.view(1, name):

@@ -1,6 +1,7 @@
 """Last-writer-wins map: a last-writer-wins register for each key (after Shapiro et al. 2011, INRIA RR-7506)."""
 
 from collections.abc import Iterator, Sequence
+from sys import intern
 
 from ..schedules.events import grammar
 from .family import Family
@@ -40,7 +41,8 @@ class LwwMap:
         self.entries = dict(sorted({**self.entries, element: entry}.items()))
 
     def view(self):
-        return sorted(f"{element}: {value}" for element, (*_, value) in self.entries.items() if value)
+        items = (f"{element}: {value}" for element, (*_, value) in self.entries.items() if value)
+        return sorted(map(intern, items))  # a long run keeps many views, which then share their strings
 
 
 class MapBroken(LwwMap):

@@ -40,9 +40,9 @@ def run_versions(action: Callable, versions: Sequence[str | type]) -> tuple[Resu
         return result, ""
     if not names:
         raise result.error
-    step = len(result.origin.schedule)
     how = "did not finish" if result.timed_out else f"stopped with {describe(result.error)}"
-    return result, f"In step {step}, {series(names)} {how}"
+    where = f"In step {len(result.origin.schedule)}" if result.origin.replicas else "While it was drawn"
+    return result, f"{where}, {series(names)} {how}"
 
 
 def check_own_class(family: Family, version: type, *arguments: Any) -> None:
@@ -63,7 +63,10 @@ def play(
     """
 
     def player(shown: Sequence[str | type]) -> Player:
-        return Player(family, schedule, replicas, shown, end=True, **more)
+        made = Player(family, schedule, replicas, shown, end=True, **more)
+        if any(isinstance(version, type) for version in shown):
+            made.html()  # to show what a class stores runs its `__str__`, which must end as well
+        return made
 
     result, problem = run_versions(partial(player, versions), versions)
     return player(["fixed"]) if problem else result.value, problem

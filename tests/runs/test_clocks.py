@@ -211,3 +211,34 @@ def test_a_clock_is_blamed_only_for_the_step_that_causes_the_mistake():
     schedule = f"{NOTE}\nset phone title a 30"
     trace = Trace("lww_map", "fixed", schedule, NAMES, {"phone": -15})
     assert [*trace.why(4)] == [3] and [*trace.why(5)] == [3], "the time of the title does no harm"
+
+
+def test_a_wrong_clock_that_does_no_harm_is_not_blamed():
+    schedule = "set server note old 10\nserver -> phone\nset phone note new 20\nset tablet title hi 21"
+    trace = Trace("lww_map", "fixed", schedule, [*NAMES, "tablet"], {"phone": -15, "tablet": 1})
+    assert trace.why(4) == {3: "phone's clock is 15 behind"}
+    assert trace.why(2) == {}, "nothing is wrong yet"
+    assert Trace("lww_map", "fixed", NOTE, NAMES, {"phone": -1}).why(4) == {}
+
+
+@pytest.mark.parametrize(
+    ("clocks", "blamed"),
+    [
+        ({"a": 15, "b": -1}, [1]),
+        ({"a": 1, "b": -15}, [3]),
+        ({"a": 6, "b": -6}, [3]),  # neither would do harm alone, so it is enough to correct one
+        ({"a": 15, "b": -15}, [1, 3]),  # each would
+    ],
+)
+def test_the_clocks_that_are_blamed_are_those_that_have_to_be_corrected(clocks, blamed):
+    schedule = "add a x 10\nmerge a b\nrem b x 20"
+    trace = Trace("lww_element_set", "fixed", schedule, ["a", "b"], clocks)
+    assert [*trace.why(3)] == blamed
+    corrected = {trace.schedule[at - 1][1] for at in blamed}
+    left = {name: ahead for name, ahead in clocks.items() if name not in corrected}
+    assert not Trace("lww_element_set", "fixed", schedule, ["a", "b"], left).fails()
+
+
+def test_the_advice_for_a_class_names_only_the_clock_that_matters():
+    found = hunt("lww_map", type("Mine", (FAMILIES["lww_map"].fixed,), {}), clocks={"a": -5, "b": (1, 1000)})
+    assert "a's clock" in found.note and "b's clock" not in found.note

@@ -41,7 +41,8 @@ LENIENT = """
     pictures/player/player pictures/player/screens pictures/timeline
 """
 STRICT = """
-    runs/world runs/possible runs/trace search/twins search/exhaustive search/random_runs search/stopping search/hunt
+    runs/world runs/network runs/run runs/possible runs/trace
+    search/twins search/exhaustive search/random_runs search/stopping search/hunt
 """
 LENIENT, STRICT = ([f"crdtviz/{name}.py" for name in names.split()] for names in (LENIENT, STRICT))
 FILES = [*sorted(map(str, Path("crdtviz/types").glob("*.py"))), *STRICT, *LENIENT]

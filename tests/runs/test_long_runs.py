@@ -1,0 +1,87 @@
+"""The work and the memory for a run grow with its length, also if it is full of mistakes."""
+
+import subprocess
+import sys
+from dataclasses import replace
+from random import Random
+
+import pytest
+
+from crdtviz import FAMILIES, Player, Trace
+from crdtviz.types import KNOWN
+from tests import REPOSITORY, says
+
+CHANGES = {
+    "lww_element_set": ("add {me} e{k} {k}", "rem {me} e{old} {k}"),
+    "lww_map": ("set {me} e{k} v{k} {k}", "set {me} e{old} v{k} {old}"),
+    "mv_register": ("write {me} v{k}", "write {me} v{k}"),
+    "tombstone_gc": ("add {me} e{k}", "purge {me}"),
+}
+USUAL = "add {me} e{k}", "rem {me} e{old}"
+MEASURED = """
+import resource, sys
+from crdtviz.cli.entry import main
+assert main(sys.argv[1:]) == 0
+peak = next(line for line in open("/proc/self/status") if line.startswith("VmHWM")).split()[1]
+print(resource.getrusage(resource.RUSAGE_SELF).ru_utime, int(peak) / 1024, file=sys.stderr)
+"""
+
+
+def gossip(family, replicas, length):
+    """Replicas take turns to change something, and to send their state to a random other one."""
+    chance, names = Random(0), [f"r{number}" for number in range(replicas)]
+    new, old = CHANGES.get(family, USUAL)
+    lines = []
+    for k in range(length // 2):
+        me = names[k % replicas]
+        change = old if k > replicas and k % 3 == 0 else new
+        lines.append(change.format(me=me, k=k, old=k - replicas))
+        lines.append(f"merge {me} {chance.choice([name for name in names if name != me])}")
+    return "\n".join(lines), names
+
+
+@pytest.mark.slow
+@pytest.mark.skipif(sys.platform != "linux", reason="other systems report memory differently")
+@pytest.mark.parametrize("replicas", [5, 50])
+@pytest.mark.parametrize("family", KNOWN)
+def test_a_run_at_the_limits_takes_seconds_and_little_memory(family, replicas):
+    schedule, _ = gossip(family, replicas, 1000)
+    for version in KNOWN[family].versions:
+        command = sys.executable, "-c", MEASURED, "run", family, version, "-"
+        done = subprocess.run(command, input=schedule, capture_output=True, text=True, cwd=REPOSITORY, check=True)
+        seconds, megabytes = map(float, done.stderr.split()[-2:])
+        assert seconds < 15 and megabytes < 200, version  # with room for a slower machine
+
+
+def test_the_work_for_causes_does_not_grow_with_the_square_of_the_length():
+    writes = []
+
+    class Counted(FAMILIES["mv_register"].fixed):
+        def write(self, value):
+            writes.append(value)
+            super().write(value)
+
+    family = FAMILIES["mv_register"]
+    family = replace(family, versions=family.versions | {"fixed": Counted})
+    text = str(Player(family, *gossip("mv_register", 5, 1000), ["broken"]))
+    assert "Because in step" in text and len(writes) < 20 * 500
+
+
+def test_a_long_run_names_a_cause_that_lies_far_back():
+    others = [f"add c e{number}" for number in range(300)]
+    schedule = "\n".join(["add a x", "add b y", *others, "rem a x", "merge a b"])
+    last = Player("or_set", schedule, ["a", "b", "c"], ["broken"]).words()[-1]
+    assert says(last, "b shows nothing … Should be: y … in step 2 … tag 1")
+
+
+def test_a_long_run_says_which_screens_are_still_wrong_without_repeating_them():
+    others = [f"add c e{number}" for number in range(100)]
+    schedule = "\n".join(["add a x", "add b y", "rem a x", "merge a b", *others])
+    lines = Player("or_set", schedule, ["a", "b", "c"], ["broken"]).words()
+    assert "Should be: y" in lines[3] and says(lines[-1], "wrong: b") and "Should be" not in lines[-1]
+
+
+def test_a_trace_names_causes_at_any_step_of_a_long_run():
+    trace = Trace("mv_register", "broken", *gossip("mv_register", 5, 400))
+    last_wrong = max(k for k in range(401) if trace.wrong(k))
+    assert last_wrong > 350 and trace.why(last_wrong)
