@@ -10,7 +10,8 @@ from types import FunctionType, ModuleType
 from typing import Any
 
 SHARED = type, FunctionType, ModuleType, type(Lock()), type(RLock()), type(lru_cache(len))
-PLAIN = {int, tuple, list, set, frozenset, dict}  # recognized first, because searches spend much of their time here
+# recognized first, because searches spend much of their time here
+PLAIN = {int, tuple, list, set, frozenset, dict, bool, float, bytes, type(None)}
 REMEDY = (
     "Define both __getstate__, which returns its data without locks, connections and native objects, "
     "and __setstate__, which restores the object from that data"
@@ -53,7 +54,11 @@ class Freezer:
     def place(self, held: Any) -> int | None:
         """Return the number of an object to store as a reference, or None for one to copy."""
         kind = type(held)
-        if kind in PLAIN or (kind not in (str, object) and not isinstance(held, SHARED)):
+        if kind in PLAIN:
+            return None
+        if kind is str and held in self.places:
+            return self.places[held]
+        if kind not in (str, object) and not isinstance(held, SHARED):
             return None
         place = self.places.setdefault(held if kind is str else id(held), len(self.kept))
         if place == len(self.kept):

@@ -2,10 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
-from contextlib import contextmanager
+from collections.abc import Sequence
 from functools import partial
-from typing import Any, Self
+from typing import Any, NamedTuple, Self
 
 from ..base.errors import ScheduleError
 from ..base.guard import Case, attribute
@@ -26,17 +25,21 @@ def blame(error: BaseException, schedule: Sequence, *, replicas: Sequence = ()) 
     error.add_note(f"The steps that led there: {plot(schedule)}.")
 
 
-@contextmanager
-def users_code(schedule: Sequence[Event], replicas: Sequence[str]) -> Iterator[None]:
-    """Blame the errors of a block on the class that runs in it. An interrupt is included: it shows where a loop began.
+class UsersCode(NamedTuple):
+    """A block whose errors are blamed on the class that runs in it. So is an interrupt: it shows where a loop is.
 
     schedule: the events so far, which the block may extend.
     """
-    try:
-        yield
-    except BaseException as error:
-        blame(error, schedule, replicas=replicas)
-        raise
+
+    schedule: Sequence[Event]
+    replicas: Sequence[str]
+
+    def __enter__(self) -> None:
+        pass
+
+    def __exit__(self, kind: Any, error: Any, traceback: Any) -> None:
+        if kind:
+            blame(error, self.schedule, replicas=self.replicas)
 
 
 class Run:
@@ -68,6 +71,7 @@ class Run:
             raise ScheduleError(f"{what}; let the replica depart instead")
         self.network = Network(family, {}, planned, copies, self.members)
         self.schedule = self.network.schedule
+        self.users_code = UsersCode(self.schedule, self.replicas)
         reference = family.fixed
         if family.purging and any(map(family.is_late, planned)):
             reference = family.purging.reference
@@ -92,7 +96,7 @@ class Run:
 
     def start(self) -> None:
         """Create the replicas of the version."""
-        with users_code(self.schedule, self.replicas):
+        with self.users_code:
             self.network.world = new_world(self.version, self.replicas, self.members)
         self.record(self.network.world, self.model)
 
@@ -100,11 +104,11 @@ class Run:
         """Apply the next event, and record the result."""
         before = self.network.world
         parts = self.model_network.play(event)
-        with users_code(self.schedule, self.replicas):
+        with self.users_code:
             self.network.play(event)
         self.record(self.network.world, self.model, changed=parts)
         if self.tests_invariant:
-            with users_code(self.schedule, self.replicas):
+            with self.users_code:
                 found = self.family.violations(self.version, *self.network.last_step(before))
             self.violations.append([(element, str(text)) for element, text in found])  # plain data, for users
 
@@ -125,7 +129,7 @@ class Run:
         if not self.network.copies or self.version not in self.family.versions.values():
             names = list(self.replicas)  # they may share data
         screens, wrong = {}, []
-        with users_code(self.schedule, self.replicas):
+        with self.users_code:
             for name in names:
                 view = view_of(world[name])
                 if view != self.seen.get(name):  # to keep the old list saves much memory in a long run

@@ -13,7 +13,7 @@ from ..base.guard import guarded
 from ..base.tracebacks import describe
 from ..base.words import shown
 from ..schedules.events import Event
-from .run import Run, users_code
+from .run import Run, UsersCode
 
 if TYPE_CHECKING:
     from .trace import Trace
@@ -80,7 +80,7 @@ def endless_growth(trace: Trace, repetition: Callable[[int], Sequence[Event]]) -
     network = trace.branch(len(trace), trace.version)
 
     def size_after(numbers: range) -> int:
-        with users_code(network.schedule, trace.replicas):
+        with UsersCode(network.schedule, trace.replicas):
             for number in numbers:
                 for event in repetition(number):
                     network.play(event)

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Collection, Sequence
 from itertools import islice
-from typing import cast
 
 from ..base.copies import Freezer
 from ..base.words import short
@@ -36,11 +35,13 @@ def identities(schedule: Sequence[Event]) -> list[str]:
 def call_parts(event: Event, world: World, family: Family) -> tuple[list, list, list]:
     """Return who runs the event (all replicas if it names none), the keys of the objects they get, other arguments."""
     roles = family.roles(event)
-    called = [roles.pop(role) for role in ("replica", "destination") if role in roles] or list(world)
-    given = [roles.pop(role) for role in ("source", "number") if role in roles]
-    if len(given) == 2:  # together, they are the key of a delta
-        given = [tuple(given)]
-    return called, given, list(roles.values())
+    here = roles.pop("replica", None) or roles.pop("destination", None)
+    given = []
+    if "number" in roles:  # the key of a delta
+        given.append((roles.pop("source"), roles.pop("number")))
+    elif "source" in roles:
+        given.append(roles.pop("source"))
+    return [here] if here else list(world), given, list(roles.values())
 
 
 def next_delta(world: World, name: str) -> tuple[str, int]:
@@ -57,7 +58,7 @@ def copied(world: World, parts: Collection | None = None, freezer: Freezer | Non
 def views(replica: Replica, model: Replica) -> tuple[list, list]:
     """Return what a replica shows and what it should show. Once it has left the group, anything it shows is right."""
     seen = view_of(replica)
-    return seen, seen if gone(model) else cast(list, model.view())
+    return seen, seen if gone(model) else list(model.view())
 
 
 def view_of(replica: Replica) -> list:

@@ -12,7 +12,7 @@ from collections.abc import Callable, Sequence
 from ..runs.clocks import stamped
 from ..runs.laws import Knowledge, disagree
 from ..runs.possible import clock, latest, ticks
-from ..runs.run import blame, users_code
+from ..runs.run import UsersCode, blame
 from ..runs.world import view_of
 from ..schedules.events import Event
 from ..types import Family
@@ -81,7 +81,7 @@ def shortest(
     def received() -> dict:
         return Knowledge(replicas, family).follow(path)[-1]
 
-    with users_code(path, replicas):
+    with UsersCode(path, replicas):
         here = {}
         for name in replicas:
             pair = version(name, replicas), family.fixed(name, replicas)
@@ -115,7 +115,7 @@ def shortest(
             if steady:
                 times = ticks(past, family)
             following = twins.able(here, times)
-            try:  # not `users_code`, which would be slow here
+            try:  # not `UsersCode`, because `path` changes
                 for event, calls in following:
                     if length <= len(start) and event != start[length - 1]:
                         continue

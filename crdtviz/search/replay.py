@@ -8,7 +8,6 @@ from functools import partial
 from ..base.errors import ScheduleError
 from ..base.guard import Outcome, goes_wrong
 from ..base.messages import Message, combined
-from ..runs.run import users_code
 from ..runs.trace import Trace
 from ..schedules.events import Event
 from ..schedules.writing import plot
@@ -69,7 +68,7 @@ class CopiedTogether(Trial):
     """A trial that copies all replicas at once before each event. What they share, their copies share as well."""
 
     def play(self, event: Event) -> None:
-        with users_code(self.schedule, self.replicas):
+        with self.users_code:
             self.network.world = self.network.freezer.copy(self.network.world)
         super().play(event)
 

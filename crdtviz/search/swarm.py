@@ -126,7 +126,7 @@ class RandomRun:
         for _ in range(ATTEMPTS * length):
             if frequency.get("deliver") and chance.random() < 0.15:
                 trial.send(chance.choice(busy))
-            if len(trial) >= end:
+            if len(trial.schedule) >= end:
                 return
             (kind,) = chance.choices(self.kinds, cum_weights=weights)
             yield from self.draw(kind, busy)
@@ -153,13 +153,14 @@ class RandomRun:
                 if not (pool := self.pool(kind, role, chosen, busy)):
                     return
                 chosen[role] = self.chance.choice(pool)
-        yield kind, *(chosen[role] for role in roles)
+        yield kind, *map(chosen.get, roles)
 
     def pool(self, kind: str, role: str, chosen: dict[str, Any], busy: Sequence[str]) -> Sequence:
         """Return the arguments to draw from for a role, after some were `chosen`."""
         trial = self.trial
         if role in REPLICA_ROLES:
-            return [name for name in busy if name != chosen.get("source")]
+            source = chosen.get("source")
+            return [name for name in busy if name != source] if source else busy
         if role == "timestamp":  # it mostly goes forward, but also stands still and goes back
             (start, step), k = self.clock, len(trial)
             return [start + step * ticks for ticks in (k, k, k // 4, k // 4, self.chance.randint(0, k))]

@@ -11,7 +11,7 @@ from itertools import takewhile
 from typing import NamedTuple, Self
 
 from ..base.guard import Case, goes_wrong
-from ..runs.run import Run, users_code
+from ..runs.run import Run
 from ..runs.trace import Trace
 from ..schedules.events import Event
 from ..types import Family
@@ -73,7 +73,7 @@ class Trial(Run):
     def send(self, name: str) -> None:
         """Keep the present state of a replica, so that it can be delivered later."""
         self.model_network.send(name)
-        with users_code(self.schedule, self.replicas):
+        with self.users_code:
             self.network.send(name)
 
     def run(self, events: Iterable[Event]) -> Self:

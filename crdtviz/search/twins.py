@@ -109,7 +109,11 @@ class Twins:
 
 def shows_wrong_view(pairs: Iterable[tuple]) -> bool:
     """Return whether a replica shows another state than its fixed twin."""
-    return any(shows != right for shows, right in (views(*pair) for pair in pairs))
+    for pair in pairs:
+        shown, right = views(*pair)
+        if shown != right:
+            return True
+    return False
 
 
 def key_of(here: dict, alike: bool) -> Any:
