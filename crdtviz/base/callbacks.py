@@ -6,16 +6,28 @@ from collections.abc import Callable
 from contextlib import suppress
 from inspect import Parameter, signature
 
+from .guard import disown
+
 
 def with_four_arguments(progress: Callable) -> Callable:
     """Return a function of four arguments that calls `progress` with all of them, or with the first three."""
-    if not takes_four(progress):
-        return lambda *numbers: progress(*numbers[:3])
-    _, _, _, fourth, *_ = signature(progress).parameters.values()
-    if fourth.kind is not Parameter.KEYWORD_ONLY:
-        return progress
-    name = fourth.name
-    return lambda *numbers: progress(*numbers[:3], **{name: numbers[3]})
+    count, keyword = 3, ""
+    if takes_four(progress):
+        _, _, _, fourth, *_ = signature(progress).parameters.values()
+        if fourth.kind is Parameter.KEYWORD_ONLY:
+            keyword = fourth.name
+        else:
+            count = 4
+
+    def call(*numbers: int) -> None:
+        named = {keyword: numbers[3]} if keyword else {}
+        try:
+            progress(*numbers[:count], **named)
+        except BaseException as error:
+            disown(error)  # the callback may run a class of its own
+            raise
+
+    return call
 
 
 def takes_four(progress: Callable) -> bool:

@@ -6,12 +6,12 @@ from functools import lru_cache
 from io import BytesIO
 from pickle import Pickler, Unpickler
 from threading import Lock, RLock
-from types import FunctionType, ModuleType
+from types import FunctionType, ModuleType, NoneType
 from typing import Any
 
 SHARED = type, FunctionType, ModuleType, type(Lock()), type(RLock()), type(lru_cache(len))
 # recognized first, because searches spend much of their time here
-PLAIN = {int, tuple, list, set, frozenset, dict, bool, float, bytes, type(None)}
+PLAIN = {int, tuple, list, set, frozenset, dict, bool, float, bytes, NoneType}
 REMEDY = (
     "Define both __getstate__, which returns its data without locks, connections and native objects, "
     "and __setstate__, which restores the object from that data"
@@ -64,6 +64,31 @@ class Freezer:
         if place == len(self.kept):
             self.kept.append(held)
         return place
+
+
+class LiteralFreezer(Freezer):
+    """A Freezer that copies all attributes of an object, also those that its `__getstate__` leaves out."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        self.pickler = type("LiteralFreezer", (self.pickler,), {"reducer_override": staticmethod(by_attributes)})
+
+
+def by_attributes(held: Any) -> Any:
+    """Tell pickle to rebuild an object from its attributes, if it is a plain one with a `__getstate__` of its own."""
+    kind: Any = type(held)
+    has_own_state = isinstance(getattr(kind, "__getstate__", None), FunctionType)
+    if not has_own_state or kind.__new__ is not object.__new__ or not hasattr(held, "__dict__"):
+        return NotImplemented
+    return blank, (kind,), vars(held), None, None, set_attributes
+
+
+def blank(kind: type) -> Any:
+    return object.__new__(kind)
+
+
+def set_attributes(held: Any, attributes: dict) -> None:
+    vars(held).update(attributes)
 
 
 def stored_size(held: Any) -> int:

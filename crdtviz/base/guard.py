@@ -9,8 +9,8 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 from contextlib import nullcontext
 from enum import Enum
-from io import StringIO
 from math import inf
+from time import monotonic
 from typing import Any, Generic, NamedTuple, TypeVar
 
 from .limits import TooLong, at_most, captured
@@ -64,25 +64,43 @@ def guarded(
     """Call a function that runs a user's code, and return how that ended.
 
     quiet: whether to capture what is printed, and to refuse `input`.
+
+    Once the time is up, the call is unfinished however it ends: the user's code may have caught the interrupt, and then
+    returned something wrong or raised another error.
     """
     own_limit: type[TooLong] = TooLong
     if seconds < inf:  # a class of its own tells this limit from those of enclosing calls
         own_limit = type("TooLong", (TooLong,), {})
-    with captured() if quiet else nullcontext(StringIO()) as output:
+    value: Any = None
+    error = None
+    began = monotonic()
+    with captured() if quiet else nullcontext() as output:
         try:
             with at_most(seconds, error=own_limit):
-                value = action(*arguments)
-            return Result(Outcome.PASSED, value, printed=output.getvalue())
-        except BaseException as error:  # native libraries raise more than Exception, and `exit` does too
-            origin = origin_of(error)
-            if seconds < inf and isinstance(error, own_limit):
-                outcome = Outcome.UNFINISHED
-            elif origin and not isinstance(error, KeyboardInterrupt):
-                outcome = Outcome.ERROR
-            else:
-                raise
-            nothing: Any = None
-            return Result(outcome, nothing, error, origin or Case(), output.getvalue())
+                value, error = value_or_error(action, arguments)
+        except own_limit as interrupt:
+            error = interrupt
+    printed = output.getvalue() if output else ""
+    origin = None if error is None else origin_of(error)
+    interrupted = seconds < inf and isinstance(error, own_limit)
+    if isinstance(error, KeyboardInterrupt) and not interrupted:
+        raise error
+    if interrupted or monotonic() - began > seconds:
+        value = None
+        return Result(Outcome.UNFINISHED, value, error, origin or Case(), printed)
+    if error is None:
+        return Result(Outcome.PASSED, value, printed=printed)
+    if origin is None:
+        raise error
+    return Result(Outcome.ERROR, value, error, origin, printed)
+
+
+def value_or_error(action: Callable, arguments: tuple) -> tuple[Any, BaseException | None]:
+    """Call a function. Its error must not pass through a context manager, which would fail on a frozen dataclass."""
+    try:
+        return action(*arguments), None
+    except BaseException as error:  # native libraries raise more than Exception, and `exit` does too
+        return None, error
 
 
 def goes_wrong(test: Callable, *arguments: Any, seconds: float = inf) -> bool:
@@ -115,6 +133,11 @@ def users_call(function: Callable, *arguments: Any) -> Any:
 def attribute(error: BaseException, schedule: Sequence = (), replicas: Sequence = ()) -> None:
     """Record that an error was raised in a user's code, and where."""
     vars(error)["_origin"] = Case(tuple(schedule), tuple(replicas))
+
+
+def disown(error: BaseException) -> None:
+    """Record that an error does not count against the code under test, whatever code raised it."""
+    vars(error).pop("_origin", None)
 
 
 def origin_of(error: BaseException) -> Case | None:

@@ -9,7 +9,7 @@ import threading
 from _thread import interrupt_main
 from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager, redirect_stderr, redirect_stdout
-from io import StringIO
+from io import BytesIO, TextIOWrapper
 from typing import Any
 
 AGAIN = 0.5  # seconds after which an interrupt is repeated: one can get lost, as in a __del__
@@ -25,7 +25,7 @@ def at_most(seconds: float, *, error: type[TooLong] = TooLong) -> Iterator[None]
 
     Outside the main thread, a call that waits, such as `time.sleep`, is interrupted only when it returns.
     """
-    if seconds > threading.TIMEOUT_MAX:
+    if not seconds <= threading.TIMEOUT_MAX:
         yield
     elif sys.platform == "emscripten":  # in a browser, Python cannot start threads
         from .browser import interrupted
@@ -99,12 +99,30 @@ class Alarm(threading.Thread):
             raise KeyboardInterrupt
 
 
-buffers: dict[threading.Thread, StringIO] = {}  # where the output of each thread goes while it is captured
+class Bytes(BytesIO):
+    """Bytes that can still be read after a user's code has closed its output."""
+
+    def close(self) -> None:
+        pass
+
+
+class Output(TextIOWrapper):
+    """Captured output. Like a real stream, and unlike a StringIO, it has a `buffer` and can be reconfigured."""
+
+    def __init__(self) -> None:
+        self.written = Bytes()
+        super().__init__(self.written, "utf-8", "backslashreplace", newline="", write_through=True)
+
+    def getvalue(self) -> str:
+        return self.written.getvalue().decode(errors="replace")
+
+
+buffers: dict[threading.Thread, Output] = {}  # where the output of each thread goes while it is captured
 covers = ExitStack()  # what has to be undone when no thread captures any more
 buffers_lock = threading.RLock()
 
 
-def current_buffer() -> StringIO | None:
+def current_buffer() -> Output | None:
     """Return where the output of this thread goes. The main thread also captures threads that its code starts."""
     return buffers.get(threading.current_thread()) or buffers.get(threading.main_thread())
 
@@ -135,14 +153,14 @@ def cover_terminal() -> None:
 
 
 @contextmanager
-def captured() -> Iterator[StringIO]:
+def captured() -> Iterator[Output]:
     """Capture what code prints, and make `input` raise EOFError. A cell that runs in another thread is not affected."""
     thread = threading.current_thread()
     with buffers_lock:
         if not buffers:
             cover_terminal()
         outer = buffers.get(thread)
-        buffers[thread] = StringIO()
+        buffers[thread] = Output()
     try:
         yield buffers[thread]
     finally:

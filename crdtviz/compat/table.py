@@ -81,7 +81,7 @@ FORMER = {
         roam=compat.wrappers.roam SHRUNK=compat.wrappers.SHRUNK stories=compat.wrappers.stories
         fails=compat.wrappers.fails
     """,
-    "shrink": "retold=compat.wrappers.retold search.shrink",
+    "shrink": "endless=compat.wrappers.endless_names retold=compat.wrappers.retold search.shrink",
     "solved": "widgets.solved",
     "spelling": "schedules.spelling",
     "stage": "Stage=widgets.break_it.BreakIt widgets.break_it",

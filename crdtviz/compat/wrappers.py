@@ -20,7 +20,7 @@ from ..search.advice import IGNORED, MEANT, shared_state
 from ..search.exhaustive import Progress
 from ..search.found import Found, explained
 from ..search.random_runs import STORIES, random_schedules, until_wrong
-from ..search.shrink import shrink, with_distinct_values
+from ..search.shrink import endless, shrink, with_distinct_values
 from ..search.user_classes import check_class, check_repeatable
 from ..search.verify import seek
 from ..types import Family, find
@@ -30,6 +30,7 @@ with_names = formerly(names="replicas")
 greet = with_names(check_class)
 confirm = with_names(check_repeatable)
 retold = with_names(with_distinct_values)
+endless_names = formerly(things="names")(endless)
 stories = with_names(random_schedules)
 first = with_names(first_schedule)
 shared = with_names(shared_state)

@@ -11,7 +11,6 @@ import os
 import sys
 from collections.abc import Callable
 from contextlib import suppress
-from copy import deepcopy
 from functools import wraps
 from inspect import getattr_static
 from pathlib import Path
@@ -21,6 +20,7 @@ from typing import Any, NoReturn
 from ..base.copies import Freezer
 from ..base.tracebacks import describe, users_line
 from ..runs.world import view_of
+from ..search.class_data import containers
 
 LINES = 20_000  # that one call may run; usually there are fewer than a hundred
 MEMORY = 2 << 30  # bytes
@@ -59,7 +59,7 @@ class Guard:
         self.running, self.trace = (folder / "running").open("wb", buffering=0), (folder / "trace").open("w")
         self.ended, self.freezer = ended, Freezer()
         self.copies, self.changed, self.counts = True, False, True
-        self.defaults: dict[FunctionType, list[Any]] = {}
+        self.contents: list[tuple[Any, bytes]] = []  # the class's lists, sets and dictionaries, as they were at first
         self.lacking: dict[str, str] = {}
         self.needed = ""
         if hasattr(os, "fork"):
@@ -91,21 +91,30 @@ class Guard:
 
     def limit(self, version: type, names: list[str]) -> None:
         """Put the limits on some methods of a class, and remember the data that it shares between all replicas."""
-        self.version, self.shared = version, {name: held for name, held in vars(version).items() if is_data(held)}
+        self.version = version
+        attributes = vars(version).items()
+        self.shared = {name: held for name, held in attributes if is_data(held)}
+        for _, held in containers(version):
+            with suppress(TypeError):  # what cannot be copied stays as it is
+                self.contents.append((held, self.freezer.freeze(held)))
         for name in names:
             method = getattr_static(version, name, None)  # a static method must not become an ordinary one
             if isinstance(method, FunctionType):
-                self.defaults[method] = deepcopy([*filter(is_data, method.__defaults__ or ())])
                 setattr(version, name, self.limited(name, method))
 
     def renew(self) -> None:
         """Remove what earlier replicas stored in the class or in default arguments, as if the program started again."""
         self.changed = False
         for name, held in self.shared.items():
-            setattr(self.version, name, deepcopy(held))
-        for method, held in self.defaults.items():
-            new = iter(deepcopy(held))
-            method.__defaults__ = tuple(next(new) if is_data(old) else old for old in method.__defaults__ or ())
+            if vars(self.version).get(name) is not held:
+                setattr(self.version, name, held)
+        for held, first in self.contents:  # in place, because a class may ask whether a value `is` one of them
+            with suppress(TypeError):
+                if self.freezer.freeze(held) == first:
+                    continue
+            held.clear()
+            fill = held.extend if isinstance(held, list) else held.update
+            fill(self.freezer.thaw(first))
 
     def limited(self, name: str, method: Callable[..., Any]) -> Callable[..., Any]:
         """Return a method with limits."""

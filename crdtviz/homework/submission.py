@@ -30,7 +30,8 @@ from .score import growth
 
 TIME = 10  # seconds of computing after which a slow class is given no more tests
 IMPORTS, DEFINITIONS = (ast.Import, ast.ImportFrom), (ast.FunctionDef, ast.ClassDef, ast.Assign, ast.AnnAssign)
-UNEVALUATED = annotations.compiler_flag  # annotations may name what does not exist
+ANNOTATED = ast.FunctionDef, ast.ClassDef, ast.AnnAssign
+UNEVALUATED = annotations.compiler_flag  # for a second try: annotations may name what does not exist
 
 
 def sources(file: Path) -> Iterator[Path]:
@@ -62,7 +63,13 @@ def run(file: Path, guard: Guard) -> tuple[dict[str, Any], str]:
 
     def execute(statement: ast.stmt, source: Path) -> None:
         guard.enter(f"line {statement.lineno} of {source.name}")
-        exec(compile(ast.Module([statement], []), source, "exec", UNEVALUATED), vars(module))
+        code = ast.Module([statement], [])
+        try:
+            exec(compile(code, source, "exec", dont_inherit=True), vars(module))
+        except (NameError, TypeError, AttributeError):
+            if not isinstance(statement, ANNOTATED):
+                raise
+            exec(compile(code, source, "exec", UNEVALUATED), vars(module))
 
     try:
         for source in sources(file):

@@ -22,7 +22,8 @@ def blame(error: BaseException, schedule: Sequence, *, replicas: Sequence = ()) 
     """Record that a class raised an error in the last event of a schedule. Users get it as `error.schedule`."""
     attribute(error, schedule, replicas)
     vars(error).update(schedule=tuple(schedule), replicas=replicas)
-    error.add_note(f"The steps that led there: {plot(schedule)}.")
+    notes = vars(error).setdefault("__notes__", [])  # `add_note` fails on a frozen dataclass
+    notes.append(f"The steps that led there: {plot(schedule)}.")
 
 
 class UsersCode(NamedTuple):

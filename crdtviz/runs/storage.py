@@ -32,7 +32,8 @@ def shared_memory(trace: Trace) -> str:
             if view != trace.view(k, name):
                 return (
                     f"If all replicas are objects in one program, {name} shows {shown(view)} after step {k}. "
-                    f"With copies of them, it shows {shown(trace.view(k, name))}: the objects share data."
+                    f"With copies of them, it shows {shown(trace.view(k, name))}: the objects share data, "
+                    "or they keep something that a copy leaves out, such as a cache."
                 )
     if result.failed:
         return f"If all replicas are objects in one program, step {len(live)} stops: {describe(result.error)}"

@@ -9,7 +9,7 @@ from __future__ import annotations
 from bisect import bisect_left
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
-from functools import cached_property
+from functools import cached_property, partial
 from math import inf
 from typing import Any
 
@@ -59,7 +59,7 @@ class Trace(Run):
         seconds: float | None = None,
     ):
         family = find(family)
-        self.name = version if isinstance(version, str) else getattr(version, "__name__", "")
+        self.name = getattr(version, "__name__", str(version))
         version = family.version(version)
         schedule, replicas = read_schedule(schedule, replicas, family.events)
         family = with_clocks(family, clocks, replicas)
@@ -163,12 +163,13 @@ class Trace(Run):
             return self.with_wrong_clocks(*wrong_clocks).view(k, name).count(item) == count
 
         if family.clocks and is_right_with():
+            blamed = self.wrong_times(k, name, element)
             harmless: list[str] = []
-            for clock, at in self.wrong_times(k, name, element).items():
-                if is_right_with(*harmless, clock):
-                    harmless.append(clock)
-                else:
-                    yield at, wrong_clock(clock, *family.clocks[clock])
+            while found := next(filter(partial(is_right_with, *harmless), blamed), None):
+                harmless.append(found)
+                del blamed[found]
+            for clock, at in blamed.items():
+                yield at, wrong_clock(clock, *family.clocks[clock])
         elif family.knows(self.version):
             if at := self.too_late(k, name, item, count):
                 yield at, self.fault(at, element)
@@ -225,8 +226,9 @@ class Trace(Run):
     @cached_property
     def twin(self) -> Trace:
         """The same schedule run by the fixed version."""
-        same = self.version is self.family.fixed
-        return self if same else Trace(self.family, "fixed", *self.case)
+        if self.version is self.family.fixed:
+            return self
+        return Trace(self.family, "fixed", *self.case)
 
     def surprises(self, k: int) -> list[str]:
         """Explain why the result of event k is right if it may be surprising; usually there is nothing to explain."""

@@ -107,7 +107,8 @@ class Calendar:
             if self.latest - number > 6 * 3600 * 10**self.digits:
                 raise ScheduleError(f"{word} is much earlier than the time before; if it is the next day, write dates")
             self.latest = max(self.latest, number)
-        if any(pair <= {sort, *self.sorts} for pair in CLASH):
+        clashes = [*CLASH, {"date", "s"}] if self.digits else CLASH  # such dates do not count in seconds
+        if any(pair <= {sort, *self.sorts} for pair in clashes):
             raise ScheduleError(f"{short(word)} cannot be compared with the times before; write all in the same way")
         self.sorts.add(sort)
         if sort in ("date", "clock"):

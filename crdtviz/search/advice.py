@@ -150,10 +150,10 @@ def shared_state(
     elements: Sequence[str] = ("x", "y"),
 ) -> str:
     """Return a warning if two replicas of a user's class in one memory still share data after a merge, or else ""."""
-    first = first_schedule(family, replicas, elements)
-    model = Trace(family, "fixed", first, replicas).model
 
     def warning() -> str:
+        first = first_schedule(family, replicas, elements)
+        model = Trace(family, "fixed", first, replicas).model
         for event in following(model, family, elements, [3]):
             called, given, _ = call_parts(event, model, family)
             case = Case([*first, event], replicas)

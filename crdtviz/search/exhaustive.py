@@ -71,7 +71,6 @@ def shortest(
 
     `tally` records how far the search has come, also if an exception ends it.
     """
-    roles = family.all_roles
     # by its own rules, a class may show what the fixed version does not, and the other way round
     twins = Twins(family, elements, blind=law == "agrees")
     tally = tally or Tally()
@@ -93,10 +92,10 @@ def shortest(
     if wrong:
         return (), 0
     # replicas that start with the same bytes and are never told a name cannot know which one they are
-    nameless = len(twins.pairs) == 1 and roles.isdisjoint({"leaver", "number"})
+    nameless = len(twins.pairs) == 1 and family.all_roles.isdisjoint({"leaver", "number"})
     alike = nameless and law == "shows" and not family.clocks
     # where there are many other arguments to combine, times can be equal, but do not go back
-    steady = {"element", "value", "timestamp"} <= roles and not family.clocks
+    steady = {"element", "value", "timestamp"} <= family.all_roles and not family.clocks
 
     def key_of_all(here: dict, known: dict) -> tuple:
         now = latest(path, family) if steady else 0

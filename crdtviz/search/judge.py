@@ -243,7 +243,7 @@ class Judge:
     def runs(self) -> list[tuple[type[RandomRun], int]]:
         """List the kind and the length of each random run."""
         times = 1 if self.family.knows(self.version) else 2
-        runs: list[tuple[type[RandomRun], int]] = [(CountingRun, COUNT)] * len(self.names.replicas)
+        runs: list = [(CountingRun, COUNT)] * len(self.names.replicas)
         for kind, numbers in ((RandomRun, RUNS), (PurgeRun, PURGES if self.family.purging else {}), (BurstRun, BURSTS)):
             for length, number in numbers.items():
                 # the fixed version of a project goes through the whole history for each view

@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Collection
 from functools import partial
 
+from ..base.copies import LiteralFreezer
 from ..base.errors import ScheduleError
-from ..base.guard import Outcome, goes_wrong
+from ..base.guard import Case, Outcome, goes_wrong
 from ..base.messages import Message, combined
-from ..runs.trace import Trace
 from ..schedules.events import Event
 from ..schedules.writing import plot
 from .advice import with_advice
@@ -19,7 +19,6 @@ from .swarm import Names
 from .trial import Subject, Trial, failure
 from .user_classes import check_repeatable
 
-LIVE = 1  # seconds for a run on live objects; one that takes longer does not refute a counterexample
 LOSSY = (
     "Let __getstate__ return all that a replica stores, also updates that still wait for earlier ones, "
     "and let __setstate__ restore it."
@@ -49,19 +48,28 @@ def report(
         if law == subject.law and not subject.fails(case) and failure(subject, case):
             law = "isolated"  # a trial differs from a Trace only in that it makes no copies
         check_repeatable(family, version, replicas, schedule, law, elements, passed_first=exhaustive, error=found.error)
-        check_copies(subject, found)
+        if law == subject.law:
+            check_copies(subject, case, found.error)
         clearest = schedule
         if exhaustive and not found.error:
-            clearest = with_distinct_values(family, version, schedule, replicas, elements, law)
-        trace = Trace(family, version, clearest, replicas)
+            clearest = with_distinct_values(family, version, *case, elements, law)
+        trace = subject.trace(Case(clearest, replicas))
         confirmed = found.at(trace.case)._replace(law=law, error="", line="")
         return explained(confirmed, trace)
 
     if found.outcome is Outcome.ENDLESS_LOOP:
-        check_copies(subject, found)
+        check_copies(subject, case, found.error, seconds=1)  # it will probably not end there either
     else:
         found = within_limits(family, version, replay, found, seconds)
     return with_advice(found, subject._replace(law=found.law), names, seconds, omit_advice)
+
+
+class Live(Trial):
+    """A trial in which not even the states that arrive late depend on how a class saves itself."""
+
+    def start(self) -> None:
+        self.network.freezer = LiteralFreezer()
+        super().start()
 
 
 class CopiedTogether(Trial):
@@ -73,11 +81,15 @@ class CopiedTogether(Trial):
         super().play(event)
 
 
-def check_copies(subject: Subject, found: Found) -> None:
-    """Raise ScheduleError if live objects pass a counterexample because they keep data that a copy loses."""
-    fails = partial(goes_wrong, failure, subject, found.case, False, seconds=LIVE)
-    if found.law == subject.law and not fails(Trial) and fails(CopiedTogether):
+def check_copies(subject: Subject, case: Case, error: str = "", seconds: float = 10) -> None:
+    """Raise ScheduleError if live objects pass a counterexample because they keep data that a copy loses.
+
+    error: what stopped the copies, if anything did.
+    seconds: for a run on live objects. One that takes longer does not refute the counterexample.
+    """
+    fails = partial(goes_wrong, failure, subject, case, False, seconds=seconds)
+    if not fails(Live) and fails(CopiedTogether):
         untested = Message(f"{subject.version.__name__} was not tested:", "untested")
-        steps = plot(found.case.schedule)
+        steps = plot(case.schedule)
         evidence = f"copying loses data. These steps fail on copies, but not on the objects themselves: {steps}."
-        raise ScheduleError(combined(untested, evidence, found.error, LOSSY, separator=" "))
+        raise ScheduleError(combined(untested, evidence, error, LOSSY, separator=" "))

@@ -29,7 +29,6 @@ def with_distinct_values(
     return told if told != schedule and Trace(family, version, told, replicas).fails(law) else schedule
 
 
-@formerly(things="names")
 def endless(names: Sequence[str]) -> Iterator[str]:
     """Yield the names, then more like them without end: a, b, a2, b2, a3, …"""
     yield from names

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from time import monotonic
+from typing import Any
 
 from ..base.guard import guarded
 from ..base.tracebacks import describe, users_line
@@ -64,26 +65,27 @@ def within_limits(
     copied: whether the search copies replicas between events, as a Trace does.
     """
     tally = tally or Tally(nothing.most, nothing.tried)
+
+    def known(**fields: Any) -> Found:
+        return nothing._replace(most=tally.done, tried=tally.tried, **fields)
+
     try:
         result = guarded(search, seconds=seconds)
     except TooLarge as error:
-        known = nothing._replace(most=tally.done, tried=tally.tried)
-        reason = str(error)
-        return known._replace(note=reason) if unbounded else known._replace(error=reason)
+        return known(note=str(error)) if unbounded else known(error=str(error))
     if not result.failed:
         return result.value
+    case = result.origin
     if not result.timed_out:
-        stopped = nothing.at(result.origin)
-        return stopped._replace(error=f"It stopped: {describe(result.error)}", line=users_line(result.error))
-    known = nothing._replace(most=tally.done, tried=tally.tried)
-    stuck = EndlessLoop(*known).at(result.origin)._replace(error=STUCK)
-    if result.origin.replicas:  # otherwise, the time was up in our own code
-        if not ends(family, version, *result.origin):
+        return nothing.at(case)._replace(error=f"It stopped: {describe(result.error)}", line=users_line(result.error))
+    stuck = EndlessLoop(*known(error=STUCK)).at(case)
+    if case.replicas:  # otherwise, the time was up in our own code
+        if not ends(family, version, *case):
             return stuck
-        if not copied and not ends(family, version, *result.origin, copies=False):
+        if not copied and not ends(family, version, *case, copies=False):
             note = "It does end if the replicas are copied between steps: the objects share data."
             return stuck._replace(law="isolated", note=note)
-    return known if unbounded else known._replace(error=SLOW)
+    return known(error="" if unbounded else SLOW)
 
 
 def ends(

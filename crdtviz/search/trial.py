@@ -13,6 +13,7 @@ from typing import NamedTuple, Self
 from ..base.guard import Case, goes_wrong
 from ..runs.run import Run
 from ..runs.trace import Trace
+from ..runs.world import copied
 from ..schedules.events import Event
 from ..types import Family
 from ..types.roles import refusal
@@ -27,7 +28,11 @@ class Subject(NamedTuple):
     causal: bool = False
 
     def trace(self, case: Case) -> Trace:
-        return Trace(self.family, self.version, *case)
+        """Run a case. As in a hunt, it is an error if the last states cannot be copied."""
+        trace = Trace(self.family, self.version, *case)
+        with trace.users_code:
+            copied(trace.worlds[-1])
+        return trace
 
     def fails(self, case: Case) -> bool:
         """Return whether the regression test for a case would fail, by a violation of the law or by an error."""

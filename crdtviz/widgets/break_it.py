@@ -11,7 +11,7 @@ import ipywidgets as w
 from markupsafe import Markup
 
 from ..base.errors import ScheduleError
-from ..base.guard import Outcome, Result, guarded
+from ..base.guard import Case, Outcome, Result, guarded
 from ..base.tracebacks import describe
 from ..base.words import capitalized, series, steps
 from ..pictures.player import Player
@@ -23,6 +23,8 @@ from ..schedules.events import Event
 from ..schedules.reading import check_replicas
 from ..schedules.writing import plot
 from ..search.hunt import hunt
+from ..search.replay import check_copies
+from ..search.trial import Subject
 from ..search.user_classes import check_class
 from ..types import Family, find
 from .panel import AGAIN, Panel, paragraphs
@@ -184,9 +186,11 @@ class BreakIt(Panel):
         """Return whether fewer steps would do, as far as a short search can tell."""
         (family, version, replicas), deep = self.case, min(len(self.past) - 1, 5)
         search = partial(hunt, family, version, self.law, replicas, self.elements, deep, SECONDS)
+        subject = Subject(find(family), find(family).version(version), self.law)
         try:
+            guarded(check_copies, subject, Case(self.past, replicas), "", 1, quiet=True)
             found = guarded(search, quiet=True).value
-        except ScheduleError as error:  # a user's own class that gives another result each time
+        except ScheduleError as error:  # a user's own class that gives another result each time, or in a copy
             return str(error)
         if found.schedule:
             return f"It can be done in {len(found.schedule)}."

@@ -242,3 +242,9 @@ def test_the_clocks_that_are_blamed_are_those_that_have_to_be_corrected(clocks, 
 def test_the_advice_for_a_class_names_only_the_clock_that_matters():
     found = hunt("lww_map", type("Mine", (FAMILIES["lww_map"].fixed,), {}), clocks={"a": -5, "b": (1, 1000)})
     assert "a's clock" in found.note and "b's clock" not in found.note
+
+
+def test_a_clock_is_not_blamed_if_it_matters_only_after_a_harmless_one_was_corrected():
+    schedule = "set b k v1 11; set a k v2 12; set c k v3 13; merge c b; merge b a"
+    trace = Trace("lww_map", "fixed", schedule, ["a", "b", "c"], {"a": 9, "b": 3, "c": 3})
+    assert trace.why(5) == {2: "a's clock is 9 ahead"}

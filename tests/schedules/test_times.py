@@ -124,3 +124,11 @@ def test_an_unclear_date_is_named_as_the_cause(dates, said):
     with pytest.raises(ScheduleError) as caught:
         times_of(*dates)
     assert says(str(caught.value), said)
+
+
+def test_dates_with_milliseconds_are_not_compared_with_unix_seconds():
+    schedule = "set a k old 2026-06-19T14:18:00{}Z\nset b k new 1781878740"
+    events, _ = read_schedule(schedule.format(""), ["a", "b"], FAMILIES["lww_map"].events)
+    assert events[1][-1] - events[0][-1] == 60
+    with pytest.raises(ScheduleError, match="cannot be compared"):
+        read_schedule(schedule.format(".250"), ["a", "b"], FAMILIES["lww_map"].events)

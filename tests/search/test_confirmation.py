@@ -5,7 +5,7 @@ from itertools import count
 
 import pytest
 
-from crdtviz import FAMILIES, ScheduleError, Trace, Workshop, hunt, seek, verify
+from crdtviz import FAMILIES, BreakIt, ScheduleError, Trace, Workshop, hunt, seek, verify
 from tests import says
 
 OR = FAMILIES["or_set"].fixed
@@ -198,3 +198,28 @@ def test_a_class_that_is_wrong_under_causal_delivery_too_is_not_told_that():
 
     found = hunt("causal_context", PassesOnOnlyItsOwnOperations, elements=["x"])
     assert found.schedule[-1][0] == "delta" and "causal" not in found.note
+
+
+def test_a_copy_that_loses_data_only_in_a_long_run_with_a_late_state_is_noticed():
+    class SavesOnlyFewTombstones(OR):
+        def __getstate__(self):
+            return {**vars(self), "buried": self.buried if len(self.buried) < 6 else set()}
+
+    with pytest.raises(ScheduleError, match="copying loses data"):
+        seek("or_set", SavesOnlyFewTombstones)
+
+
+def test_the_game_says_so_if_only_copies_lead_to_the_wrong_screen():
+    game = BreakIt("or_set", SavesNoCounter, ["ana", "ben"], ["milk"])
+    game.go([("add", "ana", "milk"), ("rem", "ana", "milk"), ("add", "ana", "milk"), ("merge", "ana", "ben")])
+    assert "copying loses data" in game.says.value
+
+
+def test_a_state_that_cannot_be_copied_is_not_taken_for_a_random_result():
+    class KeepsAGenerator(OR):
+        def rem(self, element):
+            super().rem(element)
+            self.left = (tag for tag in self.live)
+
+    found = hunt("or_set", KeepsAGenerator)
+    assert found.schedule[-1][0] == "rem" and says(found.error, "cannot be copied … __getstate__")

@@ -4,8 +4,9 @@ import asyncio
 import math
 import sys
 import threading
+import time
 from concurrent.futures import ThreadPoolExecutor
-from dataclasses import replace
+from dataclasses import dataclass, replace
 
 import pytest
 
@@ -18,6 +19,11 @@ OR = FAMILIES["or_set"].fixed
 
 class Panic(BaseException):
     """What a library written in Rust raises."""
+
+
+@dataclass(frozen=True)
+class Frozen(Exception):
+    reason: str
 
 
 def raising(error, method="rem"):
@@ -33,7 +39,7 @@ class Loops(OR):
             pass
 
 
-ERRORS = [BaseException, Panic, SystemExit, GeneratorExit, asyncio.CancelledError, ScheduleError, OSError]
+ERRORS = [BaseException, Panic, SystemExit, GeneratorExit, asyncio.CancelledError, ScheduleError, OSError, Frozen]
 
 
 @pytest.mark.parametrize("error", ERRORS)
@@ -157,3 +163,26 @@ def test_to_capture_the_output_of_a_class_in_one_thread_leaves_other_threads_alo
         assert "from the exercise" in exercise.result(timeout=60).said[0]
     print("afterwards")
     assert capsys.readouterr().out == "from a cell\nafterwards\n"
+
+
+@pytest.mark.parametrize("raises", [False, True])
+def test_a_class_that_catches_the_interrupt_of_a_time_limit_is_not_blamed_for_the_result(raises):
+    class CatchesAll(OR):
+        def merge(self, source):
+            try:
+                time.sleep(0.02)
+                super().merge(source)
+            except BaseException:
+                if raises:
+                    raise RuntimeError("the merge failed") from None
+
+    assert hunt("or_set", CatchesAll, max_events=None, seconds=0.5).outcome is Outcome.PASSED
+    assert hunt("or_set", CatchesAll, seconds=0.5).outcome is Outcome.UNFINISHED
+
+
+def test_an_error_of_a_class_that_a_callback_runs_is_the_callbacks():
+    def progress(*_):
+        Trace("or_set", raising(LookupError), "add a x; rem a x", ["a"])
+
+    with pytest.raises(LookupError):
+        hunt("or_set", "fixed", progress=progress)
