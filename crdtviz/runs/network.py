@@ -52,7 +52,7 @@ class Network:
         self.schedule.append(event)
 
     def play(self, event: Event) -> list:
-        """Apply the next event. Return the keys of all that took part: it can change nothing else.
+        """Apply the next event. Return the keys of the replicas that it called, and of all that it copied.
 
         In a data type with deltas, an update returns one, which is stored in the world as well.
         """
@@ -74,7 +74,7 @@ class Network:
             world[destination].merge(state)
         else:
             self.reset(event[1], identities(self.schedule))
-        return called + given
+        return called + given if self.copies else called
 
     def reset(self, name: str, new_names: Sequence[str]) -> None:
         """Let a replica start again as the last of the `new_names`, because others know what the old one did."""

@@ -104,9 +104,9 @@ class Run:
     def play(self, event: Event) -> None:
         """Apply the next event, and record the result."""
         before = self.network.world
-        parts = self.model_network.play(event)
+        self.model_network.play(event)
         with self.users_code:
-            self.network.play(event)
+            parts = self.network.play(event)
         self.record(self.network.world, self.model, changed=parts)
         if self.tests_invariant:
             with self.users_code:
