@@ -77,8 +77,8 @@ class Run:
         if family.purging and any(map(family.is_late, planned)):
             reference = family.purging.reference
         self.model = new_world(reference, self.replicas, self.members)
-        right_clocks = family.with_wrong_clocks()
-        self.model_network = Network(right_clocks, self.model, planned, members=self.members)
+        # for the model, no clock is wrong
+        self.model_network = Network(family.with_wrong_clocks(), self.model, planned, members=self.members)
         self.knowledge = Knowledge(self.replicas, family)
         self.seen: dict[str, list] = {}  # what each replica shows now
         self.expected: dict[str, list] = {}

@@ -75,10 +75,11 @@ def with_advice(
 
     def experiment() -> None:
         fails = partial(failure, subject, copies=True)
-        if fails(case) and not family.clocks:
-            notes.extend(circumstances(family, case, names, fails))
-        if fails(case) and not failure(subject, case):
-            notes.append(APART)
+        if fails(case):
+            if not family.clocks:
+                notes.extend(circumstances(family, case, names, fails))
+            if not failure(subject, case):
+                notes.append(APART)
         if own and needs_causal_delivery(subject, case):
             notes.append(CAUSAL)
         if found.outcome is Outcome.VIOLATION:

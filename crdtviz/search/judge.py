@@ -198,9 +198,9 @@ class Judge:
         finds, omit = [found], [*self.omit_advice]
         if not is_hunt:
             omit.append("intended")  # a class with semantics of its own would have differed in a short schedule
-        if not is_hunt and found.outcome is Outcome.VIOLATION:
-            simpler = simpler_finds(self.subject, self.names, found)
-            guarded(finds.extend, simpler, seconds=self.time_limit())  # a long counterexample is better than none
+            if found.outcome is Outcome.VIOLATION:
+                simpler = simpler_finds(self.subject, self.names, found)
+                guarded(finds.extend, simpler, seconds=self.time_limit())  # a long counterexample is better than none
         return report(self.subject, finds[-1], self.names, self.seconds, omit, is_hunt)
 
     def find(self, case: Case, law: str, how: str) -> Found:

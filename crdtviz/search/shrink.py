@@ -43,15 +43,18 @@ def shrink(
     replicas: Sequence[str],
     law: str = "shows",
     tries: int = 500,
+    *,
+    seconds: float | None = None,
 ) -> list[Event]:
     """Remove events from a schedule as long as all `versions` still violate `law`, as in `hunt`.
 
     `versions` can be one version or several. If no part of the schedule fails, it comes back unchanged.
     Large parts are removed first, then smaller ones, until no single event can go or `tries` are used up.
+    With `seconds`, TimeoutError is raised if a version takes longer than that for one schedule.
     """
 
     def violate(events: Sequence[Event]) -> bool:
-        traces = [Trace(family, version, events, replicas) for version in classes]
+        traces = [Trace(family, version, events, replicas, seconds=seconds) for version in classes]
         return all(trace.fails(law) for trace in traces) and blind(traces[0]) <= allowed
 
     def still(events: Sequence[Event]) -> bool:

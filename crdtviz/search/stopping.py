@@ -67,7 +67,7 @@ def within_limits(
     tally = tally or Tally(nothing.most, nothing.tried)
 
     def known(**fields: Any) -> Found:
-        return nothing._replace(most=tally.done, tried=tally.tried, **fields)
+        return nothing._replace(schedule=None, most=tally.done, tried=tally.tried, **fields)
 
     try:
         result = guarded(search, seconds=seconds)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
 from functools import cache
+from itertools import starmap
 from typing import Any, NamedTuple
 
 from ..base.copies import Freezer
@@ -109,11 +110,7 @@ class Twins:
 
 def shows_wrong_view(pairs: Iterable[tuple]) -> bool:
     """Return whether a replica shows another state than its fixed twin."""
-    for pair in pairs:
-        shown, right = views(*pair)
-        if shown != right:
-            return True
-    return False
+    return any(shown != right for shown, right in starmap(views, pairs))
 
 
 def key_of(here: dict, alike: bool) -> Any:

@@ -51,9 +51,8 @@ def check_own_class(family: Family, version: type, *arguments: Any) -> None:
     """Raise ScheduleError if `check_class` rejects a class, or if the class does not end on the simplest schedule."""
     result, problem = run_versions(partial(check_class, family, version, *arguments), [version])
     if result.failed:
-        raise ScheduleError(
-            f"{problem}: look for an infinite loop. The steps: {plot(result.origin.schedule) or 'none'}."
-        )
+        steps_so_far = plot(result.origin.schedule) or "none"
+        raise ScheduleError(f"{problem}: look for an infinite loop. The steps: {steps_so_far}.")
 
 
 def play(
@@ -183,19 +182,17 @@ class BreakIt(Panel):
         return said
 
     def fewest(self) -> str:
-        """Return whether fewer steps would do, as far as a short search can tell."""
+        """Return whether fewer steps would do, as far as a short search can tell; or why the win may not count."""
         (family, version, replicas), deep = self.case, min(len(self.past) - 1, 5)
         search = partial(hunt, family, version, self.law, replicas, self.elements, deep, SECONDS)
         subject = Subject(find(family), find(family).version(version), self.law)
+        confirm = partial(check_copies, subject, Case(self.past, replicas), seconds=1)
         try:
-            guarded(check_copies, subject, Case(self.past, replicas), "", 1, quiet=True)
+            guarded(confirm, quiet=True)
             found = guarded(search, quiet=True).value
         except ScheduleError as error:  # a user's own class that gives another result each time, or in a copy
             return str(error)
         if found.schedule:
             return f"It can be done in {len(found.schedule)}."
-        return (
-            "It cannot be done in fewer."
-            if found.most == len(self.past) - 1 and found.outcome is Outcome.PASSED
-            else ""
-        )
+        all_tried = found.most == len(self.past) - 1 and found.outcome is Outcome.PASSED
+        return "It cannot be done in fewer." if all_tried else ""

@@ -218,9 +218,8 @@ class Playground(Panel):
         """Search for the shortest counterexample."""
         version, replicas = self.versions[0], self.people()[:2]
         elements = things(find(self.kind.value))[:3]
-        search = partial(
-            hunt, self.kind.value, version, replicas=replicas, elements=elements, seconds=2 * break_it.SECONDS
-        )
+        seconds = 2 * break_it.SECONDS
+        search = partial(hunt, self.kind.value, version, "shows", replicas, elements, seconds=seconds)
         return guarded(search, quiet=True).value
 
     def example(self) -> str:
@@ -324,12 +323,20 @@ class Playground(Panel):
             if not trouble:
                 wrong = [trace.version for trace in result.value.traces if trace.fails(law)]
             if wrong:
-                shrunk, trouble = run_versions(partial(shrink, family, wrong, schedule, replicas, law), self.versions)
-                if trouble:
-                    return f"✗ A shorter schedule was tried. {trouble}."
-                self.tell(shrunk.value)
-                return f"{steps(schedule)} before, {len(shrunk.value)} now."
+                return self.shrink_for(wrong, law)
         return "There is nothing to shrink."
+
+    def shrink_for(self, versions: Sequence[str | type], law: str) -> str:
+        """Shrink the schedule as long as some versions violate a law, and say what has happened."""
+        schedule, replicas = self.told()
+        family = self.kind.value
+        search = partial(shrink, family, versions, schedule, replicas, law, seconds=break_it.SECONDS)
+        try:
+            short = guarded(search, quiet=True).value
+        except TimeoutError as error:
+            return f"✗ A shorter schedule was tried, but it did not finish: {error}."
+        self.tell(short)
+        return f"{steps(schedule)} before, {len(short)} now."
 
     def rewrite(self) -> None:
         """Convert the schedule from text to JSON, or back."""
