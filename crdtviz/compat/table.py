@@ -42,9 +42,8 @@ FORMER = {
     "history": "widgets.playground.history",
     "homework.feedback": "for_homework=compat.wrappers.for_homework",
     "hunt": """
-        astray=search.twins.shows_wrong_view
-        watched=search.stopping.within_limits search.hunt search.found search.twins search.exhaustive search.random_runs
-        search.stopping search.judge search.verify base.callbacks compat.wrappers
+        astray=search.twins.shows_wrong_view watched=search.stopping.within_limits search.hunt search.found search.twins
+        search.exhaustive search.random_runs search.stopping search.judge search.verify base.callbacks compat.wrappers
     """,
     "incidents": "widgets.playground.incidents",
     "lab": "cli.lab",

@@ -122,13 +122,13 @@ def replaced(element, entry, worlds):
         if entry == NOTHING:
             return
         writer = entry[1]
-        name = writer if writer in worlds[k] else writer.rstrip("\u2032")  # after a reset, it has a new identity
-        before, after = worlds[k - 1][name], worlds[k][name]
-        if after is not before and after.me == writer:
-            old = before.entries.get(element, NOTHING)
-            if old != entry == after.entries.get(element):
-                entry = old
-                yield entry
+        for name in [writer] if writer in worlds[k] else worlds[k]:  # after a reset, a writer has a new identity
+            before, after = worlds[k - 1][name], worlds[k][name]
+            if after is not before and after.me == writer:
+                old = before.entries.get(element, NOTHING)
+                if old != entry == after.entries.get(element):
+                    entry = old
+                    yield entry
 
 
 def tie(element, won, lost, replica):

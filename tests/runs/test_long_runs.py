@@ -11,13 +11,16 @@ from crdtviz import FAMILIES, Player, Trace
 from crdtviz.types import KNOWN
 from tests import REPOSITORY, says
 
-CHANGES = {
+PLAIN = "add {me} e{k}", "rem {me} e{old}"
+CHANGES = {  # for each built-in data type: a change of a new element, and one of an old element
     "lww_element_set": ("add {me} e{k} {k}", "rem {me} e{old} {k}"),
-    "lww_map": ("set {me} e{k} v{k} {k}", "set {me} e{old} v{k} {old}"),
+    "or_set": PLAIN,
     "mv_register": ("write {me} v{k}", "write {me} v{k}"),
+    "causal_context": PLAIN,
     "tombstone_gc": ("add {me} e{k}", "purge {me}"),
+    "lww_map": ("set {me} e{k} v{k} {k}", "set {me} e{old} v{k} {old}"),
+    "playlist": PLAIN,
 }
-USUAL = "add {me} e{k}", "rem {me} e{old}"
 MEASURED = """
 import resource, sys
 from crdtviz.cli.entry import main
@@ -30,7 +33,7 @@ print(resource.getrusage(resource.RUSAGE_SELF).ru_utime, int(peak) / 1024, file=
 def gossip(family, replicas, length):
     """Replicas take turns to change something, and to send their state to a random other one."""
     chance, names = Random(0), [f"r{number}" for number in range(replicas)]
-    new, old = CHANGES.get(family, USUAL)
+    new, old = CHANGES[family]
     lines = []
     for k in range(length // 2):
         me = names[k % replicas]
@@ -43,7 +46,7 @@ def gossip(family, replicas, length):
 @pytest.mark.slow
 @pytest.mark.skipif(sys.platform != "linux", reason="other systems report memory differently")
 @pytest.mark.parametrize("replicas", [5, 50])
-@pytest.mark.parametrize("family", KNOWN)
+@pytest.mark.parametrize("family", CHANGES)
 def test_a_run_at_the_limits_takes_seconds_and_little_memory(family, replicas):
     schedule, _ = gossip(family, replicas, 1000)
     for version in KNOWN[family].versions:

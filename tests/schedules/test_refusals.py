@@ -64,7 +64,7 @@ def test_the_playground_shows_each_bad_line_once_and_as_text():
     playground = Playground("or_set", "add ana tea")
     playground.story.value = "ana adds <b>tea</b> to the <i>list\nben goes offline\nadd ana"
     page = playground.says.value
-    assert [page.count(f"(line {number})") for number in (1, 2, 3)] == [1, 1, 1]
+    assert [page.count(f"(line {number})") for number in (1, 2, 3)] == [1, 1, 1] and page.count("✗") == 3
     assert "<b>" not in page and "<i>" not in page and "ana adds <b>tea</b>" in unescape(page)
 
 

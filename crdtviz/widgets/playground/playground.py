@@ -23,6 +23,7 @@ from ...runs.possible import following
 from ...schedules.events import Event, keyed
 from ...schedules.formats import is_json, split_words
 from ...schedules.reading import check_replicas, named_replicas
+from ...schedules.refusals import NEXT_PROBLEM
 from ...schedules.writing import quoted, show_event, show_schedule
 from ...search.found import Found
 from ...search.hunt import hunt
@@ -156,7 +157,8 @@ class Playground(Panel):
                     said.append(part())
                     self.good = True
                 except ScheduleError as error:
-                    said.append(f"✗ {isolate(str(error))}")
+                    problems = NEXT_PROBLEM.split(str(error))
+                    said.append("\n".join(f"✗ {isolate(problem)}" for problem in problems))
                     self.good = False
         finally:
             self.busy = False
