@@ -6,7 +6,7 @@ from collections.abc import Callable
 from contextlib import suppress
 from inspect import Parameter, signature
 
-from .guard import disown
+from .guard import forget_origin
 
 
 def with_four_arguments(progress: Callable) -> Callable:
@@ -24,7 +24,7 @@ def with_four_arguments(progress: Callable) -> Callable:
         try:
             progress(*numbers[:count], **named)
         except BaseException as error:
-            disown(error)  # the callback may run a class of its own
+            forget_origin(error)  # the callback may run a class of its own
             raise
 
     return call

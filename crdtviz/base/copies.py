@@ -67,7 +67,7 @@ class Freezer:
 
 
 class LiteralFreezer(Freezer):
-    """A Freezer that copies all attributes of an object, also those that its `__getstate__` leaves out."""
+    """A Freezer that copies all attributes of an object, including those that its `__getstate__` leaves out."""
 
     def __init__(self) -> None:
         super().__init__()
@@ -80,11 +80,7 @@ def by_attributes(held: Any) -> Any:
     has_own_state = isinstance(getattr(kind, "__getstate__", None), FunctionType)
     if not has_own_state or kind.__new__ is not object.__new__ or not hasattr(held, "__dict__"):
         return NotImplemented
-    return blank, (kind,), vars(held), None, None, set_attributes
-
-
-def blank(kind: type) -> Any:
-    return object.__new__(kind)
+    return object.__new__, (kind,), vars(held), None, None, set_attributes
 
 
 def set_attributes(held: Any, attributes: dict) -> None:

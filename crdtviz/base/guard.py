@@ -1,7 +1,7 @@
-"""The one way to run code that users wrote: with a time limit, with its output captured, and with a value as result.
+"""The one way to run code that users wrote: limit its time, capture its output, and report how it ended.
 
-An error counts as the user's only if it passed through their code: `users_call` and `attribute` record that. Errors of
-this package and of callbacks are raised as usual, and so is a Ctrl+C.
+An error counts as the user's only if it passed through their code: `record_origin` notes that. Errors of this
+package and of callbacks are raised as usual, and so is a Ctrl+C.
 """
 
 from __future__ import annotations
@@ -121,21 +121,21 @@ def in_time(seconds: float, action: Callable[..., Value], *arguments: Any) -> Va
 
 
 def users_call(function: Callable, *arguments: Any) -> Any:
-    """Call a function of which every error counts as the user's, as in `guarded(users_call, rule, 1, 2)`."""
+    """Call a function, and count all its errors as the user's, as in `guarded(users_call, rule, 1, 2)`."""
     try:
         return function(*arguments)
     except BaseException as error:
         if not origin_of(error):
-            attribute(error)
+            record_origin(error)
         raise
 
 
-def attribute(error: BaseException, schedule: Sequence = (), replicas: Sequence = ()) -> None:
+def record_origin(error: BaseException, schedule: Sequence = (), replicas: Sequence = ()) -> None:
     """Record that an error was raised in a user's code, and where."""
     vars(error)["_origin"] = Case(tuple(schedule), tuple(replicas))
 
 
-def disown(error: BaseException) -> None:
+def forget_origin(error: BaseException) -> None:
     """Record that an error does not count against the code under test, whatever code raised it."""
     vars(error).pop("_origin", None)
 

@@ -1,4 +1,4 @@
-"""A time limit and a cover for the terminal, in any thread. `guard.guarded` combines them for users' code."""
+"""Limit the time of code and capture its output, in any thread. `guard.guarded` does both for users' code."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ def at_most(seconds: float, *, error: type[TooLong] = TooLong) -> Iterator[None]
 
     Outside the main thread, a call that waits, such as `time.sleep`, is interrupted only when it returns.
     """
-    if not seconds <= threading.TIMEOUT_MAX:
+    if not seconds <= threading.TIMEOUT_MAX:  # NaN too
         yield
     elif sys.platform == "emscripten":  # in a browser, Python cannot start threads
         from .browser import interrupted
@@ -118,7 +118,7 @@ class Output(TextIOWrapper):
 
 
 buffers: dict[threading.Thread, Output] = {}  # where the output of each thread goes while it is captured
-covers = ExitStack()  # what has to be undone when no thread captures any more
+redirections = ExitStack()  # what has to be undone when no thread captures any more
 buffers_lock = threading.RLock()
 
 
@@ -127,7 +127,7 @@ def current_buffer() -> Output | None:
     return buffers.get(threading.current_thread()) or buffers.get(threading.main_thread())
 
 
-class Cover:
+class ThreadStream:
     """A stream that writes to the buffer of the current thread or, if it has none, to the real stream."""
 
     def __init__(self, stream: Any) -> None:
@@ -137,19 +137,19 @@ class Cover:
         return getattr(current_buffer() or self.stream, name)
 
 
-def cover_terminal() -> None:
-    """Replace the output streams and `input`, until `covers` is closed."""
+def redirect_terminal() -> None:
+    """Replace the output streams and `input`, until `redirections` is closed."""
     real_input = builtins.input
 
-    def covered_input(*prompt: object) -> str:
+    def redirected_input(*prompt: object) -> str:
         if current_buffer():
             raise EOFError("input() cannot be answered here")
         return real_input(*prompt)
 
-    covers.enter_context(redirect_stdout(Cover(sys.stdout)))
-    covers.enter_context(redirect_stderr(Cover(sys.stderr)))
-    covers.callback(setattr, builtins, "input", real_input)
-    builtins.input = covered_input
+    redirections.enter_context(redirect_stdout(ThreadStream(sys.stdout)))
+    redirections.enter_context(redirect_stderr(ThreadStream(sys.stderr)))
+    redirections.callback(setattr, builtins, "input", real_input)
+    builtins.input = redirected_input
 
 
 @contextmanager
@@ -158,7 +158,7 @@ def captured() -> Iterator[Output]:
     thread = threading.current_thread()
     with buffers_lock:
         if not buffers:
-            cover_terminal()
+            redirect_terminal()
         outer = buffers.get(thread)
         buffers[thread] = Output()
     try:
@@ -169,4 +169,4 @@ def captured() -> Iterator[Output]:
             if outer:
                 buffers[thread] = outer
             if not buffers:
-                covers.close()
+                redirections.close()

@@ -10,12 +10,12 @@ from typing import Any
 from ..base.errors import ScheduleError, bounded
 from ..base.words import series
 from ..runs.clocks import stamped, told
-from ..runs.trace import Trace
+from ..runs.trace import LONG, Trace
 from ..schedules.events import Event
 from .colours import replica_colours
 from .messages import departure, lost_deltas
 
-STEPS, PEOPLE = 100, 8  # most events and replicas in a picture: drawing time grows with the square
+STEPS, PEOPLE = LONG, 8  # most events and replicas in a picture: drawing time grows with the square
 LABEL = 14  # most characters that a page shows of an event's short form
 
 # The short form of an event: (sign, text). A narrow page shows only the sign.

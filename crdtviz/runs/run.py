@@ -7,7 +7,7 @@ from functools import partial
 from typing import Any, NamedTuple, Self
 
 from ..base.errors import ScheduleError
-from ..base.guard import Case, attribute
+from ..base.guard import Case, record_origin
 from ..schedules.events import Event
 from ..schedules.writing import plot, sentence
 from ..types import Family
@@ -20,7 +20,7 @@ from .world import identities, new_world, view_of
 
 def blame(error: BaseException, schedule: Sequence, *, replicas: Sequence = ()) -> None:
     """Record that a class raised an error in the last event of a schedule. Users get it as `error.schedule`."""
-    attribute(error, schedule, replicas)
+    record_origin(error, schedule, replicas)
     vars(error).update(schedule=tuple(schedule), replicas=replicas)
     notes = vars(error).setdefault("__notes__", [])  # `add_note` fails on a frozen dataclass
     notes.append(f"The steps that led there: {plot(schedule)}.")
@@ -62,7 +62,6 @@ class Run:
         self.family = family
         self.version = version
         self.replicas = tuple(replicas)
-        self.planned = planned
         self.members = self.replicas  # the names that each replica is told
         if not family.rejoin and not family.knows(version):
             # a user's class may have room only for the names that it gets at the start
@@ -84,7 +83,6 @@ class Run:
         self.expected: dict[str, list] = {}
         self.worlds: list[World] = []
         self.screens: list[dict[str, tuple[list, list]]] = []  # after k events: name -> (shown state, right state)
-        self.wrong_screens: list[list[str]] = []
         self.violations: list[list[tuple[Any, str]]] = [[]]  # of the invariant, by event k: (element, sentence)
 
     def __len__(self) -> int:
@@ -116,33 +114,31 @@ class Run:
     def run_schedule(self) -> Self:
         """Start, and play all planned events. Raises ScheduleError for one that cannot happen."""
         self.start()
-        for k, event in enumerate(self.planned, 1):
+        for k, event in enumerate(self.network.planned, 1):
             if reason := refusal(event, self.model, self.family):
                 raise ScheduleError(f"event {k} ({sentence(event)}): {reason}")
             self.play(event)
         return self
 
     def record(self, world: World, model: World, *, changed: Sequence = ()) -> None:
-        """Store a world, with what each replica shows and should show. If known, `changed` has who took part."""
+        """Store a world, and what each replica shows and should show. `changed` lists who took part, if known."""
         names = [name for name in self.replicas if name in changed or not changed]
         for name in names:
             self.expected[name] = model[name].view()
         if not self.network.copies or self.version not in self.family.versions.values():
             names = list(self.replicas)  # they may share data
-        screens, wrong = {}, []
+        screens = {}
         with self.users_code:
             for name in names:
                 view = view_of(world[name])
-                if view != self.seen.get(name):  # to keep the old list saves much memory in a long run
+                if view != self.seen.get(name):  # keeping the old list saves a lot of memory in a long run
                     self.seen[name] = view
             for name, seen in self.seen.items():
                 screens[name] = seen, seen
                 if seen != self.expected[name] and not gone(model[name]):
                     screens[name] = seen, self.expected[name]
-                    wrong.append(name)
         self.worlds.append(world)
         self.screens.append(screens)
-        self.wrong_screens.append(wrong)
 
     @property
     def received(self) -> list[dict[str, frozenset]]:
@@ -155,7 +151,8 @@ class Run:
 
     def wrong(self, k: int) -> list[str]:
         """Return the replicas that show a wrong state after k events."""
-        return list(self.wrong_screens[k])
+        screens = self.screens[k].items()
+        return [name for name, (seen, right) in screens if seen != right]
 
     def diverged(self, k: int) -> list[str]:
         """Return replicas that have received the same updates after k events, but show different states."""
@@ -167,4 +164,4 @@ class Run:
             return bool(self.violations[k])
         if law == "agrees":
             return bool(self.diverged(k))
-        return bool(self.wrong_screens[k])
+        return bool(self.wrong(k))

@@ -36,7 +36,7 @@ class Calendar:
     def number(self, word: str) -> int | None:
         """Return a number, a date or a time of day as an integer, or None if a word is none of these.
 
-        A date that can be read in two ways is none either, because it may be a name; `unclear` then says why.
+        The result is also None for a date that can be read in two ways, because it may be a name; `unclear` says why.
         """
         if re.fullmatch(r"\d{1,1000}(?:\.0+)?", word, re.ASCII):  # a spreadsheet may write 5.0
             return int(word.partition(".")[0])

@@ -6,6 +6,7 @@ import json
 from typing import Any
 
 from ..base.errors import ScheduleError, check_integer, check_list, check_name, warn
+from ..base.messages import Message, kinds, message_of
 from ..base.words import amount, listed, short
 from .events import COUNT_ROLES, EVENTS, REPLICA_ROLES, Event, Grammar, event_place, with_common
 from .formats import Parsed, Reading, parse_with_doubts, unreadable
@@ -13,7 +14,6 @@ from .refusals import data_type_with, refuse
 from .spelling import check_names
 
 NAMES = 50  # most replicas in a schedule
-STRANGER = "unknown replica"  # reported once for each name, because one correction is enough
 
 Replicas = frozenset[str] | None  # None as long as they are not known
 
@@ -41,14 +41,14 @@ def read_schedule(schedule: Any, replicas: Any, grammar: Grammar) -> tuple[list[
 def check_events(parsed: Parsed, replicas: Replicas, grammar: Grammar) -> list[Event]:
     """Return events as tuples; raises one ScheduleError for all bad ones."""
     checked = []
-    problems: dict[str, ScheduleError] = {}
+    problems: dict[object, ScheduleError] = {}
     for number, event in enumerate(check_list(parsed.events, EVENTS, "events", "the schedule"), 1):
         where = event_place(number, parsed.lines[number - 1]) if parsed.lines else ""
         try:
             checked.append(check_event(event, number, replicas, grammar, where))
         except ScheduleError as error:
-            cause = str(error).partition(": ")[2]
-            problems.setdefault(cause if cause.startswith(STRANGER) else str(error), error)
+            cause = frozenset(kinds(message_of(error)))  # if it has one, a single correction fixes all such events
+            problems.setdefault(cause or number, error)
     refuse([*problems.values()])
     return checked
 
@@ -134,7 +134,8 @@ def check_event(
         else:
             check_name(value, role, where)
         if role in REPLICA_ROLES and replicas is not None and value not in replicas:
-            raise ScheduleError(f"{where}: {STRANGER} {short(value)}; use one of {listed(sorted(replicas))}")
+            text = f"{where}: unknown replica {short(value)}; use one of {listed(sorted(replicas))}"
+            raise ScheduleError(Message(text, f"unknown replica {value}"))
         if role == "step sent" and value >= number:
             raise ScheduleError(f"{where}: step {value} has not happened yet; name an earlier step, or 0 for the start")
         if role == "outsider" and replicas and value in replicas:

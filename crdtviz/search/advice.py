@@ -112,7 +112,7 @@ def sample_cases(trace: Trace) -> Iterator[Case]:
 
 
 def needs_causal_delivery(subject: Subject, case: Case) -> bool:
-    """Return whether a counterexample has a delta that is early or repeated, and the class seems right without such."""
+    """Return whether a counterexample has an early or repeated delta, and the class seems right without them."""
     causal = subject._replace(causal=True)
     return subject.family.has_deltas and not failure(causal, case, copies=True) and passes(causal, case)
 
@@ -164,7 +164,9 @@ def shared_state(
                     return SHARING.format(event=sentence(event), name=others[0])
         return ""
 
-    return "" if family.knows(version) else guarded(warning, seconds=1).value or ""
+    if family.knows(version):
+        return ""
+    return guarded(warning, seconds=1).value or ""
 
 
 def other_reason(trace: Trace, note: str) -> str:

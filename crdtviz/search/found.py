@@ -33,7 +33,7 @@ class Found(NamedTuple):
     steps: what happens in the schedule, a line for each event.
     clocks: which replicas have a wrong clock.
 
-    `outcome` says as a value which kind of result this is, so that a program need not read the sentences.
+    `outcome` says which kind of result this is, so that a program does not have to read the sentences.
     """
 
     schedule: tuple[Event, ...] | None
@@ -114,7 +114,7 @@ class Found(NamedTuple):
 
 
 class EndlessLoop(Found):
-    """A counterexample whose last step does not end. It is a class because programs rely on the fields of a Found."""
+    """A counterexample whose last step does not end. It is a subclass because a Found cannot get another field."""
 
     outcome = Outcome.ENDLESS_LOOP
 

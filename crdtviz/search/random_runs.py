@@ -42,7 +42,7 @@ def until_wrong(
     result = guarded(Trace, family, version, schedule, replicas)
     if result.failed:
         return result.origin.schedule
-    for k, wrong in enumerate(result.value.wrong_screens):
-        if wrong:
+    for k in range(len(result.value) + 1):
+        if result.value.wrong(k):
             return schedule[:k]
     return None

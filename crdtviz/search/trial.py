@@ -83,10 +83,10 @@ class Trial(Run):
 
     def run(self, events: Iterable[Event]) -> Self:
         """Play events until the first failure. Each is taken from `events` only after those before it were played."""
-        self.failed = goes_wrong(self.meets_violation, events)
+        self.failed = goes_wrong(self.finds_violation, events)
         return self
 
-    def meets_violation(self, events: Iterable[Event]) -> bool:
+    def finds_violation(self, events: Iterable[Event]) -> bool:
         self.start()
         for event in events:
             self.play(event)

@@ -40,9 +40,10 @@ def ever_added(replica: Replica) -> Collection[str]:
 def refusal(event: Event, world: World, family: Family) -> str | None:
     """Return why `event` cannot happen next, or None if it can. `world` holds the replicas of the fixed version."""
     roles = family.roles(event)
-    for role in REPLICA_ROLES if "leaver" in family.all_roles else ():
-        if role in roles and gone(world[roles[role]]):
-            return f"{roles[role]} has left; choose a replica that is still in the group"
+    if "leaver" in family.all_roles:
+        for role in REPLICA_ROLES:
+            if role in roles and gone(world[roles[role]]):
+                return f"{roles[role]} has left; choose a replica that is still in the group"
     if "source" in roles and roles["source"] == roles["destination"]:
         return "source and destination are the same; name two replicas"
     if "number" in roles and (roles["source"], roles["number"]) not in world:

@@ -120,7 +120,7 @@ def translate(text: str, family: Family) -> str:
         if kind not in CHANGES or kind not in family.events or len(parts) not in (2, 3):
             return event
         time = int(parts[2]) if len(parts) == 3 and str(parts[2]).isdecimal() and len(str(parts[2])) < 20 else None
-        if "timestamp" in family.events[kind]:
+        if kind in family.timed:
             now = max(now + 1 if time is None else time, now)
             return [kind, *parts] if len(parts) == 3 else [kind, *parts, now]
         return [kind, *parts] if time is None else [kind, *parts[:2]]
