@@ -11,7 +11,7 @@ import os
 import sys
 from collections.abc import Callable
 from contextlib import suppress
-from functools import wraps
+from functools import partial, wraps
 from inspect import getattr_static
 from pathlib import Path
 from types import FunctionType
@@ -89,9 +89,13 @@ class Guard:
             return self.lacking.get(error.name or "") or self.lacking.get("*", "")
         return ""
 
-    def limit(self, version: type, names: list[str]) -> None:
-        """Put the limits on some methods of a class, and remember the data that it shares between all replicas."""
+    def limit(self, version: type, names: list[str], *, single: type | None = None) -> None:
+        """Put the limits on some methods of a class, and remember the data that it shares between all replicas.
+
+        single: as in its data type.
+        """
         self.version = version
+        self.view = partial(view_of, single=single)
         attributes = vars(version).items()
         self.shared = {name: held for name, held in attributes if is_data(held)}
         for _, held in containers(version):
@@ -152,7 +156,7 @@ class Guard:
             finally:
                 sys.settrace(None)
             if source is not None:
-                self.changed = self.changed or view_of(given[1]) != view_of(source)
+                self.changed = self.changed or self.view(given[1]) != self.view(source)
             return result
 
         return call

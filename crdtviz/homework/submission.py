@@ -153,7 +153,7 @@ def mark(job: dict[str, Any], guard: Guard) -> dict[str, Any]:
         version = choose(names, family, job["class"])
     except ScheduleError as none:
         return not_marked(tests, error or str(none))
-    guard.limit(version, ["__init__", *calls(family)])
+    guard.limit(version, ["__init__", "apply", *calls(family)], single=family.single)
     earned, failed = take(tests, family, version, guard)
     if failed and guard.needed:
         return not_marked(tests, guard.needed)

@@ -22,9 +22,12 @@ LABEL = 14  # most characters that a page shows of an event's short form
 SIGNS = {"add": ("+", "{2}"), "rem": ("\u2212", "{2}"), "write": ("\u270e", "{2}"), "merge": ("", "merge")}
 SIGNS |= {
     "set": ("\u270e", "{2}: {3}"),
+    "increment": ("+", "1"),
+    "decrement": ("\u2212", "1"),
     "observe": ("", "{1} reports"),
     "depart": ("", "leaves"),
 }
+EDIT_SIGNS = {"insert": ("+", "{3} at {2}"), "delete": ("\u2212", "at {2}")}  # in a text
 
 
 def neighbours(items: Sequence) -> Iterator[tuple[int, Any, int]]:
@@ -150,7 +153,8 @@ class Timeline:
             return "", f"gets {' '.join(self.change(event[1], event[3])).removeprefix('+ ')}"
         if self.family.is_late(event):
             return "", "old copy"
-        sign, what = SIGNS.get(event[0], ("", event[0]))
+        signs = SIGNS | EDIT_SIGNS if self.family.single is str else SIGNS
+        sign, what = signs.get(event[0], ("", event[0]))
         text = what.format(*event)
         timestamp = self.family.roles(stamped(event, self.family)).get("timestamp")
         if sign and timestamp is not None and len(timed := f"{text} t={timestamp}") <= LABEL:

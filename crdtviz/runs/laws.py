@@ -54,6 +54,6 @@ def diverged(view: Callable[[str], list], known: dict) -> list[str]:
     return []
 
 
-def disagree(world: dict, known: dict) -> bool:
+def disagree(world: dict, known: dict, *, single: type | None = None) -> bool:
     """Return whether two replicas of a world that received the same updates show different states."""
-    return bool(diverged(lambda name: view_of(world[name]), known))
+    return bool(diverged(lambda name: view_of(world[name], single), known))

@@ -7,6 +7,7 @@ what they store. A user's class is compared only by what it shows, and a replica
 from __future__ import annotations
 
 from collections.abc import Iterator
+from functools import partial
 from itertools import permutations
 from typing import Any, NamedTuple
 
@@ -52,12 +53,13 @@ class Experiments:
 
     def __init__(self, trace: Trace, known: bool) -> None:
         self.trace, self.known, self.freezer = trace, known, Freezer()
+        self.view = partial(view_of, single=trace.family.single)
 
     def refute(self, claim: Claim) -> str:
         """Return a sentence with the two results of a claim if they differ, or else ""."""
         (first, one), (second, other), family = claim.one, claim.other, self.trace.family
-        if view_of(one) != view_of(other):
-            results = [f"shows {items(view_of(state))}" for state in (one, other)]
+        if self.view(one) != self.view(other):
+            results = [f"shows {items(self.view(state))}" for state in (one, other)]
         elif self.known and family.stores and state_of(one, family) != state_of(other, family):
             results = [f"stores [{'; '.join(family.stores(state)) or 'nothing'}]" for state in (one, other)]
         else:
@@ -110,7 +112,7 @@ class Experiments:
             return
         empty, before, after = self.trace.worlds[0][others[0]], self.trace.worlds[k - 1][me], self.trace.worlds[k][me]
         both = self.merged(empty, after, before)
-        if view_of(both) == view_of(self.merged(empty, before, after)):  # otherwise the merge is at fault
+        if self.view(both) == self.view(self.merged(empty, before, after)):  # otherwise the merge is at fault
             alone = f"a replica that merges {me}'s new state", self.merged(empty, after)
             violation = f"The update in step {k} does not include the state before it"
             yield Claim(violation, alone, ("one that also merges the old state", both))

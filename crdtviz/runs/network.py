@@ -11,7 +11,7 @@ from ..schedules.events import Event
 from ..types import Family
 from ..types.replica import World
 from .clocks import stamped
-from .world import call_parts, copied, identities, next_delta
+from .world import call_method, call_parts, copied, identities, next_delta
 
 
 @dataclass
@@ -65,7 +65,7 @@ class Network:
         if kind in family.events:
             arguments = [world[part] for part in given] + rest
             for name in called:
-                made = getattr(world[name], kind)(*arguments)
+                made = call_method(world[name], kind, arguments, family)
             if family.has_deltas and not given:
                 world[next_delta(world, name)] = made  # an update: the loop ran once
         elif family.is_late(event):

@@ -8,8 +8,8 @@ from itertools import product
 from ..schedules.events import Event, keyed
 from ..types import Family
 from ..types.replica import World
-from ..types.roles import candidates, refusal
-from .world import new_world
+from ..types.roles import candidates, edits, refusal
+from .world import new_world, right_view
 
 COLOURS = "red", "blue", "green", "yellow", "white", "black", "orange", "brown", "grey"  # values of an element
 
@@ -22,8 +22,13 @@ def following(
     A value is one of the elements or, if the event names an element as well, a new colour.
     """
     pools = candidates(world, elements, times)
-    shown = {name: [family.names(item) for item in world[name].view()] for name in pools["replica"]}
+    shown = {}
+    for name in pools["replica"]:
+        shown[name] = [*map(family.names, right_view(world[name], family.single))]
     for kind, roles in family.events.items():
+        if family.single is str and kind in family.updates:
+            yield from edits(world, kind)
+            continue
         if coloured := keyed(roles):
             new = {element: new_colour(element, shown) for element in elements}
         for parts in product(*([None] if coloured and role == "value" else pools[role] for role in roles)):

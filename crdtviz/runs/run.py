@@ -15,7 +15,8 @@ from ..types.replica import World
 from ..types.roles import gone, refusal
 from .laws import Knowledge, diverged
 from .network import Network
-from .world import identities, new_world, view_of
+from .texts import Mistake, TextJudge
+from .world import as_only_item, identities, new_world, right_view, view_of
 
 
 def blame(error: BaseException, schedule: Sequence, *, replicas: Sequence = ()) -> None:
@@ -80,7 +81,9 @@ class Run:
         self.model_network = Network(family.with_wrong_clocks(), self.model, planned, members=self.members)
         self.knowledge = Knowledge(self.replicas, family)
         self.seen: dict[str, list] = {}  # what each replica shows now
-        self.expected: dict[str, list] = {}
+        self.expected: dict[str, list] = {}  # what it shows in the model
+        self.text_judge = TextJudge() if family.single is str else None
+        self.text_mistakes: list[dict[str, Mistake]] = []  # after k events, by replica
         self.worlds: list[World] = []
         self.screens: list[dict[str, tuple[list, list]]] = []  # after k events: name -> (shown state, right state)
         self.violations: list[list[tuple[Any, str]]] = [[]]  # of the invariant, by event k: (element, sentence)
@@ -124,21 +127,32 @@ class Run:
         """Store a world, and what each replica shows and should show. `changed` lists who took part, if known."""
         names = [name for name in self.replicas if name in changed or not changed]
         for name in names:
-            self.expected[name] = model[name].view()
+            self.expected[name] = right_view(model[name], self.family.single)
         if not self.network.copies or self.version not in self.family.versions.values():
             names = list(self.replicas)  # they may share data
         screens = {}
         with self.users_code:
             for name in names:
-                view = view_of(world[name])
+                view = view_of(world[name], self.family.single)
                 if view != self.seen.get(name):  # keeping the old list saves a lot of memory in a long run
                     self.seen[name] = view
+            right = self.right_texts(self.text_judge) if self.text_judge else self.expected
             for name, seen in self.seen.items():
                 screens[name] = seen, seen
-                if seen != self.expected[name] and not gone(model[name]):
-                    screens[name] = seen, self.expected[name]
+                if seen != right[name] and not gone(model[name]):
+                    screens[name] = seen, right[name]
         self.worlds.append(world)
         self.screens.append(screens)
+
+    def right_texts(self, judge: TextJudge) -> dict[str, list]:
+        """Judge the texts after the last event. Return each as it is, or a right one in its place."""
+        event = self.schedule[-1] if self.schedule else ()
+        judge.follow(len(self), event, self.received[-1], self.seen)
+        self.text_mistakes.append(judge.mistakes.copy())
+        right = self.seen.copy()
+        for name, mistake in judge.mistakes.items():
+            right[name] = as_only_item(mistake.right, str)
+        return right
 
     @property
     def received(self) -> list[dict[str, frozenset]]:

@@ -36,7 +36,8 @@ def states(trace: Trace) -> list[dict[str, str]]:
 
 def state_of(replica: Any, family: Family) -> dict[str, str]:
     """Return what a replica of one of our versions stores, without what merges never copy."""
-    return {key: steady(held) for key, held in vars(replica).items() if key not in family.private}
+    as_text = shown if family.single is str else steady  # in a text, the order matters
+    return {key: as_text(held) for key, held in vars(replica).items() if key not in family.private}
 
 
 def steady(held: Any) -> str:

@@ -13,8 +13,9 @@ from functools import cached_property, partial
 from math import inf
 from typing import Any
 
-from ..base.errors import pick
+from ..base.errors import ScheduleError, pick
 from ..base.guard import in_time
+from ..schedules.events import with_common
 from ..schedules.reading import read_schedule
 from ..schedules.writing import sentence
 from ..types import Family, find
@@ -62,7 +63,10 @@ class Trace(Run):
         self.name = getattr(version, "__name__", str(version))
         version = family.version(version)
         schedule, replicas = read_schedule(schedule, replicas, family.events)
-        family = with_clocks(family, clocks, replicas)
+        family = with_clocks(family.for_version(version), clocks, replicas)
+        for k, (kind, *_) in enumerate(schedule, 1):
+            if kind not in with_common(family.events):
+                raise ScheduleError(f"event {k}: an operation-based class has no {kind}; use updates and merges")
         super().__init__(family, version, replicas, schedule, copies=True)
         self.seconds = inf if seconds is None else seconds
         self.repairs: dict[int, Network] = {}  # runs with the fixed rule, by the first event that uses it
@@ -118,7 +122,7 @@ class Trace(Run):
         for event in events:
             network.play(event)
         self.effort += len(events) + 1
-        return view_of(network.world[name])
+        return view_of(network.world[name], self.family.single)
 
     def why(
         self,
@@ -131,7 +135,7 @@ class Trace(Run):
 
         A wrong element is due to a wrong clock if correcting that clock makes it right. Otherwise, its cause is the
         latest event at which the fixed rule would still have prevented it. If the fixed version makes the same mistake,
-        it is a state that arrived too late for its rule.
+        it is a state that arrived too late for its rule. For a text, the cause is the condition that it violates.
 
         replicas: whose mistakes to explain; by default, all.
         effort: no more mistakes are examined once `self.effort` is greater.
@@ -145,14 +149,26 @@ class Trace(Run):
             return {at: self.unsafe[at] for at in changing if twin.wrong(at)}
         causes: dict[int, dict] = {}  # the sentences of each event are keys, so that each occurs once
         for name in replicas or self.wrong(k):
-            shown, right = map(Counter, self.screens[k][name])
-            for element in (shown - right) + (right - shown):  # too much, then too little
-                if self.effort <= effort:
-                    for at, text in self.causes(k, name, element, right[element]):
-                        causes.setdefault(at, {})[text] = None
+            for at, text in self.causes_of_screen(k, name, effort):
+                causes.setdefault(at, {})[text] = None
         if not causes and not self.family.knows(self.version):
             return self.changed_sources(k)
         return {at: ", and ".join(causes[at]) for at in sorted(causes)}
+
+    def causes_of_screen(self, k: int, name: str, effort: float) -> Iterator:
+        """Yield why the screen of `name` is wrong after k events, as (number of an event, sentence)."""
+        if self.text_judge:
+            mistake = self.text_mistakes[k].get(name)
+            if mistake and mistake.step:
+                yield mistake.step, mistake.cause
+            return
+        shown, right = map(Counter, self.screens[k][name])
+        items = (shown - right) + (right - shown)  # too much, then too little
+        if self.family.single:
+            items = right - shown  # a wrong number is one mistake, not two
+        for item in items:
+            if self.effort <= effort:
+                yield from self.causes(k, name, item, right[item])
 
     def causes(self, k: int, name: str, item: Any, count: int) -> Iterator:
         """Yield why `name` does not show an item `count` times after k events, as (number of an event, sentence)."""

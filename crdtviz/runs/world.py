@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Sequence
 from itertools import islice
+from typing import Any
 
 from ..base.copies import Freezer
 from ..base.words import short
@@ -55,15 +56,57 @@ def copied(world: World, parts: Collection | None = None, freezer: Freezer | Non
     return {part: freezer.copy(held) if part in parts else held for part, held in world.items()}
 
 
-def views(replica: Replica, model: Replica) -> tuple[list, list]:
+def call_method(replica: Replica, kind: str, arguments: Sequence, family: Family) -> Any:
+    """Call the method of a replica for an event, and return its result.
+
+    The positions in a schedule fit the fixed text, but with another order of letters, a text can become shorter.
+    Beyond its end, an insert appends, and a delete does nothing.
+    """
+    if family.single is str and kind in family.updates:
+        position, *letter = arguments
+        length = len(replica.view())
+        if kind == "delete" and position >= length:
+            return None
+        arguments = min(position, length), *letter
+    return getattr(replica, kind)(*arguments)
+
+
+def views(
+    replica: Replica,
+    model: Replica,
+    *,
+    single: type | None = None,
+) -> tuple[list, list]:
     """Return what a replica shows and what it should show. Once it has left the group, anything it shows is right."""
-    seen = view_of(replica)
-    return seen, seen if gone(model) else list(model.view())
+    seen = view_of(replica, single)
+    return seen, seen if gone(model) else right_view(model, single)
 
 
-def view_of(replica: Replica) -> list:
-    """Return what a replica shows, sorted; a map as `key: value`. Raises TypeError if that cannot be compared."""
+def right_view(model: Replica, single: type | None) -> list:
+    """Return what a replica of the fixed version shows."""
+    return view_of(model, single) if single else list(model.view())
+
+
+def as_only_item(shown: Any, single: type) -> list:
+    """Return a number or a text as a list of one item, and an empty text as []. Raises TypeError for anything else."""
+    if single is int and isinstance(shown, list) and len(shown) == 1:
+        shown = shown[0]  # as in earlier lessons
+    if not isinstance(shown, single) or isinstance(shown, bool):
+        right = f"It must return {'an int' if single is int else 'a str'}"
+        if shown is None:
+            right = f"{NO_RETURN} {right}"
+        raise TypeError(f"view returned {short(shown)}. {right}")
+    return [] if shown == "" else [shown]
+
+
+def view_of(replica: Replica, single: type | None = None) -> list:
+    """Return what a replica shows, sorted; a map as `key: value`. Raises TypeError if that cannot be compared.
+
+    single: as in the data type.
+    """
     shown = replica.view()
+    if single:
+        return as_only_item(shown, single)
     if isinstance(shown, dict) and all(isinstance(value, str) for value in shown.values()):
         shown = [f"{key}: {value}" for key, value in shown.items()]
     try:

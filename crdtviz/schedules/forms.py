@@ -32,6 +32,8 @@ SYNONYMS = {
     "set": "write put assign update edit change save",
     "merge": f"{VERBS['SYNC']} {VERBS['SEND']}",
     "ack": "acknowledge confirm",
+    "increment": "inc incr increase",
+    "decrement": "dec decr decrease",
 }
 IRREGULAR = {"sent": "send", "got": "get", "wrote": "write", "written": "write", "copies": "copy", "copied": "copy"}
 STATE = "copy|state|list|set|map|data|changes|updates|edits|notes"  # all that a replica has
@@ -86,6 +88,12 @@ MERGE = {
     "{0} VERB with {1}": NO_DIRECTION,
     "{0} and {1} VERB": NO_DIRECTION,
 }
+EDIT = {  # the position, then the letter of an insert
+    "VERB {0} {1} …": "",
+    "{0} VERB {1} …": "",
+    "{0} VERB … at [position|index] {1}": "",
+    "VERB {0} … at [position|index] {1}": "",
+}
 LATE = {"deliver {0} {1} {2}": ""}  # in other words, it would be a guess who sends, and whether the number is a step
 
 
@@ -126,6 +134,8 @@ def forms_of(kind: str, roles: Sequence[str]) -> Iterator[Form]:
     table: Mapping[str, str]
     if "step sent" in roles:
         table = LATE
+    elif "position" in roles:
+        table = EDIT
     elif kind == "merge" and len(roles) == 2:
         table = MERGE
     elif "destination" in roles:

@@ -27,7 +27,8 @@ MERGE_CALL = re.compile(rf"\s*(?:{'|'.join(SYNONYMS['merge'].split())})\s*\(", r
 def example(grammar: Grammar) -> str:
     """Return a line with the first event of a grammar: `add phone milk`."""
     kind, roles = next(iter(grammar.items()))
-    names = {"element": "milk", "value": "text", "destination": "tablet", "timestamp": "5", "number": "1", "sent": "1"}
+    names = {"element": "milk", "value": "text", "letter": "x", "destination": "tablet"}
+    names |= {"timestamp": "5", "number": "1", "sent": "1", "position": "0"}
     return " ".join([kind, *(names.get(role.split()[-1], "phone") for role in roles)])
 
 
@@ -204,10 +205,18 @@ class Reader:
         if len(keywords) > 1 and keywords[-1][:1].isalnum() and self.count(tokens[-1].text) is not None:
             for words in BEFORE_A_TIME:
                 if keywords[-1 - len(words) : -1] == words:
+                    if edits := self.edits(tokens):
+                        return edits
                     rest = tokens[: -1 - len(words)]
                     steps = self.by_form(rest, tokens[-1].text, timed=True)
                     return [self.with_position(step, tokens) for step in steps] or self.arrows(rest)
         return self.by_form(tokens, time) or self.arrows(tokens)
+
+    def edits(self, tokens: Sequence[Token]) -> list[Step]:
+        """Read a sentence whose last number is a position in a text, although it looks like a time."""
+        if not any("position" in roles for roles in self.grammar.values()):
+            return []
+        return self.by_form(tokens, "")
 
     def with_position(self, step: Step, tokens: Sequence[Token]) -> Step:
         """Return a step with a doubt if the time at the end of its sentence may be a position: `inserts y at 0`."""

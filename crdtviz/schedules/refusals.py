@@ -31,9 +31,10 @@ ELSEWHERE = {
     "mv_register": grammar("write: replica, value"),
     "causal_context": grammar("delta: source, destination, number"),
     "tombstone_gc": grammar("ack: source, destination; observe: outsider, destination; depart: leaver; purge: replica"),
+    "counter": grammar("increment: replica; decrement: replica"),
+    "text": grammar("insert: replica, position, letter; delete: replica, position"),
 }
 CLOCK = re.compile(r"clock.*\b(?:back|forward|fast|slow|wrong|off|skew|drift)|(?:clock|time).*\b(?:ahead|behind)")
-COUNTER = re.compile(r"\b(?:in|de)cr(?:ement|eas|\b)")
 NETWORK = re.compile(r"\b(?:o(?:n|ff)-?line|(?:dis|re)?connect|partition|network|wait|sleep|restart|reboot)")
 NEGATION = re.compile(r"\b(?:not|never|cannot|fail(?:s|ed))\b|n't\b")
 LOOKING = re.compile(r"\b(?:shows?|sees?|displays?|expect(?:s|ed)?|opens?)\b")
@@ -114,8 +115,6 @@ def about_clocks(events: Grammar) -> str:
 
 def without_a_step(words: str) -> str:
     """Say why there is no event for what some words describe, if that is known."""
-    if COUNTER.search(words):
-        return "no built-in data type is a counter, but lesson 06 shows how to define one"
     if NETWORK.search(words):
         return "it needs no step, because replicas exchange data only where a line says so; put # before it"
     if NEGATION.search(words):

@@ -25,6 +25,8 @@ COLUMNS = {
     "timestamp": "timestamp time ts at when date clock updated modified created",
     "number": "number n change",
     "sent": "sent",
+    "position": "position pos index offset",
+    "letter": f"letter char character text {ITEM}",
 }
 KNOWN_COLUMNS = {*" ".join((EVENT, *COLUMNS.values())).split()}
 UNDIRECTED = {*REPLICA.split(), *ITEM.split()}  # these do not say whether a replica sends or receives

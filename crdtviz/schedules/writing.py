@@ -18,6 +18,7 @@ SAYS = {  # an event that is not here is described by its name: ana adds milk
     "reset": "{0} loses its data and starts again",
     "observe": "{0} reports to {1}, but has no list",
 }
+EDITS = {"insert": "{0} inserts {2} at position\xa0{1}", "delete": "{0} deletes at position\xa0{1}"}  # in a text
 WHOSE = {*"the my your his her its our their".split()}  # these stand before a name
 LINKS = {"to", "as", "="}  # in `set note to text`
 KEYWORDS = WHOSE | LINKS | {"at"}  # without quotes, they would be read as parts of a sentence
@@ -49,6 +50,8 @@ def sentence(event: tuple) -> str:
     kind, *parts = event
     if kind == "deliver" and len(parts) == 3:  # a user's data type may have another event of this name
         return f"{SAYS['merge'].format(*parts)} from step {parts[2]}"
+    if kind in EDITS and len(parts) > 1 and isinstance(parts[1], int):  # or one of these
+        return EDITS[kind].format(*parts)
     said = SAYS[kind].format(*parts) if kind in SAYS else " ".join([parts[0], f"{kind}s", *parts[1:2]])
     timed = kind != "delta" and isinstance(parts[-1], int)  # a delta ends with its number
     return f"{said} at time\xa0{parts[-1]}" if timed else said

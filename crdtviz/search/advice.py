@@ -29,6 +29,7 @@ from ..runs.world import call_parts, new_world
 from ..schedules.events import Event
 from ..schedules.writing import sentence
 from ..types import KNOWN, Family, find
+from ..types.operations import assumption
 from .found import Found
 from .simplify import arguments, circumstances
 from .swarm import Names, more_replicas, short_runs
@@ -84,11 +85,12 @@ def with_advice(
             notes.append(CAUSAL)
         if found.outcome is Outcome.VIOLATION:
             trace = subject.trace(case)
-            notes.append(violated_law(trace))
+            notes.append("" if assumption(subject.version) else violated_law(trace))  # it has no merge
             if own:
                 notes.append(other_reason(trace, "" if any(notes) else intended(trace)))
 
     guarded(users_call, experiment, seconds=min(seconds, SECONDS))  # whatever goes wrong, the find must not get lost
+    notes.append(assumption(subject.version))
     return found._replace(note=without_kinds(combined(*notes, separator=" "), *omit))
 
 
@@ -124,8 +126,10 @@ def intended(trace: Trace) -> str:
         for name, updates in received.items():
             if shown.setdefault(updates, trace.view(k, name)) != trace.view(k, name):
                 return ""
+    if trace.family.bounded or trace.family.single:  # there are no other semantics to choose
+        return ""
     converging = Subject(trace.family, trace.version, "agrees")
-    return MEANT if not trace.family.bounded and passes(converging, trace.case) else ""
+    return MEANT if passes(converging, trace.case) else ""
 
 
 def changes(family: Family, version: type, case: Case) -> list[list[str]]:

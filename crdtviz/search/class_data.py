@@ -8,13 +8,14 @@ from types import FunctionType
 from typing import Any
 
 from ..base.messages import Message
+from ..types.operations import original
 
 CONTAINERS = list, set, dict
 
 
 def containers(version: type) -> Iterator[tuple[str, Any]]:
     """Yield the lists, sets and dictionaries in a class and in its default arguments, each with its description."""
-    for owner in version.__mro__:
+    for owner in original(version).__mro__:
         for name, held in vars(owner).items():
             if isinstance(held, CONTAINERS) and not name.startswith("__"):
                 yield f"the class attribute `{name}`", held

@@ -13,6 +13,7 @@ from ..runs.clocks import stamped
 from ..runs.laws import Knowledge, disagree
 from ..runs.possible import clock, latest, ticks
 from ..runs.run import UsersCode, blame
+from ..runs.texts import TextJudge
 from ..runs.world import view_of
 from ..schedules.events import Event
 from ..types import Family
@@ -86,9 +87,9 @@ def shortest(
             pair = version(name, replicas), family.fixed(name, replicas)
             here[name] = twins.number(pair)
         if law == "agrees":
-            wrong = disagree(twins.world(here, 0), received())
+            wrong = disagree(twins.world(here, 0), received(), single=family.single)
         else:
-            wrong = shows_wrong_view(twins.pairs)
+            wrong = shows_wrong_view(twins.pairs, single=family.single)
     if wrong:
         return (), 0
     # replicas that start with the same bytes and are never told a name cannot know which one they are
@@ -97,19 +98,21 @@ def shortest(
     # where there are many other arguments to combine, times can be equal, but do not go back
     steady = {"element", "value", "timestamp"} <= family.all_roles and not family.clocks
 
-    def key_of_all(here: dict, known: dict) -> tuple:
+    def key_of_all(here: dict, known: dict, judge: TextJudge | None) -> tuple:
         now = latest(path, family) if steady else 0
-        return key_of(here, alike), *known.values(), now
+        return key_of(here, alike), *known.values(), now, judge and judge.key()
 
     max_events += len(start)
     known: dict = {}
-    seen, layer = {key_of_all(here, known)}, [(path, here)]
+    # a text may differ from its twin: whether it is right depends on the earlier screens
+    judge = later = TextJudge() if family.single is str and law == "shows" else None
+    seen, layer = {key_of_all(here, known, judge)}, [(path, here, judge)]
     for length in range(1, max_events + 1):
         shorter, layer = layer, []
-        last = length == max_events and law == "shows"
+        last = length == max_events and law == "shows" and not judge
         times = clock(length) if family.timed else ()
         times = times[:1] if family.clocks else times
-        for done, (past, here) in enumerate(shorter):
+        for done, (past, here, judge) in enumerate(shorter):
             progress(length, done, len(shorter), tried)
             if steady:
                 times = ticks(past, family)
@@ -129,12 +132,17 @@ def shortest(
                         wrong = bool(family.violations(version, stamped(event, family), before, after))
                     elif law == "agrees":
                         known = received()
-                        wrong = disagree(twins.world(then, 0), known)
+                        wrong = disagree(twins.world(then, 0), known, single=family.single)
+                    elif judge:
+                        later = judge.copy()
+                        views = {name: twins.view(number) for name, number in then.items()}
+                        later.follow(length, event, received(), views)
+                        wrong = bool(later.mistakes)
                     if wrong:
                         return path, tried
-                    if length < max_events and (key := key_of_all(then, known)) not in seen:
+                    if length < max_events and (key := key_of_all(then, known, later)) not in seen:
                         seen.add(key)
-                        layer.append((path, then))
+                        layer.append((path, then, later))
             except BaseException as error:
                 blame(error, path, replicas=replicas)
                 raise

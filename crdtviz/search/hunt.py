@@ -15,6 +15,7 @@ from ..runs.clocks import with_clocks
 from ..runs.laws import LAWS
 from ..schedules.reading import check_replicas
 from ..types import Family, find
+from ..types.operations import assumption
 from .advice import shared_state
 from .exhaustive import Progress, deepest, shortest
 from .found import Found, nothing_found
@@ -70,8 +71,8 @@ def hunt(
     if max_events is not None:
         check_integer(max_events, "max_events", "hunt", 0)
     check_seconds(seconds)
-    family = with_clocks(family, clocks, replicas)
     version = family.version(version)
+    family = with_clocks(family.for_version(version), clocks, replicas)
     check_law(family, version, law)
     subject = Subject(family, version, law)
     unbounded = max_events is None
@@ -86,7 +87,7 @@ def hunt(
     tried = f"(Tried with {names}, without late states.)"
     if unbounded:
         tried = f"{amount(found.tried, 'schedule')} with {names} were tried."
-    notes = tried, found.note, shared_state(family, version, replicas, elements)
+    notes = tried, found.note, assumption(version), shared_state(family, version, replicas, elements)
     return found._replace(note=" ".join(filter(None, notes)))
 
 

@@ -13,6 +13,7 @@ from ..base.guard import Case, Outcome, guarded
 from ..base.words import amount, series
 from ..schedules.reading import check_replicas
 from ..types import Family, find
+from ..types.operations import assumption
 from .advice import shared_state
 from .exhaustive import Progress, shortest
 from .found import Found, nothing_found
@@ -88,8 +89,8 @@ class Judge:
         progress: Progress = lambda *_: None,
         omit_advice: Collection[str] = (),
     ) -> None:
-        self.family = find(family)
-        self.version, self.law = self.family.version(version), law
+        self.version, self.law = find(family).version(version), law
+        self.family = find(family).for_version(self.version)
         self.subject = Subject(self.family, self.version, law)
         self.replicas = check_replicas(replicas or ("a", "b"))
         self.elements = check_replicas(elements or ("x", "y"), "elements")
@@ -132,23 +133,29 @@ class Judge:
         notes = [f"Tried: {'; '.join(finished)}."] if finished else []
         if self.family.purging:
             notes.append(f"The search assumes that {self.family.purging.assumption}.")
+        notes.append(assumption(self.version))
         if not unfinished:
             notes.append(shared_state(self.family, self.version, self.replicas, self.elements))
         error = f"{reason} Not finished: {'; '.join(unfinished)}." if unfinished else ""
-        note = " ".join(notes).strip()
+        note = " ".join(filter(None, notes))
         return self.nothing._replace(most=self.tally.done, tried=self.tally.tried, error=error, note=note)
 
     def stages(self) -> Iterator[Stage]:
         """Yield the stages that apply to this data type and law."""
         two, one, purging = self.replicas[:2], self.elements[:1], self.family.purging
+        wide, deep = WIDE, DEEP
+        if purging:  # it has many kinds of events, and a stage of its own below
+            wide = WIDE - 1
+        elif self.family.single is str:  # each letter adds positions
+            wide, deep = WIDE - 1, SHORT
         yield self.exhaustive(self.law, self.replicas, self.elements, SHORT)
         if len(self.three) > len(self.replicas):
-            wide = WIDE - 1 if purging else WIDE  # it has many kinds of events, and a stage of its own below
             yield self.exhaustive(self.law, self.three, one, wide, "With three replicas, a schedule breaks it")
-        yield self.exhaustive(self.law, two, one, DEEP, "A longer schedule breaks it")
+        if deep > SHORT:
+            yield self.exhaustive(self.law, two, one, deep, "A longer schedule breaks it")
         if self.law == "shows" and self.family.knows(self.version):
             how = "Every screen is right in the short schedules. But there is a mistake that no screen shows,"
-            hidden = self.exhaustive("own", two, one, DEEP, how)
+            hidden = self.exhaustive("own", two, one, deep, how)
             yield hidden._replace(tries="the same for mistakes that no screen shows")
         if purging:
             yield Stage(f"all ways to go on for {AFTER_REMOVAL} steps after a removal", self.after_removal)

@@ -18,7 +18,7 @@ def name_of_type(family: Family) -> str:
     """Return the name by which `find` returns a data type, or "" for one that is not in KNOWN."""
     for name, known in KNOWN.items():
         for semantics, fixed in {"": known.fixed, **known.promises}.items():
-            if (family.events, family.fixed) == (known.events, fixed):
+            if family.fixed is fixed and family.events.items() <= known.events.items():
                 return f"{name}:{semantics}" if semantics else name
     return ""
 

@@ -7,9 +7,9 @@ uniform choice would seldom let one replica count to ten, or another stay silent
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from itertools import accumulate, islice, pairwise, permutations
+from itertools import accumulate, cycle, islice, pairwise, permutations
 from random import Random
-from string import punctuation
+from string import ascii_letters, digits, punctuation
 from typing import Any, NamedTuple
 
 from ..runs.possible import COLOURS
@@ -38,6 +38,9 @@ CLOCKS = (  # the first time, and the step to the next
     (1_700_000_000 * 10**9, 1),
     (1_700_000_000 * 10**9, 10**15),
 )
+LETTERS = ascii_letters + digits, ascii_letters + digits, "xy"  # of a text, typed in turn
+# Where people edit, as a part of all positions: anywhere, or always at or next to one end, so that one gap fills up.
+CURSORS = slice(None), slice(None), slice(None), slice(1), slice(1, 2), slice(-2, -1), slice(-1, None)
 FREQUENCIES = 0, 1, 1, 4  # of a kind of event
 ATTEMPTS = 4  # to draw an event that can happen, for each step of a run
 
@@ -85,6 +88,8 @@ class RandomRun:
         self.invents = len(names.elements) > 1  # otherwise, the class may know only the given elements
         if self.invents:
             self.values, self.new_elements = (*COLOURS[:4], *VALUES), endless(self.elements)
+        self.letters = cycle(LETTERS[seed % len(LETTERS)])
+        self.cursor = CURSORS[seed % len(CURSORS)]
         self.kinds = [*self.family.events]
         if "merge" in self.kinds and "deliver" not in self.kinds:
             self.kinds.append("deliver")
@@ -164,6 +169,12 @@ class RandomRun:
         if role == "timestamp":  # it mostly goes forward, but also stands still and goes back
             (start, step), k = self.clock, len(trial)
             return [start + step * ticks for ticks in (k, k, k // 4, k // 4, self.chance.randint(0, k))]
+        if role == "position":
+            length = len(trial.model[chosen["replica"]].view())
+            positions = range(length + 1 if kind == "insert" else length)
+            return positions[self.cursor] or positions
+        if role == "letter":
+            return next(self.letters)
         if role == "new element":
             return [*islice(self.new_elements, 1)]
         if role == "seen element":

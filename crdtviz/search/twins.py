@@ -4,13 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
 from functools import cache
-from itertools import starmap
 from typing import Any, NamedTuple
 
 from ..base.copies import Freezer
 from ..runs.clocks import stamped
 from ..runs.possible import following
-from ..runs.world import call_parts, next_delta, views
+from ..runs.world import call_method, call_parts, next_delta, view_of, views
 from ..schedules.events import Event
 from ..types import Family
 from ..types.replica import World
@@ -37,6 +36,7 @@ class Twins:
         self.pairs: list[tuple] = []  # by number: the two objects, to read
         self.frozen: list[tuple[bytes, ...]] = []  # by number: the same as bytes, to make copies from
         self.outside = cache(lambda number: outside(self.pairs[number][1], family))
+        self.view = cache(lambda number: view_of(self.pairs[number][0], family.single))
         self.plans: dict[tuple, list[tuple[Event, list]]] = {}  # how a situation looks from outside -> the next events
         self.steps: dict[tuple, Step] = {}  # by all that the call can depend on
         self.calls: dict[tuple, tuple] = {}  # each call once: the same object is found faster than an equal one
@@ -99,18 +99,23 @@ class Twins:
         made = self.run((kind, *rest), ours)
         right = made if ours == fixed and (kind, *rest) == call else self.run(call, fixed)  # equal bytes behave alike
         pairs = dict(zip(parts, zip(made, right)))  # a result that is no delta has no key
-        wrong = shows_wrong_view(pair for part, pair in pairs.items() if isinstance(part, str))
+        replicas = (pair for part, pair in pairs.items() if isinstance(part, str))
+        wrong = shows_wrong_view(replicas, single=self.family.single)
         return Step(() if last else tuple(map(self.number, pairs.values())), wrong)
 
     def run(self, call: tuple, frozen: Iterable[bytes]) -> list:
         """Run a call on copies; return the replica, the objects it got, and the result."""
         me, *given = map(self.freezer.thaw, frozen)
-        return [me, *given, getattr(me, call[0])(*given, *call[1:])]
+        return [me, *given, call_method(me, call[0], [*given, *call[1:]], self.family)]
 
 
-def shows_wrong_view(pairs: Iterable[tuple]) -> bool:
+def shows_wrong_view(pairs: Iterable[tuple], *, single: type | None = None) -> bool:
     """Return whether a replica shows another state than its fixed twin."""
-    return any(shown != right for shown, right in starmap(views, pairs))
+    for replica, model in pairs:
+        shown, right = views(replica, model, single=single)
+        if shown != right:
+            return True
+    return False
 
 
 def key_of(here: dict, alike: bool) -> Any:

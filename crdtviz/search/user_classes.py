@@ -18,6 +18,7 @@ from ..runs.trace import Trace
 from ..schedules.events import Event
 from ..schedules.writing import plot, sentence
 from ..types import Family
+from ..types.operations import Logged, original
 from .advice import IGNORED, RANDOM, SHARED, clock_use
 from .class_data import shared_container
 from .trial import Subject
@@ -41,7 +42,7 @@ def calls(family: Family) -> dict[str, str]:
 
 def lacking(version: type, family: Family) -> list[str]:
     """List the methods of a data type that a class lacks, or that have other arguments there: `rem(element)`."""
-    needs = signatures(family)
+    needs, version = signatures(family), family.version(version)
     return [call for name, call in calls(family).items() if not takes(version, name, needs[name])]
 
 
@@ -65,8 +66,13 @@ def check_class(
     Such a class, or the adapter around a package, has to be fixed before a hunt can say anything about it. With the law
     "agrees", the class has semantics of its own, so it only has to show something.
     """
+    version = family.version(version)
+    family = family.for_version(version)
     if missing := [call for name, call in calls(family).items() if not callable(getattr(version, name, None))]:
-        raise ScheduleError(f"{version.__name__} lacks methods of this data type: add {', '.join(missing)}")
+        remedy = f"add {', '.join(missing)}"
+        if not hasattr(version, "merge"):
+            remedy += "; an operation-based class has apply(operation) instead of merge"
+        raise ScheduleError(f"{version.__name__} lacks methods of this data type: {remedy}")
     for _ in range(2):
         if problem := first_problem(family, version, replicas, elements, law):
             raise ScheduleError(combined(Message(f"{version.__name__} was not tested: ", "untested"), problem))
@@ -94,6 +100,7 @@ def first_problem(family: Family, version: type, replicas: Sequence[str], elemen
 
 def remark_on(error: BaseException, family: Family, version: type) -> str:
     """Return the likely cause of an error on the simplest schedule, in brackets, or ""."""
+    version = original(version)
     restores = getattr(version, "__getstate__", None) is object.__getstate__ or hasattr(version, "__setstate__")
     if isinstance(error, AttributeError) and not restores:
         return " (if __getstate__ leaves it out, define __setstate__ to restore it)"
@@ -116,6 +123,8 @@ def first_wrong_view(trace: Trace) -> str:
                 why = shared
             elif k and name != trace.family.parties(trace.schedule[k - 1])[1]:
                 why = SHARED
+            elif k > 1 and issubclass(trace.version, Logged) and not trace.worlds[k][name].log:
+                why = "An update must return its operation, which `apply` of the other replicas gets"
             elif k and trace.view(k, name) == trace.view(k - 1, name) and not stores_element(trace, k, name):
                 why = IGNORED
             elif len({type(item) for screen in trace.screens[k][name] for item in screen}) > 1:

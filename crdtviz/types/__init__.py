@@ -2,7 +2,7 @@
 
 `replica` is the contract that each of these classes follows, `family` describes a data type to the rest of the package,
 `roles` says which arguments its events can have, `purging` when it may forget a tombstone, and `notation` how pictures
-write its states.
+write its states. `operations` lets an operation-based class take part.
 """
 
 from collections import ChainMap
@@ -16,13 +16,15 @@ from .replica import Replica
 
 __all__ = ["FAMILIES", "Family", "Replica", "find"]
 
-FILES = [  # in the order of the lessons
+FILES = [  # first the five failure families, in the order of the lessons
     "lww_element_set",
     "or_set",
     "mv_register",
     "causal_context",
     "tombstone_gc",
     "lww_map",
+    "counter",
+    "text",
 ]
 FAMILIES: dict[str, Family] = {name: import_module(f".{name}", __name__).FAMILY for name in FILES}
 # also a project for students, with no version to study; and what a program adds to FAMILIES

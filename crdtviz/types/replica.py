@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Sequence
+from collections.abc import Collection, Sequence
 from typing import Any, Protocol, Self
 
 
@@ -12,6 +12,9 @@ class Replica(Protocol):
     Besides these, it has a method for each other event of its data type, such as `add(element)`. Each changes `self`
     and nothing else. In a data type with deltas, an update also returns its change, which `delta` of other replicas
     receives. A replica is copied with pickle, and what it shows must depend only on the events.
+
+    An operation-based class has no `merge`. Each update applies itself and returns an operation, or None if there is
+    nothing to send. The other replicas get it through `apply(operation)`, once and in causal order.
     """
 
     def __init__(self, me: str, members: Sequence[str], /) -> None:
@@ -24,8 +27,11 @@ class Replica(Protocol):
         includes the state before it. A hunt tests the effect of these laws: what the replicas show.
         """
 
-    def view(self) -> Iterable[Any]:
-        """Return the visible items, in any order, without changing anything. They must be sortable and hashable."""
+    def view(self) -> Any:
+        """Return the visible items, in any order, without changing anything. They must be sortable and hashable.
+
+        A counter returns an int, and a text a str.
+        """
 
 
 class Member(Replica, Protocol):
@@ -39,6 +45,12 @@ class AddsOnce(Replica, Protocol):
     """What the fixed version also stores if an element can be added only once (the role `new element` in a grammar)."""
 
     added: Collection[str]  # all elements that were ever added at this replica
+
+
+class HasLetters(Replica, Protocol):
+    """What the fixed version of a text also stores (the role `letter` in a grammar)."""
+
+    letters: Sequence[object]  # all that it has received, also deleted ones; `str` returns the character
 
 
 # Everything that exists at one moment: each Replica by its name, and each delta by (name of its origin, number).

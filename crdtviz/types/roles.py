@@ -2,14 +2,17 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Iterator, Sequence
+from itertools import cycle
 from typing import cast
 
+from ..base.words import amount
 from ..schedules.events import REPLICA_ROLES, Event
 from .family import Family
-from .replica import AddsOnce, Member, Replica, World
+from .replica import AddsOnce, HasLetters, Member, Replica, World
 
 OUTSIDER = "printer"  # the device that is tried for the role `outsider`
+ALPHABETS = "xyzuvw", "PQRSTU", "klmnop", "123456"  # what each replica types, so that one sees whose a letter is
 
 
 def candidates(world: World, elements: Sequence[str], times: Sequence[int]) -> dict[str, Sequence]:
@@ -37,6 +40,23 @@ def ever_added(replica: Replica) -> Collection[str]:
     return cast(AddsOnce, replica).added
 
 
+def typed(replica: Replica) -> str:
+    """Return the letters that a replica of the fixed text has received."""
+    return "".join(map(str, cast(HasLetters, replica).letters))
+
+
+def edits(world: World, kind: str) -> Iterator[Event]:
+    """Yield the inserts or the deletes that can happen next in a text. An insert has a new letter, if there is one."""
+    used = "".join(map(typed, world.values()))
+    for (name, replica), alphabet in zip(world.items(), cycle(ALPHABETS)):
+        length = len(replica.view())
+        if kind == "insert":
+            letter = min(alphabet, key=used.count)
+            yield from ((kind, name, position, letter) for position in range(length + 1))
+        else:
+            yield from ((kind, name, position) for position in range(length))
+
+
 def refusal(event: Event, world: World, family: Family) -> str | None:
     """Return why `event` cannot happen next, or None if it can. `world` holds the replicas of the fixed version."""
     roles = family.roles(event)
@@ -52,12 +72,30 @@ def refusal(event: Event, world: World, family: Family) -> str | None:
         return f"{roles['new element']} was added before, and can be added only once; choose another name"
     if "seen element" in roles and roles["seen element"] not in world[roles["replica"]].view():
         return f"{roles['replica']} does not see {roles['seen element']}; let it arrive there first"
+    if "position" in roles and family.single is str:
+        return wrong_edit(roles, len(world[roles["replica"]].view()))
     if "leaver" in roles and sum(not gone(replica) for replica in world.values()) == 1:
         return f"{roles['leaver']} is the last replica in the group, and one has to stay"
     return None
 
 
+def wrong_edit(roles: dict, length: int) -> str | None:
+    """Return why an insert or a delete with these arguments does not fit a text of some length, or None."""
+    if len(roles.get("letter", "x")) > 1:
+        return "an insert has one letter; write a step for each"
+    last = length if "letter" in roles else length - 1
+    if last < 0:
+        return f"{roles['replica']}'s text is empty; insert a letter first, or let one arrive"
+    if roles["position"] > last:
+        return f"{roles['replica']}'s text has {amount(length, 'letter')}; choose a position from 0 to {last}"
+    return None
+
+
 def outside(replica: Replica, family: Family) -> tuple:
     """Return all in a replica of the fixed version that decides which events are possible."""
+    if family.single is int:
+        return ()
+    if family.single is str:
+        return replica.view(), typed(replica)
     once = any("new element" in roles for roles in family.events.values())
     return gone(replica), tuple(replica.view()), frozenset(ever_added(replica) if once else ())

@@ -12,6 +12,7 @@ EXERCISES = {  # -> the heading of its part in a lesson
     "rule": "Your-turn",
     "game": "Break-it",
     "counter": "Build-a-counter",
+    "operations": "Count-with-operations",
     "or_set": "Write-a-set",
     "mv_register": "Write-a-register",
 }

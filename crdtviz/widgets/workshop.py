@@ -33,6 +33,7 @@ from ..search.random_runs import random_schedules
 from ..search.stopping import LOOP, Tally
 from ..search.swarm import more_replicas
 from ..types import Family, find
+from ..types.operations import Logged
 from .hints import folded, hints
 from .panel import Result, paragraphs
 from .solved import solved
@@ -206,7 +207,15 @@ class Workshop:
             self.answered = (rule(*arguments),)
             return self.answered[0]
 
-        return rule if isinstance(rule, type) else type(YOURS, (family.base,), {family.rule: kept})
+        if isinstance(rule, type):
+            return family.version(rule)
+        return type(YOURS, (family.base,), {family.rule: kept})
+
+    def exercise(self, version: type) -> str:
+        """Return the name of the exercise that a version is an answer to, for its mark."""
+        if find(self.family).knows(version):
+            return "rule"
+        return "operations" if self.name == "counter" and issubclass(version, Logged) else self.name
 
     def judge(self, version: type, replicas: Sequence[str], elements: Sequence[str], seconds: float) -> None:
         """Report how many cases pass, then the result of the search, with a player of the counterexample."""
@@ -230,7 +239,7 @@ class Workshop:
         self.said += found.summary()
         family = find(self.family)
         self.solved = found.outcome is Outcome.PASSED and not failing
-        self.mark = solved("rule" if family.knows(version) else self.name, now=self.solved)
+        self.mark = solved(self.exercise(version), now=self.solved)
         if found.schedule is not None and family.knows(version):
             self.hints = self.hints_for(version, found, elements, needs=unusual(family, found, replicas))
         if found.error:

@@ -62,8 +62,9 @@ def action(trace: Trace, move: Move) -> str:
         made = trace.schedule[trace.update_steps[event[1], event[3]] - 1]
         change = " ".join(map(str, made[2:])) or made[0]
         return f"gets only removal of {change}" if made[0] == "rem" else f"gets only {change}"
-    untimed = tuple(part for part in event if not isinstance(part, int))  # the box has the time
-    return sentence(untimed).removeprefix(f"{at} ")
+    if trace.family.single is not str:
+        event = tuple(part for part in event if not isinstance(part, int))  # the box has the time
+    return sentence(event).removeprefix(f"{at} ").replace("at position\xa0", "at\xa0")
 
 
 def remark(graph: StateGraph, move: Move) -> str:

@@ -14,6 +14,7 @@ from ...base.words import series, shown
 from ...runs.calls import rule_calls
 from ...runs.states import steady
 from ...runs.trace import Trace
+from ...types.text import Insert
 from ..graphs.captions import root_faults
 from ..graphs.shapes import shortened
 from ..messages import is_merge
@@ -101,25 +102,36 @@ def calls_as_text(trace: Trace) -> list[Calls]:
     for k, calls in enumerate(rule_calls(trace)):
         for call in calls:
             arguments = ", ".join(map(as_text, call.arguments))
-            found[k].append(ShownCall(k, f"{rule}({arguments}) →", as_text(call.result)))
+            if trace.family.single is int:  # its rule stores the change, and returns nothing
+                found[k].append(ShownCall(k, f"{rule}({arguments}) changes", changed_attributes(trace, k)))
+            else:
+                found[k].append(ShownCall(k, f"{rule}({arguments}) →", as_text(call.result)))
     return found
 
 
 def merge_as_text(trace: Trace, k: int) -> ShownCall:
     """Return the merge of step k. It returns nothing, so its result is which attributes it changes."""
     source, at = trace.family.parties(trace.schedule[k - 1])
+    return ShownCall(k, f"{at}.merge({source}) changes", changed_attributes(trace, k))
+
+
+def changed_attributes(trace: Trace, k: int) -> str:
+    """Name the attributes that step k changes, first those of the replica where it happens."""
+    source, at = trace.family.parties(trace.schedule[k - 1])
     changed = []
-    for name in (at, source):
+    for name in filter(None, (at, source)):
         before = vars(trace.worlds[k - 1][name])
         for attribute, value in vars(trace.worlds[k][name]).items():
             if steady(value) != steady(before.get(attribute)):
                 changed.append(f"{name}.{attribute}")
-    return ShownCall(k, f"{at}.merge({source}) changes", series(changed) if changed else "nothing")
+    return series(changed) if changed else "nothing"
 
 
 def as_text(value: Any) -> str:
     """Return an argument or a result as it is written in the pictures, but with its brackets."""
-    if isinstance(value, (set, frozenset)) or (isinstance(value, dict) and not value):
+    if isinstance(value, Insert):  # `shown` would list its parts
+        text = value.letter
+    elif isinstance(value, (set, frozenset)) or (isinstance(value, dict) and not value):
         text = f"{{{shown(value)}}}" if value else "{}"
     elif isinstance(value, list):
         text = f"[{shown(value)}]" if value else "[]"

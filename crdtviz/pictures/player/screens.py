@@ -9,6 +9,7 @@ from typing import Any
 from ...base.words import shown
 from ...runs.trace import Trace
 from ...schedules.events import Event
+from ...types.operations import Logged
 from ..messages import is_merge, source_step
 
 
@@ -26,6 +27,8 @@ def screen(trace: Trace, k: int, name: str, order: Mapping[Any, int]) -> list[tu
     removed items have rows too. The rows follow `order`, which maps elements to positions.
     """
     (seen, right), before = trace.screens[k][name], trace.screens[max(k - 1, 0)][name][0]
+    if trace.family.single:
+        return value_rows(seen, right, before)
     now, should, was = Counter(seen), Counter(right), Counter(before)
     rows = []
     for item in sorted(now | should | was, key=lambda item: (order.get(trace.family.element(item), -1), item)):
@@ -35,6 +38,13 @@ def screen(trace: Trace, k: int, name: str, order: Mapping[Any, int]) -> list[tu
             marks["gone"] = not there and not due
             rows.append((item, " ".join(mark for mark, applies in marks.items() if applies)))
     return rows
+
+
+def value_rows(seen: list, right: list, before: list) -> list[tuple[Any, str]]:
+    """Return the rows of a screen that has one number or text. If that is wrong, a second row has the right one."""
+    if seen == right:
+        return [(value, "value" if seen == before else "value new") for value in seen]
+    return [(shown(seen), "value wrong"), (f"should be {shown(right)}", "due")]
 
 
 def transfer(trace: Trace, k: int, source: str, at: str) -> dict[str, list[str]]:
@@ -48,7 +58,10 @@ def transfer(trace: Trace, k: int, source: str, at: str) -> dict[str, list[str]]
         return {"came": [confirmation(trace, k, source, at)]}
     (was, _), (now, right) = trace.screens[k - 1][at], trace.screens[k][at]
     element = trace.family.element
-    if not {*map(element, [*was, *now, *right])} <= {part for event in trace.schedule for part in event[1:]}:  # a sum?
+    arguments = {part for event in trace.schedule for part in event[1:]}
+    if trace.family.single and was == now == right:
+        return {"came": ["no visible change"]}
+    if trace.family.single or not {*map(element, [*was, *now, *right])} <= arguments:  # such as a sum
         how = "came" if now == right else "lost" if now == was else "odd"
         return {"came": [], "odd": [], "lost": [], "back": []} | {how: [shown(right) if how == "lost" else shown(now)]}
     sent = source_step(trace, k)
@@ -100,7 +113,10 @@ def storage(trace: Trace, k: int) -> list[list[tuple[str, list]]]:
 
 def attributes(trace: Trace, k: int, name: str) -> Iterator[tuple[str, str, bool]]:
     """Yield the attributes of a replica, as (name, value as text, whether event k changed it)."""
-    held = (getattr(trace.worlds[at][name], "__dict__", {}) for at in (k, max(k - 1, 0)))
+    replicas = [trace.worlds[at][name] for at in (k, max(k - 1, 0))]
+    if issubclass(trace.version, Logged):
+        replicas = [logged.replica for logged in replicas]
+    held = (getattr(replica, "__dict__", {}) for replica in replicas)
     now, before = ({label: shown(part, trace.family.number) for label, part in parts.items()} for parts in held)
     for label, text in now.items():
         if label not in ("me", "members"):

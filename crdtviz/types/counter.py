@@ -1,0 +1,109 @@
+"""Counter with increments and decrements. The fixed version is the PN-Counter (Shapiro et al. 2011, INRIA RR-7506)."""
+
+from collections import defaultdict
+from collections.abc import Iterator
+from functools import partial
+
+from ..base.messages import Message
+from ..schedules.events import Event, grammar
+from .family import Family
+from .notation import Notation, Row, detail, item, picture_of
+from .replica import World
+
+TABLES = "up", "down"
+
+
+class Counter:
+    """A counter that shows the sum of the entries in `up` minus the sum of those in `down`."""
+
+    def __init__(self, me, members):
+        self.me = me
+        self.up = defaultdict(int)  # a new entry starts at 0
+        self.down = defaultdict(int)
+
+    def increment(self):
+        self.count(+1)
+
+    def decrement(self):
+        self.count(-1)
+
+    def merge(self, source):
+        keep_higher(self.up, source.up)
+        keep_higher(self.down, source.down)
+
+    def view(self):
+        return sum(self.up.values()) - sum(self.down.values())
+
+
+def keep_higher(mine, theirs):
+    for name, number in theirs.items():
+        if name not in mine or number > mine[name]:
+            mine[name] = number
+
+
+class CounterBroken(Counter):
+    def count(self, change):
+        self.up["all"] += change
+
+
+class CounterAttempt(Counter):
+    def count(self, change):
+        self.up[self.me] += change
+
+
+class CounterFixed(Counter):
+    def count(self, change):
+        if change > 0:
+            self.up[self.me] += 1
+        else:
+            self.down[self.me] += 1
+
+
+def reaches_a_new_high(event: Event, before: World, after: World) -> Iterator[tuple]:
+    """Yield each violation of the invariant: an update takes an entry above its number at every replica."""
+    if event[0] == "merge":
+        return
+    me = event[1]
+    for table in TABLES:
+        known = {who: getattr(replica, table) for who, replica in before.items()}
+        for name, new in getattr(after[me], table).items():
+            old = known[me].get(name)
+            ahead = [who for who in known if name in known[who] and known[who][name] >= new]
+            if new == old or not ahead:
+                continue
+            entry = f"{table}[{name}]"
+            if me in ahead:
+                text = f"{me} lowers {entry} from {old} to {new}, but a merge keeps the higher number"
+                yield name, Message(text, "lowered")
+            else:
+                other = ahead[0]
+                text = f"{me} sets {entry} to {new}, but {other} already has {known[other][name]} there"
+                yield name, Message(text, "shared-entry")
+
+
+def stores(replica: Counter) -> Iterator[str]:
+    """Yield a line for each table that is not empty."""
+    for table in TABLES:
+        entries = [f"{name}\xa0{number}" for name, number in getattr(replica, table).items()]
+        if entries:
+            yield f"{table}: {', '.join(sorted(entries))}"
+
+
+def rows(world: World, me: str) -> Iterator[Row]:
+    """Yield a row with the number that is shown, then one for each table."""
+    yield [item(world[me].view())]
+    for line in stores(world[me]):
+        yield [detail(line)]
+
+
+FAMILY = Family(
+    title="Counter",
+    events=grammar("increment: replica; decrement: replica; merge: source, destination"),
+    rule="count",
+    versions={"broken": CounterBroken, "attempt": CounterAttempt, "fixed": CounterFixed},
+    law=reaches_a_new_high,
+    picture=partial(picture_of, rows),
+    telling=True,
+    stores=Notation(stores, rows, "The number is all of up minus all of down."),
+    single=int,
+)

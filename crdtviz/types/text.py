@@ -1,0 +1,138 @@
+"""Collaborative text. The fixed version is RGA, the Replicated Growable Array (Roh, Jeon, Kim and Lee, JPDC 2011)."""
+
+from collections.abc import Iterator
+from functools import partial
+from itertools import pairwise
+from typing import NamedTuple
+
+from ..base.messages import Message
+from ..schedules.events import Event, grammar
+from .family import Family
+from .notation import Notation, Row, detail, item, picture_of
+from .replica import World
+
+
+class Insert(NamedTuple):
+    id: tuple  # (Lamport timestamp, replica)
+    letter: str
+    after: tuple | None  # the id of the letter to its left when it was typed; None at the start of the text
+    sender_index: int  # its index in the sender's `letters`
+
+    def __str__(self) -> str:
+        return self.letter
+
+
+class Delete(NamedTuple):
+    id: tuple
+    target: tuple  # the id of the letter
+
+
+class Text:
+    """A text in which each edit becomes an operation, which every replica applies once."""
+
+    def __init__(self, me, members):
+        self.me, self.clock = me, 0
+        self.letters = []  # the inserts in the order of the text, also those of deleted letters
+        self.deletes = set()
+
+    def insert(self, position, letter):  # prepare
+        after = self.visible()[position - 1].id if position > 0 else None
+        self.apply(Insert((self.clock + 1, self.me), letter, after, self.right_of(after)))
+
+    def delete(self, position):  # prepare
+        target = self.visible()[position].id
+        self.apply(Delete((self.clock + 1, self.me), target))
+
+    def apply(self, operation):  # effect
+        self.clock = max(self.clock, operation.id[0])
+        if isinstance(operation, Insert):
+            self.letters.insert(self.place(operation), operation)
+        else:
+            self.deletes.add(operation)
+
+    def merge(self, source):  # stands for the network
+        missing = {*source.letters, *source.deletes} - {*self.letters, *self.deletes}
+        for operation in sorted(missing):  # by id, which is a causal order
+            self.apply(operation)
+
+    def right_of(self, id):
+        """Return the index just after the letter with this id, or 0 for None."""
+        ids = [None] + [letter.id for letter in self.letters]
+        return ids.index(id)
+
+    def visible(self):
+        deleted = {delete.target for delete in self.deletes}
+        return [letter for letter in self.letters if letter.id not in deleted]
+
+    def view(self):
+        return "".join([letter.letter for letter in self.visible()])
+
+
+class TextBroken(Text):
+    def place(self, new):
+        return new.sender_index
+
+
+class TextAttempt(Text):
+    def place(self, new):
+        return self.right_of(new.after)
+
+
+class TextFixed(Text):
+    def place(self, new):
+        index = self.right_of(new.after)
+        for other in self.letters[index:]:
+            if other.id < new.id:
+                break
+            index += 1
+        return index
+
+
+def one_order(event: Event, before: World, after: World) -> Iterator[tuple]:
+    """Yield a violation of the invariant: all replicas store their common letters in one order, also deleted ones."""
+    if event[0] != "merge":
+        return
+    me = event[2]
+    for name, other in before.items():
+        places = {letter: index for index, letter in enumerate(other.letters)}
+        common = [letter for letter in after[me].letters if letter in places]
+        for left, right in pairwise(common):
+            is_new = left not in before[me].letters or right not in before[me].letters
+            if places[left] > places[right] and is_new:
+                kind = "same-neighbour" if left.after == right.after else "other-neighbour"
+                yield left.letter, Message(f"{me} puts {left} before {right}, but {name} has {right} first", kind)
+                return
+
+
+def written(id: tuple) -> str:
+    """Return the id of a letter as text."""
+    time, replica = id
+    return f"({time}, {replica})"
+
+
+def rows(world: World, me: str) -> Iterator[Row]:
+    """Yield a row for each letter with its id, in the order of the text."""
+    visible = set(world[me].visible())
+    for letter in world[me].letters:
+        yield [item(letter, removed=letter not in visible), detail(written(letter.id))]
+
+
+def stores(replica: Text) -> Iterator[str]:
+    """Yield a line for each letter."""
+    visible = set(replica.visible())
+    for letter in replica.letters:
+        line = f"{letter} {written(letter.id)}"
+        yield line if letter in visible else f"{line} deleted"
+
+
+FAMILY = Family(
+    title="Collaborative text",
+    events=grammar("insert: replica, position, letter; delete: replica, position; merge: source, destination"),
+    rule="place",
+    versions={"broken": TextBroken, "attempt": TextAttempt, "fixed": TextFixed},
+    law=one_order,
+    picture=partial(picture_of, rows),
+    private=("me", "clock"),
+    stores=Notation(stores, rows, "The letters go from top to bottom, each with its id."),
+    single=str,
+)
