@@ -182,7 +182,7 @@ def go_on(
 
 
 def do_new(options: argparse.Namespace) -> tuple[str, int]:
-    return write_adapter(options.family, options.file), 0
+    return write_adapter(options.family, options.file, operations=options.operations), 0
 
 
 def do_marks(options: argparse.Namespace) -> tuple[str, int]:

@@ -103,6 +103,8 @@ def add_new(commands: Commands) -> None:
     command = new_command(commands, "new", do_new, says)
     family_argument(command)
     command.add_argument("file", help="the file to write, such as theirs.py; it must not exist yet")
+    says = "an operation-based class, which has apply(operation) instead of merge"
+    command.add_argument("--operations", action="store_true", help=says)
 
 
 def add_marks(commands: Commands) -> None:

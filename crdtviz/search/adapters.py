@@ -15,6 +15,7 @@ from ..base.words import printable, short
 from ..runs.possible import first_schedule
 from ..runs.trace import Trace
 from ..types import Family, find
+from ..types.operations import Logged
 from ..types.playlist import task
 from .regression import in_triple_quotes
 from .user_classes import signatures
@@ -90,19 +91,25 @@ ARGUMENTS = {  # what is not obvious about an argument
     "change": "`change` is what a method of another replica returned. It must not change.",
     "outsider": "`outsider` is the name of a device that is not a member.",
     "leaver": "`leaver` is the name of a replica that leaves the group.",
+    "position": "`position` counts the visible letters of this replica, from 0.",
+    "operation": "`operation` is what an update of another replica returned. Each arrives once, in causal order.",
 }
+VIEWS = {None: "a list or a set of what", int: "the number that", str: "the text that"}  # by `single`
 
 
-def adapter(family: str, file: str) -> tuple[str, str]:
-    """Return the text of an adapter for a data type, and the command that tests it. The class is named after `file`."""
+def adapter(family: str, file: str, *, operations: bool = False) -> tuple[str, str]:
+    """Return the text of an adapter for a data type, and the command that tests it. The class is named after `file`.
+
+    operations: whether the class is to be operation-based.
+    """
     words = re.split(r"[\W_]+", Path(file).stem)
     name = "".join(word[:1].upper() + word[1:] for word in words)
     name = name if name.isidentifier() and not iskeyword(name) else "Theirs"
     hunt = f"python -m crdtviz hunt {family} {quoted(f'{file}:{name}')}"
-    if find(family).bounded:
+    if find(family).bounded and not operations:
         return project(family, Path(file).name, name), hunt
     head = HEAD.format(family=family, name=name, hunt=printable(hunt), todo=todo("__init__"))
-    return "\n".join([head, *methods(find(family), name)]) + TAIL, hunt
+    return "\n".join([head, *methods(find(family), name, operations=operations)]) + TAIL, hunt
 
 
 def project(family: str, file: str, name: str) -> str:
@@ -124,16 +131,24 @@ def todo(method: str) -> str:
     return f'raise NotImplementedError("fill in {method}")'
 
 
-def methods(family: Family, name: str) -> Iterator[str]:
+def methods(family: Family, name: str, *, operations: bool = False) -> Iterator[str]:
     """Yield the methods for the events of a data type, and `view`. Each argument is explained once."""
     explained = {argument: text.format(name=name) for argument, text in ARGUMENTS.items()}
     returns = ["Return the change as an object of its own, which `delta` of another replica gets."]
-    for method, arguments in signatures(family).items():
+    needed = signatures(family)
+    if operations:
+        returns = ["Change self, and return an operation, which `apply` of the other replicas gets."]
+        needed = signatures(family.for_version(Logged))
+        del needed["merge"]
+        needed["apply"] = ["operation"]
+        needed["view"] = needed.pop("view")  # it comes last
+    for method, arguments in needed.items():
         notes = [explained.pop(argument) for argument in arguments if argument in explained]
         does = f"self.data.{method}({', '.join(arguments)})".replace("(source)", "(source.data)")
         if method == "view":
-            notes, does = [f"Return a list or a set of what this replica shows{example(family)}."], "return self.data"
-        elif family.has_deltas and method in family.updates:
+            notes = [f"Return {VIEWS[family.single]} this replica shows{example(family)}."]
+            does = "return self.data"
+        elif (operations or family.has_deltas) and method in family.updates:
             notes, does, returns = notes + returns, f"return {does}", []
         elif method == next(iter(family.events)):
             notes.append(f"Change self. If the package returns a new object, store it: self.data = {does}")
@@ -147,15 +162,15 @@ def methods(family: Family, name: str) -> Iterator[str]:
 def example(family: Family) -> str:
     """Return what the fixed version shows after the simplest event: `, such as ['x'] after add('x')`."""
     (kind, _, *arguments), *_ = schedule = first_schedule(family, ["a"])
-    shown = Trace(family, "fixed", schedule, ["a"]).view(1, "a")
-    return f", such as {shown} after {kind}({', '.join(map(repr, arguments))})"
+    shown = Trace(family, "fixed", schedule, ["a"]).worlds[1]["a"].view()
+    return f", such as {shown!r} after {kind}({', '.join(map(repr, arguments))})"
 
 
-def write_adapter(family: str, file: str) -> str:
+def write_adapter(family: str, file: str, *, operations: bool = False) -> str:
     """Write an adapter to a new file, and return what to do next. Raises ScheduleError if the file exists."""
     if not file.endswith(".py"):
         raise ScheduleError(f"{short(file)} is not the name of a Python file; use one that ends with .py")
-    text, hunt = adapter(family, file)
+    text, hunt = adapter(family, file, operations=operations)
     try:
         with open(file, "x", encoding="utf-8") as new:
             new.write(text)

@@ -54,7 +54,7 @@ def logged(kind: str, method: Callable) -> Callable:
 
 
 def with_log(version: type, updates: Iterable[str]) -> type:
-    """Return a state-based class with the name and the `updates` of an operation-based one; any other class as it is."""
+    """Return an operation-based class as a state-based one with these `updates`, and any other class as it is."""
     if hasattr(version, "merge") or not hasattr(version, "apply"):
         return version
     attributes = {"original": version, "freezer": Freezer()}

@@ -32,6 +32,7 @@ from .phones import Phones
 from .solved import solved
 
 SECONDS = 10  # for what a user's own class does after one tap
+VERBS = {"write": "write", "set": "set", "increment": "count", "insert": "type"}  # for the first event of a data type
 
 
 def run_versions(action: Callable, versions: Sequence[str | type]) -> tuple[Result, str]:
@@ -84,7 +85,7 @@ class BreakIt(Panel):
     version: "broken", "attempt", or a class of your own. With "fixed", which cannot be broken, the goal is to make the
         replicas converge.
     replicas: the names of the phones.
-    elements: the items that can be added, or the values that can be written.
+    elements: the items that can be added, or the values that can be written. A counter and a text need none.
     law: the property to violate: "shows" (every replica shows the right state), "own" (no event violates the invariant
         of the data type, even if no screen shows it yet) or "agrees" (replicas that received the same updates show the
         same state).
@@ -93,7 +94,12 @@ class BreakIt(Panel):
     """
 
     def __init__(
-        self, family: str, version: str | type, replicas: Sequence[str], elements: Sequence[str], law: str = "shows"
+        self,
+        family: str,
+        version: str | type,
+        replicas: Sequence[str],
+        elements: Sequence[str] = ("x", "y"),
+        law: str = "shows",
     ):
         check_picture([], check_replicas(replicas))
         check_replicas(elements, "elements")
@@ -157,13 +163,13 @@ class BreakIt(Panel):
 
     def guide(self, trace: Trace) -> str:
         """Return a hint about what to tap next, until the replicas have converged."""
+        does = VERBS.get(next(iter(trace.family.events)), "add")
         if not self.past:
-            does = {"write": "Write", "set": "Set"}.get(next(iter(trace.family.events)), "Add")
-            return f"{does} something on each phone."
+            return f"{capitalized(does)} something on each phone."
         if self.converged(trace):
             return "✓ All phones have received the same updates, and they have converged."
         if self.changed(trace) != {*trace.replicas}:
-            return "Now add something on the other phone."
+            return f"Now {does} something on the other phone."
         if trace.family.parties(self.past[-1])[0]:
             return "A merge changes only one phone. Now let the other one merge, too."
         return "Now let one phone merge the other's copy."
@@ -171,8 +177,12 @@ class BreakIt(Panel):
     def verdict(self, player: Player, over: bool, problem: str) -> list[str]:
         """Return how the game is going or, at its end, what went wrong and why."""
         if not self.past:
-            removes = ["To remove an item, tap it."] if "rem" in player.family.events else []
-            return ["Tap what happens next, until a screen is wrong.", *removes]
+            said = ["Tap what happens next, until a screen is wrong."]
+            if "rem" in player.family.events:
+                said.append("To remove an item, tap it.")
+            if player.family.single is str:
+                said.append("Tap a + to insert a letter there, or a letter to delete it.")
+            return said
         if not over:
             return [f"{steps(self.past)}, and {'every screen is right' if self.law == 'shows' else 'no fault'} so far."]
         _, what, cause = ("", f"{problem}.", "") if problem else player.verdict(player.traces[0], len(self.past))

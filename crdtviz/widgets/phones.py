@@ -21,6 +21,8 @@ TAPS = {  # the label of a button, by kind of event, in the order on a phone; an
     "add": "Add {1}",
     "write": "Write {1}",
     "set": "Set {1} to {2}",
+    "increment": "Increment",
+    "decrement": "Decrement",
     "merge": "Merge {0}'s copy",
     "delta": "Get {0}'s change {2}",
     "ack": "Get {0}'s ack",
@@ -29,7 +31,8 @@ TAPS = {  # the label of a button, by kind of event, in the order on a phone; an
     "depart": "Leave",
     "reset": "Lose all data",
 }
-ROWS = {"rem": "things", "add": "adds", "write": "adds", "set": "adds", "merge": "merges"}  # others are in "rare"
+ROWS = {"rem": "things", "merge": "merges"}  # where the button of an event is; if it is not listed, in "rare"
+ROWS |= dict.fromkeys(("add", "write", "set", "increment", "decrement", "insert", "delete"), "adds")
 
 
 def untimed(event: Event, family: Family, without: tuple[str, ...] = ("timestamp",)) -> Event:
@@ -39,7 +42,19 @@ def untimed(event: Event, family: Family, without: tuple[str, ...] = ("timestamp
 
 def key_of(event: Event, family: Family) -> Event:
     """Return what identifies the button of an event. An element has only one, which writes another value each time."""
+    if is_edit(event, family):
+        return untimed(event, family, ("letter",))
     return untimed(event, family, ("timestamp", "value") if "element" in family.roles(event) else ("timestamp",))
+
+
+def is_edit(event: Event, family: Family) -> bool:
+    """Return whether an event is an insert or a delete in a text."""
+    return family.single is str and family.is_update(event)
+
+
+def is_tap_on_screen(event: Event, family: Family) -> bool:
+    """Return whether the button of an event is a part of what the replica shows."""
+    return event[0] == "rem" or is_edit(event, family)
 
 
 def label(event: Event) -> str:
@@ -82,13 +97,16 @@ class Phones(w.Box):
         world, templates = now["worlds"][version], cast(Any, PAGES.get_template("wires.html").module)
         kinds = [*TAPS]
         for event in sorted(self.events, key=lambda event: kinds.index(event[0]) if event[0] in kinds else -1):
-            if event[0] != "rem":
+            if not is_tap_on_screen(event, player.family):
                 does = untimed(self.events[event], player.family)
                 self.label(player, (event, 0), label(does), sentence(does))
         on_screen = {key for screen in world["phones"] for key in self.fill(player, screen)}
+        if player.family.single is str:
+            on_screen.update(self.fill_letters(player, version))
         for (event, which), tap in self.taps.items():
             if (event, which) not in on_screen:
-                there = event[0] != "rem" and (event[0] not in CHANGES or event[2] in elements)
+                offered = event[0] not in CHANGES or event[2] in elements
+                there = offered and not is_tap_on_screen(event, player.family)
                 tap.disabled, tap._dom_classes = not there or event not in self.events, () if there else ("away",)
         for name, stored in zip(self.names, world["stores"]):
             alone = player.open and len(player.versions) == 1  # for several versions, the player shows it
@@ -107,15 +125,33 @@ class Phones(w.Box):
         name, seen = screen["lane"]["name"], Counter[Any]()
         for item, marks in sorted(screen["rows"], key=lambda row: "gone" in row[1]):  # a new value keeps the button
             event = "rem", name, player.family.element(item)
+            tooltip = sentence(event)
+            if player.family.single:  # a number or a text cannot be removed
+                event, tooltip = ("rem", name, ""), ""
             which = seen[event]
             seen[event] += 1
-            row = self.label(player, (event, which), str(item), sentence(event))
+            row = self.label(player, (event, which), str(item), tooltip)
             row.disabled = event not in self.events or "gone" in marks or "missing" in marks
             row._dom_classes = ("is", *marks.split())  # touch.css adds the words "new", "wrong" and "missing"
             yield event, which
         come = {-1: ["from-left"], 0: [], 1: ["from-right"]}[screen["come"]]
         phone = self.phones[name].children[0]
         phone._dom_classes = ("phone", *(state for state in ("here", "left") if screen[state]), *come)
+
+    def fill_letters(self, player: Player, version: int) -> Iterator[tuple]:
+        """Show the letters of each text as buttons that delete them, between buttons that insert. Yields their keys."""
+        trace = player.traces[version]
+        for name in self.names:
+            buttons = [(("insert", name, 0), "+")]
+            for position, letter in enumerate("".join(trace.view(len(trace), name))):
+                buttons.append((("delete", name, position), letter))
+                buttons.append((("insert", name, position + 1), "+"))
+            for key, text in buttons:
+                event = self.events.get(key)
+                tap = self.label(player, (key, 0), text, sentence(event) if event else "")
+                tap.disabled = not event
+                tap._dom_classes = (key[0],)
+                yield key, 0
 
     def label(self, player: Player, key: tuple[Event, int], text: str, tooltip: str) -> w.Button:
         """Return the button with a key of `taps`, after giving it its text. It is created if there is none."""
@@ -136,7 +172,7 @@ class Phones(w.Box):
         tap = w.Button()
         tap.on_click(tapped)
         self.taps[event, which] = tap
-        at = event[1] if event[0] == "rem" else player.family.parties(event)[1]
+        at = event[1] if is_tap_on_screen(event, player.family) else player.family.parties(event)[1]
         row = ROWS.get(event[0], "rare")
         (box,) = [box for box in self.phones[at].children[0].children if row in box._dom_classes]
         box.children = [*box.children, tap]

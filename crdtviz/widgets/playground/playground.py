@@ -131,7 +131,8 @@ class Playground(Panel):
         offer, *others = self.buttons.values()
         self.phones = Phones([], self.append)
         self.story.layout.width, self.report.layout.width = "auto", "32em"
-        texts = [w.HBox([self.item, offer], layout=wrap), self.story, w.HBox(others, layout=wrap)]
+        self.new_item = w.HBox([self.item, offer], layout=wrap)
+        texts = [self.new_item, self.story, w.HBox(others, layout=wrap)]
         texts += [self.graph, self.says]
         self.floor = w.HBox([self.phones, w.VBox(texts).add_class("beside")]).add_class("floor")
         stage = w.VBox([self.floor]).add_class("crdtviz").add_class(SCOPE).add_class("touch")
@@ -194,6 +195,7 @@ class Playground(Panel):
         """
         player, trouble = self.player()
         self.drawn = player.schedule
+        self.new_item.layout.display = "none" if player.family.single else None
         self.picture = player.html() if player.schedule else ""
         made = [event for event in player.schedule if event[0] in CHANGES]
         items, times = [event[2] for event in made], [player.family.roles(event).get("timestamp", 0) for event in made]
