@@ -1,78 +1,17 @@
-"""Lesson 06: the counter is judged like the other exercises, and the table and the argument after it are right."""
+"""Lesson 07: the table of laws and the argument for strong eventual consistency are right."""
 
-import re
 from copy import deepcopy
 from itertools import islice
 
 import nbformat
 import pytest
 
-from binder.shared.lessons import run
 from crdtviz import FAMILIES, Trace
 from crdtviz.hunt import stories
 from tests.notebooks.execute import NOTEBOOKS
 
-CELLS = {cell.id: cell.source for cell in nbformat.read(NOTEBOOKS / "06_playground.ipynb", as_version=4).cells}
-(STARTER,) = re.findall(r"class Counter:.*?\n\n\n", CELLS["counter"], flags=re.S)
-(FIX,) = re.findall(r"```python\n(.*?)```", CELLS["counter-hints"], flags=re.S)
+CELLS = {cell.id: cell.source for cell in nbformat.read(NOTEBOOKS / "07_counter.ipynb", as_version=4).cells}
 REPLICAS = ["a", "b", "c"]
-
-
-@pytest.fixture
-def judged(monkeypatch):
-    """Run only the cell of the exercise, in a fresh kernel, with another class in place of the starter code."""
-    monkeypatch.setattr("crdtviz.widgets.solved.done", set())
-    return lambda counter: run(CELLS["counter"].replace(STARTER, counter))
-
-
-def test_the_starter_code_is_first_tried_with_increments_only(judged):
-    result = judged(STARTER)
-    assert not result.solved and result.words and "decrements" not in str(result.words)
-
-
-ONE_NUMBER = """class Counter:
-    def __init__(self, me, members): self.count = 0
-    def increment(self): self.count += 1
-    def merge(self, source): self.count = %s([self.count, source.count])
-    def view(self): return [self.count]
-"""
-
-
-def test_a_single_maximum_loses_concurrent_increments(judged):
-    result = judged(ONE_NUMBER % "max")
-    assert not result.solved and ["increments" in step for step in result.words] == [True, True, False]
-
-
-def test_a_single_sum_is_not_idempotent(judged):
-    assert "not idempotent" in str(judged(ONE_NUMBER % "sum").said)
-
-
-def test_a_maximum_for_each_replica_loses_decrements_and_earns_no_mark(judged):
-    result = judged(FIX.replace("self.down[self.me] += 1", "self.up[self.me] -= 1"))
-    assert not result.solved and not result.mark and "decrements" in result.words[0]
-
-
-def test_the_pn_counter_solves_the_exercise(judged):
-    result = judged(FIX)
-    assert result.solved and "#Build-a-counter" in result.mark
-
-
-def test_a_missing_method_gets_a_sentence(judged):
-    (said,) = judged(FIX.replace("def increment", "def inc")).said
-    assert "increment" in said
-
-
-def test_a_counter_cannot_keep_a_limit():
-    exec(FIX, names := {})
-    north, south = (names["Counter"](door, ["north", "south"]) for door in ("north", "south"))
-    for _ in range(99):
-        north.increment()
-    south.merge(north)
-    for door in (north, south):
-        assert door.view() == [99]
-        door.increment()
-    north.merge(south)
-    assert north.view() == [101]
 
 
 def random_traces(family, version):
@@ -88,6 +27,7 @@ def random_traces(family, version):
         ("mv_register", ["inflation", "inflation", ""]),
         ("causal_context", ["associative", "", ""]),
         ("tombstone_gc", ["inflation", "inflation", "inflation"]),
+        ("counter", ["inflation", "inflation", ""]),
     ],
 )
 def test_the_table_has_the_laws_that_the_lessons_name_and_random_runs_add_none(family, expected):
@@ -99,7 +39,16 @@ def test_the_table_has_the_laws_that_the_lessons_name_and_random_runs_add_none(f
             assert set(table["violations"](trace)) <= found
 
 
-@pytest.mark.parametrize("family", ["lww_element_set", "or_set", "mv_register"])
+def test_without_decrements_the_broken_counter_obeys_all_laws_and_is_wrong():
+    exec(CELLS["laws"], table := {})
+    for trace in random_traces("counter", "broken"):
+        schedule = [("increment", event[1]) if event[0] == "decrement" else event for event in trace.schedule]
+        assert list(table["violations"](Trace("counter", "broken", schedule, REPLICAS))) == []
+    trace = Trace("counter", "broken", "increment a; increment b; a -> b; b -> a", REPLICAS)
+    assert trace.view(4, "a") == trace.view(4, "b") == [1]
+
+
+@pytest.mark.parametrize("family", ["lww_element_set", "or_set", "mv_register", "counter"])
 def test_a_state_is_the_join_of_the_states_that_its_updates_produced(family):
     stores = FAMILIES[family].stores
     for trace in random_traces(family, "fixed"):

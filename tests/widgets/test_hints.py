@@ -79,6 +79,51 @@ def too_high(self):
     return {name: number + 1 for _, vector in self.siblings for name, number in vector.items()}
 
 
+def own_entry(self, change):
+    self.up[self.me] += change
+
+
+def negative_down(self, change):
+    table = self.up if change > 0 else self.down
+    table[self.me] += change
+
+
+def shared_entries(self, change):
+    table = self.up if change > 0 else self.down
+    table["all"] += 1
+
+
+def skips_one(self, new):
+    index = self.right_of(new.after)
+    if index < len(self.letters) and self.letters[index].id > new.id:
+        index += 1
+    return index
+
+
+def runs_past_the_end(self, new):
+    index = self.right_of(new.after)
+    while self.letters[index].id > new.id:
+        index += 1
+    return index
+
+
+def never_stops(self, new):
+    index = self.right_of(new.after)
+    return index + sum(other.id > new.id for other in self.letters[index:])
+
+
+def skips_while(condition):
+    """Return a rule that skips letters as long as `condition(other, new)` holds."""
+
+    def place(self, new):
+        index = self.right_of(new.after)
+        while index < len(self.letters) and condition(self.letters[index], new):
+            index += 1
+        return index
+
+    return place
+
+
 MISTAKES = {
     "lww_element_set": [
         (both_ways, "which of your lines changes the other replica"),
@@ -126,6 +171,24 @@ MISTAKES = {
         (lambda self, devices, reporters, departed: devices & reporters, "still had the name"),
         (lambda self, devices, reporters, departed: devices | reporters, "never acknowledge"),
         (lambda self, devices, reporters, departed: devices + reporters, "sets of names"),
+    ],
+    "counter": [
+        (own_entry, "an entry goes down"),
+        (negative_down, "an entry goes down"),
+        (shared_entries, "the same number"),
+        (lambda self, change: self.counts, "typing error"),
+    ],
+    "text": [
+        (skips_one, "the same left neighbour"),
+        (skips_while(lambda other, new: other.id[0] > new.id[0]), "the same left neighbour"),
+        (skips_while(lambda other, new: other.after == new.after and other.id > new.id), "different left neighbours"),
+        (never_stops, "different left neighbours"),
+        (skips_while(lambda other, new: other.id < new.id), "where it was typed"),
+        (skips_while(lambda other, new: other.id[1] > new.id[1]), "where it was typed"),
+        (skips_while(lambda other, new: other.after > new.after), "compare an id with an id"),
+        (skips_while(lambda other, new: other.time > new.time), "typing error"),
+        (runs_past_the_end, "at the very end"),
+        (lambda self, new: self.right_of(new.id), "not there yet"),
     ],
 }
 

@@ -1,0 +1,229 @@
+"""Lessons 07 and 08: the exercises can be solved, and what the text says about counters and text is true."""
+
+import ast
+import re
+import sys
+from copy import deepcopy
+from importlib import import_module
+from inspect import getsource
+from itertools import islice
+
+import nbformat
+import pytest
+
+from binder.shared.lessons import printed, run
+from crdtviz import FAMILIES, Player, Trace, hunt, merge_graph
+from crdtviz.search.random_runs import random_schedules
+from crdtviz.types.text import Insert, TextFixed
+from tests.notebooks.execute import NOTEBOOKS
+from tests.pictures.graphs.test_model import taken
+
+COUNTER, TEXT = (
+    {cell.id: cell.source for cell in nbformat.read(NOTEBOOKS / f"{name}.ipynb", as_version=4).cells}
+    for name in ("07_counter", "08_text")
+)
+DOORS, WRITERS = ["north", "south"], ["ana", "ben"]
+BOTH_SEE_AT = "insert ana 0 a; insert ana 1 t; ana -> ben"
+BOTH_SEE_CAT = "insert ana 0 c; insert ana 1 a; insert ana 2 t; ana -> ben"
+
+
+@pytest.fixture(autouse=True)
+def nothing_solved(monkeypatch):
+    monkeypatch.setattr("crdtviz.widgets.solved.done", set())
+
+
+def solution(cell):
+    """Return the code in a cell of text."""
+    (code,) = re.findall(r"```python\n(.*?)```", cell, flags=re.S)
+    return code
+
+
+def judged(cell, answer):
+    """Run the cell of an exercise with an answer in place of the starter code."""
+    (starter,) = re.findall(r"^(?:class|def) .*?\n\n\n", cell, flags=re.S | re.M)
+    return run(cell.replace(starter, answer))
+
+
+def last_screens(trace):
+    return [trace.worlds[-1][name].view() for name in trace.replicas]
+
+
+def after_exchange(schedule):
+    """Return what Ana and Ben see with the fixed text after a schedule and a merge in each direction."""
+    return last_screens(Trace("text", "fixed", f"{schedule}; ana -> ben; ben -> ana", WRITERS))
+
+
+def random_texts():
+    names = [*WRITERS, "cleo"]
+    for schedule in islice(random_schedules(FAMILIES["text"], names, ["x", "y"]), 30):
+        yield Trace("text", "fixed", schedule, names)
+
+
+@pytest.mark.parametrize(
+    ("name", "screens"),
+    [
+        ("how-many-inside", [1, 1]),
+        ("after-the-visitor-left", [1, 1]),
+        ("what-ana-prints", ["chast", "cats"]),
+        ("two-letters-one-place", ["chat", "hcat"]),
+        ("typed-backwards", ["XaYbZc", "XYZ"]),
+    ],
+)
+def test_a_question_ends_as_its_replies_say(name, screens):
+    (trace,) = Player(ask=name).traces
+    assert last_screens(trace) == screens
+
+
+@pytest.mark.parametrize(
+    ("cells", "exercise", "fix", "heading"),
+    [
+        (COUNTER, "counter", "counter-hints", "Build-a-counter"),
+        (COUNTER, "operations", "operations-fix", "Count-with-operations"),
+        (TEXT, "rule", "rule-fix", "Your-turn"),
+    ],
+    ids=["counter", "operations", "text"],
+)
+def test_the_starter_code_has_a_short_counterexample_and_the_fix_earns_the_mark(cells, exercise, fix, heading):
+    first = run(cells[exercise])
+    assert not first.solved and not first.mark and 2 <= len(first.words) <= 5
+    fixed = judged(cells[exercise], solution(cells[fix]))
+    assert fixed.solved and re.findall(r"href\$='#(.*?)'", fixed.mark) == [heading]
+
+
+@pytest.mark.parametrize(("cells", "family"), [(COUNTER, "counter"), (TEXT, "text")], ids=["counter", "text"])
+def test_the_rules_in_the_text_are_those_that_run(cells, family):
+    source = getsource(import_module(f"crdtviz.types.{family}"))
+    runs = {ast.dump(node) for node in ast.walk(ast.parse(source))}
+    shown = re.findall(r"```python\n(def .*?)```", "\n".join(cells.values()), flags=re.S)
+    assert len(shown) >= 2 and all(ast.dump(ast.parse(code).body[0]) in runs for code in shown)
+
+
+@pytest.mark.parametrize(("cells", "steps"), [(COUNTER, 3), (TEXT, 4)], ids=["counter", "text"])
+def test_the_version_in_the_game_can_be_broken_in_a_few_steps(cells, steps):
+    family, version, names = run(cells["break-it"]).case
+    assert len(hunt(family, version, replicas=names).schedule) == steps
+
+
+def test_07_two_increments_are_one_box_and_a_decrement_goes_down():
+    traces = run(COUNTER["three-versions"]).traces
+    graphs = [merge_graph(trace, nodes="states") for trace in traces]
+    assert [last_screens(trace)[0] for trace in traces] == [2, 4, 3]
+    assert [taken(graph, 1)["north"] == taken(graph, 3)["south"] for graph in graphs] == [True, False, False]
+    assert [taken(graph, 6)["north"][2] for graph in graphs] == ["down", "down", "up"]
+
+
+ONE_NUMBER = """class Counter:
+    def __init__(self, me, members): self.count = 0
+    def increment(self): self.count += 1
+    def decrement(self): self.count -= 1
+    def merge(self, source): self.count += source.count
+    def view(self): return self.count
+"""
+
+
+def test_07_a_single_sum_is_not_idempotent():
+    assert "not idempotent" in str(judged(COUNTER["counter"], ONE_NUMBER).said)
+
+
+def test_07_a_maximum_for_each_replica_loses_decrements():
+    answer = solution(COUNTER["counter-hints"]).replace("self.down[self.me] += 1", "self.up[self.me] -= 1")
+    result = judged(COUNTER["counter"], answer)
+    assert not result.solved and not result.mark and "decrements" in result.words[0]
+
+
+def test_07_a_missing_method_gets_a_sentence():
+    (said,) = judged(COUNTER["counter"], solution(COUNTER["counter-hints"]).replace("def increment", "def inc")).said
+    assert "increment" in said
+
+
+def test_07_only_an_operation_counts_twice():
+    assert printed(COUNTER["repeated-message"]).splitlines() == [
+        "state-based: south shows 1",
+        "delta-state: south shows 1",
+        "operation-based: south shows 2",
+    ]
+
+
+def test_07_a_counter_cannot_keep_a_limit():
+    exec(solution(COUNTER["counter-hints"]), names := {})
+    north, south = (names["Counter"](door, DOORS) for door in DOORS)
+    for _ in range(99):
+        north.increment()
+    south.merge(north)
+    for door in (north, south):
+        assert door.view() == 99
+        door.increment()
+    north.merge(south)
+    assert north.view() == 101
+
+
+def test_08_only_the_fixed_version_closes_the_diamond():
+    traces = run(TEXT["three-versions"]).traces
+    assert [last_screens(trace) for trace in traces] == [["chat", "hcta"], ["chat", "hcat"], ["chat", "chat"]]
+    graphs = [merge_graph(trace, nodes="states") for trace in traces]
+    assert [taken(graph, 6)["ben"][1] == taken(graph, 7)["ana"][1] for graph in graphs] == [False, False, True]
+
+
+def test_08_the_text_lists_a_tree_with_the_highest_child_first():
+    def below(parent, letters):
+        for child in sorted((letter for letter in letters if letter.after == parent), reverse=True):
+            assert parent is None or child.id > parent
+            yield child
+            yield from below(child.id, letters)
+
+    for trace in random_texts():
+        for replica in trace.worlds[-1].values():
+            assert replica.letters == list(below(None, replica.letters))
+
+
+def test_08_of_two_letters_at_one_place_the_higher_comes_first_in_any_text():
+    for trace in random_texts():
+        start = trace.worlds[-1]["ana"]
+        text = start.view()
+        for position in range(len(text) + 1):
+            ana, ben = deepcopy(start), TextFixed("ben", WRITERS)
+            ben.merge(start)
+            ana.insert(position, "<")
+            ben.insert(position, ">")
+            ana.merge(ben)
+            ben.merge(ana)
+            assert ana.view() == ben.view() == f"{text[:position]}><{text[position:]}"
+
+
+@pytest.mark.parametrize(
+    ("schedule", "text"),
+    [
+        ("insert ana 0 a; insert ana 1 b; insert ana 2 c; insert ben 0 X; insert ben 1 Y; insert ben 2 Z", "XYZabc"),
+        (f"{BOTH_SEE_AT}; insert ana 0 h; insert ben 0 c", "chat"),
+        (f"{BOTH_SEE_CAT}; delete ana 1; insert ben 2 r", "crt"),
+        (f"{BOTH_SEE_CAT}; delete ana 1; delete ben 1", "ct"),
+        ("insert ana 0 c; insert ana 1 t; ana -> ben; insert ana 1 a; insert ben 1 a", "caat"),
+    ],
+)
+def test_08_concurrent_edits_end_as_the_text_says(schedule, text):
+    assert after_exchange(schedule) == [text, text]
+
+
+def test_08_an_insert_fails_if_it_arrives_before_its_neighbour():
+    ana, ben = (TextFixed(name, WRITERS) for name in WRITERS)
+    ana.insert(0, "a")
+    ana.insert(1, "t")
+    with pytest.raises(ValueError):
+        ben.apply(ana.letters[1])
+
+
+def test_08_with_a_counter_for_each_replica_a_letter_misses_the_cursor():
+    ben = deepcopy(Trace("text", "fixed", BOTH_SEE_AT, WRITERS).worlds[-1]["ben"])
+    ben.apply(Insert((1, "ben"), "x", after=(1, "ana"), sender_index=1))
+    assert ben.view() == "atx"
+
+
+def test_08_pycrdt_breaks_the_tie_the_other_way_and_does_not_interleave():
+    pytest.importorskip("pycrdt")
+    results = [line.split()[-2:] for line in printed(TEXT["pycrdt"]).splitlines()]
+    assert results == [["chats", "chats"], ["hcat", "hcat"], ["abcXYZ", "abcXYZ"]]
+
+
+def test_08_without_pycrdt_the_cell_says_what_to_install(monkeypatch):
+    monkeypatch.setitem(sys.modules, "pycrdt", None)
+    assert printed(TEXT["pycrdt"]).endswith("pip install pycrdt")
