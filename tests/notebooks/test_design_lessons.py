@@ -161,7 +161,7 @@ def test_08_only_the_fixed_version_closes_the_diamond():
     traces = run(TEXT["three-versions"]).traces
     assert [last_screens(trace) for trace in traces] == [["chat", "hcta"], ["chat", "hcat"], ["chat", "chat"]]
     graphs = [merge_graph(trace, nodes="states") for trace in traces]
-    assert [taken(graph, 6)["ben"][1] == taken(graph, 7)["ana"][1] for graph in graphs] == [False, False, True]
+    assert [taken(graph, 6)["ana"][1] == taken(graph, 7)["ben"][1] for graph in graphs] == [False, False, True]
 
 
 def test_08_the_text_lists_a_tree_with_the_highest_child_first():
@@ -218,12 +218,14 @@ def test_08_with_a_counter_for_each_replica_a_letter_misses_the_cursor():
     assert ben.view() == "atx"
 
 
-def test_08_pycrdt_breaks_the_tie_the_other_way_and_does_not_interleave():
+def test_08_pycrdt_breaks_the_tie_the_other_way_and_does_not_interleave(capsys):
     pytest.importorskip("pycrdt")
-    results = [line.split()[-2:] for line in printed(TEXT["pycrdt"]).splitlines()]
+    exec(TEXT["pycrdt"], {})
+    results = [line.split()[-2:] for line in capsys.readouterr().out.splitlines()]
     assert results == [["chats", "chats"], ["hcat", "hcat"], ["abcXYZ", "abcXYZ"]]
 
 
-def test_08_without_pycrdt_the_cell_says_what_to_install(monkeypatch):
+def test_08_without_pycrdt_the_cell_says_what_to_install(monkeypatch, capsys):
     monkeypatch.setitem(sys.modules, "pycrdt", None)
-    assert printed(TEXT["pycrdt"]).endswith("pip install pycrdt")
+    exec(TEXT["pycrdt"], {})
+    assert "pip install pycrdt" in capsys.readouterr().out

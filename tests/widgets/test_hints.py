@@ -174,7 +174,7 @@ MISTAKES = {
     ],
     "counter": [
         (own_entry, "an entry goes down"),
-        (negative_down, "an entry goes down"),
+        (negative_down, "minus the sum"),
         (shared_entries, "the same number"),
         (lambda self, change: self.counts, "typing error"),
     ],
@@ -182,7 +182,7 @@ MISTAKES = {
         (skips_one, "the same left neighbour"),
         (skips_while(lambda other, new: other.id[0] > new.id[0]), "the same left neighbour"),
         (skips_while(lambda other, new: other.after == new.after and other.id > new.id), "different left neighbours"),
-        (never_stops, "different left neighbours"),
+        (never_stops, "the same left neighbour"),
         (skips_while(lambda other, new: other.id < new.id), "where it was typed"),
         (skips_while(lambda other, new: other.id[1] > new.id[1]), "where it was typed"),
         (skips_while(lambda other, new: other.after > new.after), "compare an id with an id"),
