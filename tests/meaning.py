@@ -5,7 +5,7 @@ Every local event gets a number, and a replica knows those that reached it. What
 """
 
 import pickle
-from itertools import product
+from itertools import combinations, product
 
 EVENTS = {  # what each part of an event is: replica, element, time, outsider, number of a delta
     "lww_element_set": {"add": "ret", "rem": "ret", "merge": "rr"},
@@ -16,9 +16,12 @@ EVENTS = {  # what each part of an event is: replica, element, time, outsider, n
         "add": "re", "rem": "re", "merge": "rr", "ack": "rr", "observe": "or", "depart": "r", "purge": "r",
     },
     "lww_map": {"set": "revt", "rem": "ret", "merge": "rr"},  # v: a value
+    "counter": {"increment": "r", "decrement": "r", "merge": "rr"},
+    "text": {"insert": "rpl", "delete": "rp", "merge": "rr"},  # p: a position, l: a letter
 }  # fmt: skip
 
 COLOURS = ["red", "blue", "green", "yellow", "white"]
+ALPHABETS = ["xyzuvw", "PQRSTU", "klmnop", "123456"]  # of the first, second, … replica
 
 
 class History:
@@ -30,6 +33,8 @@ class History:
         self.own = {name: [] for name in names}
         self.left, self.added = set(), set()
         self.past = []  # what the replicas knew before each event
+        self.identity = {name: name for name in names}  # a reset gives a replica a new one
+        self.stamps, self.targets = [], []  # in a text, for each local event: its id, and the letter it refers to
 
     def copy(self):
         return pickle.loads(pickle.dumps(self))
@@ -56,6 +61,8 @@ class History:
             return 1 <= parts[2] <= len(self.own[parts[0]])
         if kind == "deliver":
             return parts[2] <= len(self.past) and not self.left & {*parts[:2]}
+        if kind in ("insert", "delete"):
+            return parts[1] < len(self.letters(parts[0])) + (kind == "insert")
         if self.family != "tombstone_gc":
             return True
         people = {"observe": parts[1:], "merge": parts, "ack": parts}.get(kind, parts[:1])
@@ -80,15 +87,44 @@ class History:
             self.left.add(parts[0])
         elif kind == "reset":
             self.known[parts[0]] = frozenset()
+            self.identity[parts[0]] += "\u2032"
         elif kind not in ("ack", "observe", "purge"):  # what somebody does to their own copy
             name, number = parts[0], len(self.events)
             # a remove kills the adds that its replica saw alive: with deltas out of order, "knew" would be too much
             self.killed.append(self.alive(name, parts[1]) if kind == "rem" else set())
+            if self.family == "text":
+                self.refer(*event[:3])
             self.seen.append(self.known[name])
             self.events.append(event)
             self.own[name].append(number)
             self.known[name] |= {number}
             self.added |= {parts[1]} if kind == "add" else set()
+
+    def refer(self, kind, name, position):
+        """Note the id of an edit, and its letter: the left neighbour of an insert, or what a delete removes."""
+        time = 1 + max((self.stamps[i][0] for i in self.known[name]), default=0)
+        letters = self.letters(name)
+        self.targets.append(letters[position] if kind == "delete" else [None, *letters][position])
+        self.stamps.append((time, self.identity[name]))
+
+    def letters(self, name):
+        """The inserts that are visible. Each letter is followed by those typed directly after it, the newest first."""
+        inserts = [i for i in self.known[name] if self.events[i][0] == "insert"]
+        inserts.sort(key=self.stamps.__getitem__, reverse=True)
+        deleted = {self.targets[i] for i in self.known[name] if self.events[i][0] == "delete"}
+
+        def after(parent):
+            for i in inserts:
+                if self.targets[i] == parent:
+                    yield i
+                    yield from after(i)
+
+        return [i for i in after(None) if i not in deleted]
+
+    def new_letter(self, name):
+        """The letter of a replica's alphabet that occurs least often in what the replicas know."""
+        typed = [self.events[i][3] for known in self.known.values() for i in known if self.events[i][0] == "insert"]
+        return min(ALPHABETS[self.names.index(name)], key=typed.count)
 
     def rank(self, i):
         """How many writes with its time an event follows, each of which saw the one before."""
@@ -102,6 +138,11 @@ class History:
     def view(self, name):
         known = [self.events[i] for i in self.known[name]]
         elements = {event[2] for event in known if len(event) > 2}
+        if self.family == "counter":
+            return [sum(+1 if event[0] == "increment" else -1 for event in known)]
+        if self.family == "text":
+            text = "".join(self.events[i][3] for i in self.letters(name))
+            return [text] if text else []
         if self.family == "lww_element_set":
             last = {(kind, e): max((x[3] for x in known if x[0] == kind and x[2] == e), default=-1)
                     for kind in ("add", "rem") for e in elements}  # fmt: skip
@@ -127,10 +168,48 @@ def possible(history, elements, times=(0, 1), people=False, values=()):
     """
     pools = {"r": history.names, "e": elements, "v": values or COLOURS, "t": times, "o": ["printer"]}
     pools["k"] = range(1, 1 + max(map(len, history.own.values())))
+    pools["p"], pools["l"] = range(1 + len(history.events)), [None]
     new = {element: history.new_colour(element) for element in elements} if "set" in EVENTS[history.family] else {}
     for kind, parts in EVENTS[history.family].items():
         for named in product(*(pools[part] for part in parts)):
+            if kind == "insert":
+                named = *named[:2], history.new_letter(named[0])
             unseen = people and kind == "rem" and not history.sees(named[0], named[1])
             stale = kind == "set" and not values and named[2] != new[named[1]]
             if not unseen and not stale and history.can((kind, *named)):
                 yield kind, *named
+
+
+def first_wrong_text(schedule, texts):
+    """The first step after which a text is wrong, whatever order it has chosen; or None. No letter is typed twice.
+
+    texts: what each replica shows after 0, 1, … events.
+
+    The conditions follow the weak list specification of Attiya and others (PODC 2016).
+    """
+    known = [dict.fromkeys(texts[0], frozenset())]  # after 0, 1, … events, as pairs (kind of edit, letter)
+    orders = set()
+    for step, (kind, name, *rest) in enumerate(schedule, 1):
+        now = dict(known[-1])
+        if kind in ("merge", "deliver"):
+            now[rest[0]] |= known[rest[1] if kind == "deliver" else -1][name]
+        else:
+            asked = list(texts[step - 1][name])
+            if kind == "insert":
+                asked.insert(*rest)
+                now[name] |= {("insert", rest[1])}
+            elif rest[0] < len(asked):
+                now[name] |= {("delete", asked.pop(rest[0]))}
+            if list(texts[step][name]) != asked:
+                return step
+        known.append(now)
+        for replica, text in texts[step].items():
+            alive = [
+                letter for edit, letter in now[replica] if edit == "insert" and ("delete", letter) not in now[replica]
+            ]
+            orders.update(combinations(text, 2))
+            if sorted(text) != sorted(alive):
+                return step
+        if any((right, left) in orders for left, right in orders):
+            return step
+    return None

@@ -22,12 +22,15 @@ LABEL = 14  # most characters that a page shows of an event's short form
 SIGNS = {"add": ("+", "{2}"), "rem": ("\u2212", "{2}"), "write": ("\u270e", "{2}"), "merge": ("", "merge")}
 SIGNS |= {
     "set": ("\u270e", "{2}: {3}"),
-    "increment": ("+", "1"),
-    "decrement": ("\u2212", "1"),
     "observe": ("", "{1} reports"),
     "depart": ("", "leaves"),
 }
-EDIT_SIGNS = {"insert": ("+", "{3} at {2}"), "delete": ("\u2212", "at {2}")}  # in a text
+SINGLE_SIGNS = {  # in a counter and a text. A user's data type may have other events with these names.
+    "increment": ("+", "1"),
+    "decrement": ("\u2212", "1"),
+    "insert": ("+", "{3} at {2}"),
+    "delete": ("\u2212", "at {2}"),
+}
 
 
 def neighbours(items: Sequence) -> Iterator[tuple[int, Any, int]]:
@@ -153,7 +156,7 @@ class Timeline:
             return "", f"gets {' '.join(self.change(event[1], event[3])).removeprefix('+ ')}"
         if self.family.is_late(event):
             return "", "old copy"
-        signs = SIGNS | EDIT_SIGNS if self.family.single is str else SIGNS
+        signs = SIGNS | SINGLE_SIGNS if self.family.single else SIGNS
         sign, what = signs.get(event[0], ("", event[0]))
         text = what.format(*event)
         timestamp = self.family.roles(stamped(event, self.family)).get("timestamp")

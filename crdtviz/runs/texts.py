@@ -61,8 +61,12 @@ class TextJudge:
         event: Event,
         received: Mapping[str, frozenset],
         views: Mapping[str, list],
+        fixed: Mapping[str, list],
     ) -> None:
-        """Judge the views after a step, given the updates that each replica has then. At the start, `event` is ()."""
+        """Judge the views after a step, given the updates that each replica has then. At the start, `event` is ().
+
+        fixed: views of the fixed version. If one of them would be right in place of a wrong text, the mistake names it.
+        """
         for name, view in views.items():
             text, updates = "".join(view), received[name]
             updates_before, text_before = self.now.get(name, (frozenset(), ""))
@@ -76,15 +80,18 @@ class TextJudge:
             right, cause = self.correct(name, asked, updates)
             if text != asked:
                 cause = f"{name}'s own edit does not do what was asked"
+            usual = "".join(fixed.get(name, right))
+            if text not in (right, usual) and self.correct(name, usual, updates) == (usual, ""):
+                right = usual
             self.record(Screen(text, name, step), updates, right, cause)
 
     def edit(self, update: tuple, event: Event, text: str) -> str:
         """Note which letter an edit inserts or deletes, and return the text that it should give."""
-        position = event[2]
+        position: int = event[2]
         if event[0] == "delete":
             self.deletes[update] = text[position : position + 1]
             return text[:position] + text[position + 1 :]
-        letter = event[3]
+        letter: str = event[3]
         if letter not in self.inserts.values():
             self.earlier[letter] = frozenset()
         elif letter in self.earlier:
@@ -112,7 +119,7 @@ class TextJudge:
         complete, cause = self.with_right_letters(name, text, updates)
         ordered = self.in_order(complete)
         if not cause and ordered != text:
-            cause = self.reversal(name, text)
+            cause = self.reversal(name, text, ordered)
         if first:
             return first.text, cause or f"{name} has the same updates as {first.replica} in step {first.step}"
         return ordered, cause
@@ -148,13 +155,11 @@ class TextJudge:
             ordered.append(letter)
         return "".join(ordered)
 
-    def reversal(self, name: str, text: str) -> str:
-        """Name two letters of a text that an earlier screen had in the other order."""
-        letters = [letter for letter in text if letter in self.earlier]
-        for place, left in enumerate(letters):
-            for right in letters[place:]:
-                if right in self.earlier[left]:
-                    other = next(one for one in self.screens.values() if left in one.text.partition(right)[2])
-                    then = f"{other.replica} had {right} before {left} in step {other.step}"
-                    return f"{name} has {left} before {right}, but {then}"
-        return ""
+    def reversal(self, name: str, text: str, ordered: str) -> str:
+        """Name two letters of a text that an earlier screen had in the other order, given the text `in_order`."""
+        left = next(letter for letter, other in zip(text, ordered) if letter != other)
+        _, _, rest = text.partition(left)
+        right = next(letter for letter in rest if letter in self.earlier[left] and letter in self.earlier)
+        other = next(screen for screen in self.screens.values() if left in screen.text.partition(right)[2])
+        then = f"{other.replica} had {right} before {left} in step {other.step}"
+        return f"{name} has {left} before {right}, but {then}"

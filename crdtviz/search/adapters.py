@@ -94,7 +94,7 @@ ARGUMENTS = {  # what is not obvious about an argument
     "position": "`position` counts the visible letters of this replica, from 0.",
     "operation": "`operation` is what an update of another replica returned. Each arrives once, in causal order.",
 }
-VIEWS = {None: "a list or a set of what", int: "the number that", str: "the text that"}  # by `single`
+VIEWS: dict = {None: "a list or a set of what", int: "the number that", str: "the text that"}  # by `single`
 
 
 def adapter(family: str, file: str, *, operations: bool = False) -> tuple[str, str]:
@@ -147,7 +147,7 @@ def methods(family: Family, name: str, *, operations: bool = False) -> Iterator[
         does = f"self.data.{method}({', '.join(arguments)})".replace("(source)", "(source.data)")
         if method == "view":
             notes = [f"Return {VIEWS[family.single]} this replica shows{example(family)}."]
-            does = "return self.data"
+            does = f"return {family.single.__name__}(self.data)" if family.single else "return self.data"
         elif (operations or family.has_deltas) and method in family.updates:
             notes, does, returns = notes + returns, f"return {does}", []
         elif method == next(iter(family.events)):

@@ -136,7 +136,7 @@ def shortest(
                     elif judge:
                         later = judge.copy()
                         views = {name: twins.view(number) for name, number in then.items()}
-                        later.follow(length, event, received(), views)
+                        later.follow(length, event, received(), views, fixed={})
                         wrong = bool(later.mistakes)
                     if wrong:
                         return path, tried

@@ -13,6 +13,7 @@ from ..runs.possible import COLOURS
 from ..runs.storage import STORAGE_LAWS
 from ..schedules.events import REPLICA_ROLES, keyed
 from ..types import Family
+from ..types.roles import ALPHABETS
 from .found import Found
 from .shrink import endless, reductions, without
 from .swarm import Names
@@ -65,7 +66,7 @@ def simplifications(family: Family, case: Case, names: Names, fails: Fails) -> I
             while simpler := next(filter(fails, change(family, case)), None):
                 case = simpler
                 yield case
-    for rename in (plain_replicas, plain_elements, plain_times):
+    for rename in (plain_replicas, plain_elements, plain_letters, plain_times):
         if fails(simpler := rename(family, case, names)):
             case = simpler
             yield case
@@ -122,6 +123,11 @@ def plain_elements(family: Family, case: Case, names: Names) -> Case:
     for sort, plain in (("element", names.elements[0]), ("value", COLOURS)):
         case = replaced(family, case, sort, zip(arguments(family, case, sort), endless(plain)))
     return case
+
+
+def plain_letters(family: Family, case: Case, names: Names) -> Case:
+    """Return the case with letters that do not look like the names of replicas."""
+    return replaced(family, case, "letter", zip(arguments(family, case, "letter"), "".join(ALPHABETS)))
 
 
 def plain_times(family: Family, case: Case, names: Names) -> Case:

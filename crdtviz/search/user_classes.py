@@ -24,6 +24,7 @@ from .class_data import shared_container
 from .trial import Subject
 
 IMPLICIT = "replica", "destination", "number"  # roles that are not arguments of the method
+OPERATIONS = "An update must change self and return its operation, and `apply` must make the same change elsewhere"
 
 
 def signatures(family: Family) -> dict[str, list[str]]:
@@ -113,23 +114,33 @@ def remark_on(error: BaseException, family: Family, version: type) -> str:
 
 def first_wrong_view(trace: Trace) -> str:
     """Describe the first wrong view in a run of the simplest schedule, with its likely cause; or return ""."""
-    fails = partial(Subject(trace.family, trace.version, "shows").fails, trace.case)
     for k in range(len(trace) + 1):
         for name in trace.wrong(k):
-            seen, right = map(short, trace.screens[k][name])
+            screens = trace.screens[k][name]
+            if trace.family.single:
+                seen, right = (short(view[0] if view else "") for view in screens)
+            else:
+                seen, right = map(short, screens)
             when = f"after {plot(trace.schedule[:k])}" if k else "before the first event"
-            why = ""
-            if shared := shared_container(trace.version, fails):
-                why = shared
-            elif k and name != trace.family.parties(trace.schedule[k - 1])[1]:
-                why = SHARED
-            elif k > 1 and issubclass(trace.version, Logged) and not trace.worlds[k][name].log:
-                why = "An update must return its operation, which `apply` of the other replicas gets"
-            elif k and trace.view(k, name) == trace.view(k - 1, name) and not stores_element(trace, k, name):
-                why = IGNORED
-            elif len({type(item) for screen in trace.screens[k][name] for item in screen}) > 1:
-                why = "Let view return the items as the methods got them"
-            return combined(f"{when}, {name} shows {seen} instead of {right}", why, separator=". ")
+            what = f"{when}, {name} shows {seen} instead of {right}"
+            return combined(what, likely_cause(trace, k, name), separator=". ")
+    return ""
+
+
+def likely_cause(trace: Trace, k: int, name: str) -> str:
+    """Return advice on a replica that is wrong after k events of the simplest schedule, or ""."""
+    fails = partial(Subject(trace.family, trace.version, "shows").fails, trace.case)
+    if shared := shared_container(trace.version, fails):
+        return shared
+    if k and name != trace.family.parties(trace.schedule[k - 1])[1]:
+        return SHARED
+    if k and trace.view(k, name) == trace.view(k - 1, name):
+        if issubclass(trace.version, Logged):
+            return OPERATIONS
+        if not stores_element(trace, k, name):
+            return IGNORED
+    if len({type(item) for screen in trace.screens[k][name] for item in screen}) > 1:
+        return "Let view return the items as the methods got them"
     return ""
 
 

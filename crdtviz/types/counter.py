@@ -60,10 +60,13 @@ class CounterFixed(Counter):
 
 
 def reaches_a_new_high(event: Event, before: World, after: World) -> Iterator[tuple]:
-    """Yield each violation of the invariant: an update takes an entry above its number at every replica."""
+    """Yield each violation of the invariant: an update counts 1, and takes its entry above that of every replica."""
     if event[0] == "merge":
         return
-    me = event[1]
+    kind, me = event
+    change = after[me].view() - before[me].view()
+    if change != (+1 if kind == "increment" else -1):
+        yield me, Message(f"{me}'s {kind} changes the number by {change}", "miscounted")
     for table in TABLES:
         known = {who: getattr(replica, table) for who, replica in before.items()}
         for name, new in getattr(after[me], table).items():
@@ -89,11 +92,14 @@ def stores(replica: Counter) -> Iterator[str]:
             yield f"{table}: {', '.join(sorted(entries))}"
 
 
-def rows(world: World, me: str) -> Iterator[Row]:
-    """Yield a row with the number that is shown, then one for each table."""
-    yield [item(world[me].view())]
-    for line in stores(world[me]):
-        yield [detail(line)]
+def tables(world: World, me: str) -> list[Row]:
+    """Return a row for each table that is not empty."""
+    return [[detail(line)] for line in stores(world[me])]
+
+
+def rows(world: World, me: str) -> list[Row]:
+    """Return a row with the number that is shown, then the tables."""
+    return [[item(world[me].view())], *tables(world, me)]
 
 
 FAMILY = Family(
@@ -102,8 +108,8 @@ FAMILY = Family(
     rule="count",
     versions={"broken": CounterBroken, "attempt": CounterAttempt, "fixed": CounterFixed},
     law=reaches_a_new_high,
-    picture=partial(picture_of, rows),
+    picture=partial(picture_of, tables),
     telling=True,
-    stores=Notation(stores, rows, "The number is all of up minus all of down."),
+    stores=Notation(stores, rows, "The number on top is the sum of up minus the sum of down."),
     single=int,
 )

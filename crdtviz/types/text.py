@@ -2,8 +2,8 @@
 
 from collections.abc import Iterator
 from functools import partial
-from itertools import pairwise
-from typing import NamedTuple
+from itertools import islice, pairwise
+from typing import Any, NamedTuple
 
 from ..base.messages import Message
 from ..schedules.events import Event, grammar
@@ -89,19 +89,29 @@ class TextFixed(Text):
 
 
 def one_order(event: Event, before: World, after: World) -> Iterator[tuple]:
-    """Yield a violation of the invariant: all replicas store their common letters in one order, also deleted ones."""
-    if event[0] != "merge":
-        return
-    me = event[2]
+    """Yield a violation of the invariant, if there is one.
+
+    A letter appears where it is typed, and all replicas store their common letters in one order, also deleted ones.
+    """
+    if event[0] == "insert":
+        _, me, position, letter = event
+        old = before[me].view()
+        if after[me].view() != old[:position] + letter + old[position:]:
+            yield letter, Message(f"{me}'s {letter} does not appear where it was typed", "misplaced")
+    elif event[0] == "merge":
+        yield from islice(reversals(event[2], before, after), 1)
+
+
+def reversals(me: str, before: World, after: World) -> Iterator[tuple]:
+    """Yield the letters that a merge has put in another order than some replica has them."""
+    known = set(before[me].letters)
     for name, other in before.items():
         places = {letter: index for index, letter in enumerate(other.letters)}
         common = [letter for letter in after[me].letters if letter in places]
         for left, right in pairwise(common):
-            is_new = left not in before[me].letters or right not in before[me].letters
-            if places[left] > places[right] and is_new:
+            if places[left] > places[right] and not {left, right} <= known:
                 kind = "same-neighbour" if left.after == right.after else "other-neighbour"
                 yield left.letter, Message(f"{me} puts {left} before {right}, but {name} has {right} first", kind)
-                return
 
 
 def written(id: tuple) -> str:
@@ -117,7 +127,7 @@ def rows(world: World, me: str) -> Iterator[Row]:
         yield [item(letter, removed=letter not in visible), detail(written(letter.id))]
 
 
-def stores(replica: Text) -> Iterator[str]:
+def stores(replica: Any) -> Iterator[str]:
     """Yield a line for each letter."""
     visible = set(replica.visible())
     for letter in replica.letters:

@@ -8,7 +8,7 @@ from typing import Any, cast
 
 import ipywidgets as w
 
-from ..base.words import isolate
+from ..base.words import capitalized, isolate
 from ..pictures.colours import REPLICAS
 from ..pictures.player import Player
 from ..pictures.player.pages import PAGES, css
@@ -21,8 +21,6 @@ TAPS = {  # the label of a button, by kind of event, in the order on a phone; an
     "add": "Add {1}",
     "write": "Write {1}",
     "set": "Set {1} to {2}",
-    "increment": "Increment",
-    "decrement": "Decrement",
     "merge": "Merge {0}'s copy",
     "delta": "Get {0}'s change {2}",
     "ack": "Get {0}'s ack",
@@ -59,7 +57,9 @@ def is_tap_on_screen(event: Event, family: Family) -> bool:
 
 def label(event: Event) -> str:
     """Return the label of an event's button. For an unknown kind, it is the event without its replica."""
-    return TAPS[event[0]].format(*event[1:]) if event[0] in TAPS else " ".join(map(str, (event[0], *event[2:])))
+    if event[0] in TAPS:
+        return TAPS[event[0]].format(*event[1:])
+    return " ".join(map(str, (capitalized(event[0]), *event[2:])))
 
 
 class Phones(w.Box):

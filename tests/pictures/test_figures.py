@@ -24,6 +24,14 @@ STORY = "add ana milk 1\nmerge ana ben\nrem ben milk 2\nmerge ben ana"
 MILK = [Trace("lww_element_set", version, STORY, ["ana", "ben"]) for version in ("broken", "fixed")]
 NAMES = {"a": "constantinople1", "b": "$\\frac$ 5% <b>", "c": "שלום", "d": "dora", "e": "e_1^2"}
 NAMES |= {"w": "mmmmmmmmmmmmmmm", "x": "$y_2$ & 5%", "y": "תפוח ירוק", "z": "<script>"}
+LETTERS = {"x": "$", "y": "ת", "z": "<"}
+
+
+def renamed(event, names):
+    """An event with other names. In a text, a letter stays one character."""
+    if event[0] == "insert" and names:
+        return event[0], names[event[1]], event[2], LETTERS.get(event[3], event[3])
+    return tuple(names.get(part, part) for part in event)
 
 
 def test_a_merge_graph_says_which_states_are_equal_and_what_they_came_from():
@@ -70,7 +78,7 @@ def test_wrong_is_a_word_and_not_only_a_colour():
 
 @pytest.mark.parametrize(("family", "replicas"), [*zip(FAMILIES, cycle(["ab", "abcde", "abc", "abcde", "abcd"]))])
 def test_every_text_lies_inside_and_on_no_other(family, replicas):
-    schedule = [[NAMES.get(part, part) for part in event] for event in at_random(family, 12, 1, replicas)]
+    schedule = [renamed(event, NAMES) for event in at_random(family, 12, 1, replicas)]
     traces = [Trace(family, version, schedule, [NAMES[name] for name in replicas]) for version in ("broken", "attempt")]
     given = Figure((6, 4), dpi=500).subplots()
     for ax in timeline(traces), draw_merge_graph(traces[0]), draw_merge_graph(traces[1], given):

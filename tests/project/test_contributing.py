@@ -41,7 +41,7 @@ def test_another_type_is_one_file_and_one_line(tmp_path):
         copyfile(REPOSITORY / name, tmp_path / name)
     (tmp_path / "crdtviz/types/g_counter.py").write_text(file, encoding="utf-8")
     for name, before, new in (
-        ("crdtviz/types/__init__.py", '    "lww_map",\n', line),
+        ("crdtviz/types/__init__.py", '    "text",\n', line),
         (
             "tests/meaning.py",
             "EVENTS = {  # what each part of an event is: replica, element, time, outsider, number of a delta\n",

@@ -19,6 +19,8 @@ CHANGES = {  # for each built-in data type: a change of a new element, and one o
     "causal_context": PLAIN,
     "tombstone_gc": ("add {me} e{k}", "purge {me}"),
     "lww_map": ("set {me} e{k} v{k} {k}", "set {me} e{old} v{k} {old}"),
+    "counter": ("increment {me}", "decrement {me}"),
+    "text": ("insert {me} 0 {letter}", "insert {me} 1 {letter}"),
     "playlist": PLAIN,
 }
 MEASURED = """
@@ -38,7 +40,7 @@ def gossip(family, replicas, length):
     for k in range(length // 2):
         me = names[k % replicas]
         change = old if k > replicas and k % 3 == 0 else new
-        lines.append(change.format(me=me, k=k, old=k - replicas))
+        lines.append(change.format(me=me, k=k, old=k - replicas, letter=chr(0x4E00 + k)))
         lines.append(f"merge {me} {chance.choice([name for name in names if name != me])}")
     return "\n".join(lines), names
 

@@ -59,6 +59,12 @@ def test_an_adapter_needs_only_its_package(family, capsys):
         def __iter__(self):
             return iter(self.view())
 
+        def __int__(self):
+            return self.view()
+
+        def __str__(self):
+            return self.view()
+
     text = Path("theirs.py").read_text(encoding="utf-8")
     Path("theirs.py").write_text(re.sub(r"raise NotImplementedError.*  # ", "", text), encoding="utf-8")
     theirs = load("theirs.py:Theirs")

@@ -12,6 +12,7 @@ from crdtviz.base.words import shown
 from crdtviz.pictures.player.screens import storage
 from crdtviz.records.cases import RECORDS, fixtures, solve
 from crdtviz.runs import following, play
+from crdtviz.runs.world import right_view
 from crdtviz.types import FAMILIES, find
 from crdtviz.types.family import joined
 from crdtviz.types.roles import OUTSIDER
@@ -49,12 +50,14 @@ def judged(history, world, event, family, schedule):
     play(world, event, FAMILIES[family])
     for name in history.names:
         if name not in history.left:
-            assert world[name].view() == history.view(name), (*schedule, event)
+            assert right_view(world[name], FAMILIES[family].single) == history.view(name), (*schedule, event)
 
 
 @each_family
 def test_fixed_shows_what_the_history_means_on_every_short_schedule(family):
-    depth = 5 if len(FAMILIES[family].events) < 3 else 4  # the fewer there are to choose from
+    depth = (
+        5 if len(FAMILIES[family].events) < 3 or family in ("counter", "text") else 4
+    )  # the fewer there are to choose from
     elements = ["x"] if "t" in EVENTS[family]["rem" if "rem" in EVENTS[family] else "merge"] else ["x", "y"]
     tried = 0
 

@@ -398,7 +398,7 @@ def change(ground, k):
 
 def begin(ground):
     """Switch to another data type and back, which makes new phones."""
-    ground.kind.value = "or_set"
+    ground.story.value, ground.kind.value = "", "or_set"
     ground.kind.value, ground.story.value = "lww_element_set", SCHEDULE
 
 

@@ -118,7 +118,7 @@ def returns_true_or_none(self, counter, known):
 @pytest.mark.parametrize(
     ("family", "rule", "expected"),
     [
-        *((family, lambda *_: None, "return") for family in FAMILIES if family != "lww_element_set"),
+        *((family, lambda *_: None, "return") for family in FAMILIES if family not in ("lww_element_set", "counter")),
         ("mv_register", lambda self: joined(*(seen for _, seen in self.siblings)) or None, "return"),
         ("tombstone_gc", lambda *_: "devices", "quotes"),
     ],

@@ -15,7 +15,8 @@ from ..messages import is_merge, source_step
 from .model import Move, StateGraph
 
 LEGEND = "Each box is a state, above the states it includes. Dotted: the other input of a merge."
-MARKS = "Struck through: removed. !\xa0marks the fault, ✗\xa0a wrong screen."
+REMOVED = "Struck through: removed."
+MARKS = "!\xa0marks the fault, ✗\xa0a wrong screen."
 ACTIONS = {"merge": "merges {0}", "reset": "is reset"}  # where the sentence of an event is too long
 REMARKS = {"same": "no change", "sideways": "goes sideways", "equivalent": "nothing new"}
 
@@ -40,12 +41,13 @@ def legend(graphs: Sequence[StateGraph], explain: bool = True) -> str:
         return LEGEND
     trace = graphs[0].trace
     notation = trace.family.stores
+    marks = MARKS if trace.family.single is int else f"{REMOVED} {MARKS}"
     if not isinstance(notation, Notation) or not any(graph.exact for graph in graphs):
-        return f"{LEGEND} {MARKS}"
+        return f"{LEGEND} {marks}"
     name = trace.replicas[0]
     initial = initials(trace.worlds[0])[name]
     key = notation.legend.format(name=name, initial=initial)
-    return f"{LEGEND} {key} {MARKS}"
+    return f"{LEGEND} {key} {marks}"
 
 
 def action(trace: Trace, move: Move) -> str:

@@ -6,7 +6,7 @@ from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
-from ...base.words import shown
+from ...base.words import amount, shown
 from ...runs.trace import Trace
 from ...schedules.events import Event
 from ...types.operations import Logged
@@ -56,12 +56,12 @@ def transfer(trace: Trace, k: int, source: str, at: str) -> dict[str, list[str]]
     """
     if trace.schedule[k - 1][0] == "ack":
         return {"came": [confirmation(trace, k, source, at)]}
+    if trace.family.single:  # a number or a text is not sent, but computed from the updates
+        new = trace.received[k][at] - trace.received[k - 1][at]
+        return {"came": [amount(len(new), "update") if new else "nothing new"]}
     (was, _), (now, right) = trace.screens[k - 1][at], trace.screens[k][at]
     element = trace.family.element
-    arguments = {part for event in trace.schedule for part in event[1:]}
-    if trace.family.single and was == now == right:
-        return {"came": ["no visible change"]}
-    if trace.family.single or not {*map(element, [*was, *now, *right])} <= arguments:  # such as a sum
+    if not {*map(element, [*was, *now, *right])} <= {part for event in trace.schedule for part in event[1:]}:  # a sum?
         how = "came" if now == right else "lost" if now == was else "odd"
         return {"came": [], "odd": [], "lost": [], "back": []} | {how: [shown(right) if how == "lost" else shown(now)]}
     sent = source_step(trace, k)

@@ -23,7 +23,7 @@ from tests import says
 from tests.notebooks.test_graphs import player_of
 from tests.notebooks.test_lessons import LESSONS
 from tests.pictures.graphs.test_model import Union
-from tests.pictures.test_figures import MILK, NAMES, STORY
+from tests.pictures.test_figures import MILK, NAMES, STORY, renamed
 from tests.runs.test_runs import at_random
 
 
@@ -33,7 +33,7 @@ def random_traces(family, seed):
     events = [*at_random(family, 12 - seed % 5, seed, replicas)]
     if seed % 5 == 1 and ("depart", "a") not in events:
         events.append(("reset", "a"))
-    schedule = [[names.get(part, part) for part in event] for event in events]
+    schedule = [renamed(event, names) for event in events]
     return Player(family, schedule, [names.get(name, name) for name in replicas]).traces
 
 

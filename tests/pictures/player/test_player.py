@@ -191,7 +191,7 @@ def test_the_page_says_what_each_version_answers(family):
             for trace, world in zip(player.traces, versions):
                 for name, phone in zip(player.lanes, re.split('<div class="phone[ "]', world)[1:]):
                     rows = [(text.strip(), kinds.split()) for kinds, text in row.findall(phone)]
-                    there = [text for text, kinds in rows if not {"none", "gone", "missing"} & {*kinds}]
+                    there = [text for text, kinds in rows if not {"none", "gone", "missing", "due"} & {*kinds}]
                     assert sorted(there) == [*map(str, trace.view(k, name))]
                     wrong = any({"wrong", "missing"} & {*kinds} for _, kinds in rows)
                     assert wrong == (name in trace.wrong(k))

@@ -1,0 +1,174 @@
+"""Operation-based classes work wherever a class does. A merge delivers operations once, and in causal order."""
+
+import re
+from pathlib import Path
+
+import pytest
+
+from crdtviz import FAMILIES, BreakIt, Player, Playground, ScheduleError, Trace, Workshop, hunt, load, seek
+from crdtviz.cli.entry import main
+from tests import says
+from tests.runs.test_network import random_history
+from tests.runs.test_runs import NAMES
+from tests.search.corpus import example
+
+ASSUMPTION = "once … causal order"
+
+
+class Sum:
+    def __init__(self, me, members):
+        self.total = 0
+
+    def increment(self):
+        self.apply(+1)
+        return +1
+
+    def decrement(self):
+        self.apply(-1)
+        return -1
+
+    def apply(self, operation):
+        self.total += operation
+
+    def view(self):
+        return self.total
+
+
+class SendsItsTotal(Sum):
+    def increment(self):
+        super().increment()
+        return self.total
+
+
+class Diary(Sum):
+    """Each operation has a name, and names those that its origin had applied before."""
+
+    def __init__(self, me, members):
+        self.me, self.total, self.applied = me, 0, []
+
+    def increment(self):
+        return self.make(+1)
+
+    def decrement(self):
+        return self.make(-1)
+
+    def make(self, change):
+        operation = (self.me, len(self.applied)), change, list(self.applied)
+        self.apply(operation)
+        return operation
+
+    def apply(self, operation):
+        name, change, past = operation
+        assert name not in self.applied and {*past} <= {*self.applied}
+        self.applied.append(name)
+        self.total += change
+
+
+def test_each_operation_arrives_once_and_in_causal_order_also_by_late_states_and_after_resets():
+    for seed in range(60):
+        schedule, _ = random_history("counter", seed)
+        assert not Trace("counter", Diary, schedule, NAMES).fails()
+
+
+def test_concurrent_operations_of_one_merge_arrive_in_both_orders():
+    concurrent = "increment a\nincrement b\nmerge a b"
+    orders = set()
+    for before in ("", "increment c"):
+        trace = Trace("counter", Diary, f"{concurrent}\n{before}\nmerge b c", NAMES)
+        orders.add("".join(origin for origin, _ in trace.worlds[-1]["c"].replica.applied[-2:]))
+    assert orders == {"ab", "ba"}
+
+
+def test_an_operation_is_what_it_was_when_it_was_returned():
+    class ReusesItsMessage(Sum):
+        def __init__(self, me, members):
+            self.total, self.message = 0, [0]
+
+        def increment(self):
+            self.message[0] = super().increment()
+            return self.message
+
+        def decrement(self):
+            self.message[0] = super().decrement()
+            return self.message
+
+        def apply(self, operation):
+            self.total += operation if isinstance(operation, int) else operation.pop()
+
+    assert seek("counter", ReusesItsMessage).schedule is None
+
+
+@pytest.mark.parametrize("search", [hunt, seek])
+def test_every_verdict_states_the_assumption(search):
+    passed, found = search("counter", Sum), search("counter", SendsItsTotal)
+    assert passed.schedule is None and says(passed.note, ASSUMPTION)
+    assert len(found.schedule) == 3 and says(found.note, ASSUMPTION) and "merge is not" not in found.note
+    assert not says(search("counter", "fixed").note, ASSUMPTION)
+
+
+@pytest.mark.parametrize(
+    "methods",
+    [{"increment": lambda self: self.apply(1)}, {"increment": lambda self: 1}, {"increment": lambda self: None}],
+)
+def test_an_update_that_does_not_return_or_apply_its_operation_is_told_so(methods):
+    with pytest.raises(ScheduleError) as caught:
+        hunt("counter", type("Forgets", (Sum,), methods))
+    assert says(str(caught.value), "shows 0 instead of 1 … change self and return its operation")
+
+
+def test_a_class_with_neither_merge_nor_apply_is_told_about_both():
+    methods = {name: getattr(Sum, name) for name in ("__init__", "increment", "decrement", "view")}
+    with pytest.raises(ScheduleError) as caught:
+        hunt("counter", type("Neither", (), methods))
+    assert says(str(caught.value), "merge(source) … apply(operation)")
+
+
+def test_data_in_the_class_is_named():
+    class Shares(Sum):
+        changes = []
+
+        def apply(self, operation):
+            self.changes.append(operation)
+
+        def view(self):
+            return sum(self.changes)
+
+    with pytest.raises(ScheduleError, match="`changes`|all data in self"):
+        hunt("counter", Shares)
+
+
+@pytest.mark.parametrize("family", ["causal_context", "tombstone_gc"])
+def test_a_data_type_with_more_events_is_tested_with_updates_and_merges(family):
+    _, right = example("right_or_set_unique_tags")
+    found = seek(family, right)
+    assert found.schedule is None and not found.error and found.family == family
+    with pytest.raises(ScheduleError, match="event 2.*operation-based"):
+        Trace(family, right, "add a x\ndelta a b 1" if family == "causal_context" else "add a x\npurge a", ["a", "b"])
+
+
+def test_pictures_and_widgets_show_the_class_itself():
+    player = Player("counter", "increment a\nmerge a b", ["a", "b"], [Sum, "fixed"], graph=True)
+    assert "Sum" in player.html() and player.stored(player.traces[0], 2, "b") == [("total", "1", True)]
+    assert Workshop("counter", Sum).solved and not Workshop("counter", SendsItsTotal).solved
+    assert Playground(SendsItsTotal).kind.value == "counter"
+    game = BreakIt("counter", SendsItsTotal, ["a", "b"])
+    for event in (("increment", "a"), ("increment", "a"), ("merge", "a", "b")):
+        game.phones.taps[event, 0].click()
+    assert "broke it" in game.says.value
+
+
+@pytest.mark.parametrize("family", FAMILIES)
+def test_new_writes_an_outline_with_operations(family, tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    assert main(["new", family, "theirs.py", "--operations"]) == 0
+    outline = load("theirs.py:Theirs")
+    assert hasattr(outline, "apply") and not hasattr(outline, "merge")
+    with pytest.raises(ScheduleError, match="fill in __init__"):
+        hunt(family, outline)
+    if family == "counter":
+        text = Path("theirs.py").read_text(encoding="utf-8")
+        Path("theirs.py").write_text(re.sub(r"raise NotImplementedError.*  # ", "", text), encoding="utf-8")
+        theirs = load("theirs.py:Theirs")
+        package = type("Package", (Sum,), {"__int__": Sum.view})
+        theirs.__init__.__globals__["Package"] = lambda client_id: package(client_id, [])
+        assert hunt(family, theirs).schedule is None

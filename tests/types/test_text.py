@@ -1,0 +1,210 @@
+"""A text has more than one right result: any order is right if it stays the same everywhere."""
+
+import pytest
+
+from crdtviz import FAMILIES, BreakIt, Player, Playground, ScheduleError, Trace, hunt, read_schedule, seek
+from crdtviz.types.text import Text, TextFixed
+from tests import says
+from tests.meaning import first_wrong_text
+from tests.runs.test_network import random_history
+from tests.runs.test_runs import NAMES, at_random
+
+TIE = "insert a 0 x\ninsert b 0 y\nmerge a b\nmerge b a"
+
+
+class OtherTies(Text):
+    """RGA in which the smaller name wins a tie."""
+
+    def place(self, new):
+        def rank(letter):
+            time, name = letter.id
+            return time, [-ord(character) for character in name]
+
+        index = self.right_of(new.after)
+        while index < len(self.letters) and rank(self.letters[index]) > rank(new):
+            index += 1
+        return index
+
+
+class SkipsOne(Text):
+    def place(self, new):
+        index = self.right_of(new.after)
+        return index + any(other.id > new.id for other in self.letters[index : index + 1])
+
+
+class Sorted(TextFixed):
+    """It converges, but letters do not stay where they are typed."""
+
+    def view(self):
+        return "".join(sorted(super().view()))
+
+
+class KeepsDeletesToItself(TextFixed):
+    def merge(self, source):
+        for letter in sorted({*source.letters} - {*self.letters}):
+            self.apply(letter)
+
+
+class DeletesEqualLetters(TextFixed):
+    def apply(self, operation):
+        if operation.id[1] != self.me and hasattr(operation, "target"):
+            (meant,) = [letter for letter in self.letters if letter.id == operation.target]
+            first = next((letter for letter in self.visible() if letter.letter == meant.letter), meant)
+            operation = operation._replace(target=first.id)
+        super().apply(operation)
+
+
+def test_ties_can_be_broken_the_other_way():
+    trace = Trace("text", OtherTies, TIE, ["a", "b"])
+    assert trace.views(4) == [["xy"], ["xy"]] and trace.twin.views(4) == [["yx"], ["yx"]]
+    found = seek("text", OtherTies)
+    assert found.schedule is None and not found.error
+
+
+def test_a_position_means_the_letter_that_this_version_has_there():
+    trace = Trace("text", OtherTies, f"{TIE}\ndelete a 0\nmerge a b", ["a", "b"])
+    assert trace.views(6) == [["y"], ["y"]] and trace.twin.views(6) == [["x"], ["x"]]
+    assert not trace.fails()
+
+
+def test_a_text_that_is_shorter_than_the_fixed_one_can_run_the_same_schedule():
+    """In the fixed order, both delete y. In the other order, they delete different letters."""
+    start = "insert a 0 x\ninsert b 0 y\nmerge b a\ndelete a 0\ndelete b 0\nmerge b a"
+    trace = Trace("text", OtherTies, f"{start}\ndelete a 0\nmerge a b", ["a", "b"])
+    assert trace.view(6, "a") == [] and trace.twin.view(6, "a") == ["x"] and not trace.fails()
+    trace = Trace("text", OtherTies, f"{start}\ninsert a 1 z", ["a", "b"])
+    assert trace.view(7, "a") == ["z"] and not trace.fails()
+
+
+@pytest.mark.parametrize(
+    ("version", "schedule", "right", "cause"),
+    [
+        (Sorted, "insert a 0 y\ninsert a 1 x", "yx", "own edit"),
+        (KeepsDeletesToItself, "insert b 0 x\nmerge b a\ndelete b 0\nmerge b a", "", "x … delete has arrived"),
+        ("attempt", TIE, "xy", "a has y before x … b had x before y in step 3"),
+        (
+            DeletesEqualLetters,
+            "insert b 0 x\ninsert b 1 y\ninsert b 2 x\ndelete b 2\nmerge b a",
+            "xy",
+            "same updates as b in step 4",
+        ),
+    ],
+)
+def test_each_condition_has_its_cause(version, schedule, right, cause):
+    trace = Trace("text", version, schedule, ["a", "b"])
+    last = len(trace)
+    assert trace.wrong(last) == ["a"] and not trace.wrong(last - 1)
+    assert "".join(trace.right(last)[0]) == right and says(trace.why(last)[last], cause)
+
+
+def test_two_orders_are_a_mistake_even_if_the_replicas_never_meet():
+    schedule = "insert a 0 x\ninsert b 0 y\ndeliver a b 1\ndeliver b a 2"
+    assert Trace("text", "attempt", schedule, ["a", "b"]).wrong(4) == ["a"]
+
+
+def test_the_search_also_types_equal_letters():
+    assert seek("text", DeletesEqualLetters).schedule
+
+
+def test_equal_letters_that_are_typed_concurrently_are_no_mistake():
+    for seed in range(40):
+        events = at_random("text", 25, seed)
+        schedule = [(*event[:3], "xxy"[k % 3]) if event[0] == "insert" else event for k, event in enumerate(events)]
+        for version in ("fixed", OtherTies):
+            assert not Trace("text", version, schedule, NAMES).fails(), (version, seed)
+
+
+@pytest.mark.parametrize("version", ["broken", "attempt", "fixed", OtherTies, SkipsOne, Sorted, KeepsDeletesToItself])
+def test_a_text_turns_wrong_exactly_when_the_specification_says_so(version):
+    verdicts = set()
+    for seed in [seed for seed in range(150) if seed % 3]:  # without resets
+        events, _ = random_history("text", seed)
+        letters = iter("abcdefghijklmnopqrstuvwxyz")
+        schedule = [(*event[:3], next(letters)) if event[0] == "insert" else event for event in events]
+        trace = Trace("text", version, schedule, NAMES)
+        texts = [{name: world[name].view() for name in NAMES} for world in trace.worlds]
+        first = next((k for k in range(len(trace) + 1) if trace.wrong(k)), None)
+        assert first == first_wrong_text(schedule, texts), schedule
+        verdicts.add(first is None)
+    assert (False in verdicts) == (version not in ("fixed", OtherTies))
+
+
+def test_a_hunt_finds_two_orders_at_replicas_that_have_not_heard_of_each_other():
+    class LastNameDisagrees(Text):
+        def place(self, new):
+            return (OtherTies if self.me == "c" else TextFixed).place(self, new)
+
+    found = hunt("text", LastNameDisagrees, replicas=["a", "b", "c"], max_events=4)
+    assert Trace("text", LastNameDisagrees, *found.case).fails() and len(found.schedule) == 4
+
+
+def test_a_wrong_text_is_corrected_to_that_of_the_fixed_version_if_that_is_still_possible():
+    schedule = "insert a 0 a\na -> b\ninsert a 0 h\ninsert a 2 t\ninsert b 0 c\na -> b"
+    trace = Trace("text", "broken", schedule, ["a", "b"])
+    assert trace.wrong(6) == ["b"] and trace.right(6) == trace.twin.views(6)
+
+
+@pytest.mark.parametrize(
+    "line", ["insert ana 0 x", "ana inserts x at 0", "ana inserts x at position 0", "ana.insert(0, 'x')"]
+)
+def test_an_insert_can_be_written_in_several_ways(line):
+    assert read_schedule(line, ["ana"], FAMILIES["text"].events)[0] == [("insert", "ana", 0, "x")]
+
+
+def test_insert_and_delete_still_mean_add_and_remove_in_a_set():
+    events, _ = read_schedule("ana inserts milk\nana deletes milk\ninsert ana 0", ["ana"], FAMILIES["or_set"].events)
+    assert events == [("add", "ana", "milk"), ("rem", "ana", "milk"), ("add", "ana", "0")]
+
+
+@pytest.mark.parametrize(
+    ("schedule", "said"),
+    [
+        ("delete a 0", "event 1 … empty"),
+        ("insert a 0 x\ninsert a 2 y", "event 2 … 1 letter … 0 to 1"),
+        ("insert a 0 x\ndelete a 1", "event 2 … 1 letter … 0"),
+        ("insert a 0 hello", "event 1 … one letter"),
+    ],
+)
+def test_an_edit_that_does_not_fit_is_refused(schedule, said):
+    with pytest.raises(ScheduleError) as caught:
+        Trace("text", "fixed", schedule, ["a"])
+    assert says(str(caught.value), said)
+
+
+def test_a_view_must_be_a_string():
+    class Listed(TextFixed):
+        def view(self):
+            return list(super().view())
+
+    with pytest.raises(ScheduleError, match="must return a str"):
+        hunt("text", Listed)
+
+
+def test_letters_stay_text_in_a_page():
+    page = Player("text", [("insert", "a", k, letter) for k, letter in enumerate("<i>")], ["a"], graph=True).html()
+    assert ">&lt;i&gt;" in page
+
+
+def buttons(widget, name):
+    """The buttons for edits on a phone, from left to right."""
+    row = widget.phones.phones[name].children[0].children[2]
+    return [button for button in row.children if "away" not in button._dom_classes]
+
+
+def test_the_game_is_played_by_tapping_gaps_and_letters():
+    game = BreakIt("text", "attempt", ["ana", "ben"])
+    buttons(game, "ana")[0].click()
+    buttons(game, "ana")[2].click()
+    assert [button.description for button in buttons(game, "ana")] == [*"+x+y+"]
+    buttons(game, "ana")[1].click()
+    assert [button.description for button in buttons(game, "ana")] == [*"+y+"]
+    buttons(game, "ben")[0].click()
+    for pair in (("ana", "ben"), ("ben", "ana")):
+        game.phones.taps[("merge", *pair), 0].click()
+    assert says(game.says.value, "broke it in 6 steps … Why?")
+
+
+def test_the_playground_writes_down_a_tap():
+    ground = Playground("text", "insert ana 0 h\ninsert ana 1 i")
+    buttons(ground, "ana")[3].click()
+    assert ground.story.value.endswith("delete ana 1") and ground.good
