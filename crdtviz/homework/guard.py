@@ -89,7 +89,13 @@ class Guard:
             return self.lacking.get(error.name or "") or self.lacking.get("*", "")
         return ""
 
-    def limit(self, version: type, names: list[str], *, single: type | None = None) -> None:
+    def limit(
+        self,
+        version: type,
+        names: list[str],
+        *,
+        single: type | None = None,
+    ) -> None:
         """Put the limits on some methods of a class, and remember the data that it shares between all replicas.
 
         single: as in its data type.

@@ -24,7 +24,8 @@ def following(
     pools = candidates(world, elements, times)
     shown = {}
     for name in pools["replica"]:
-        shown[name] = [*map(family.names, right_view(world[name], family.single))]
+        view = right_view(world[name], family.single)
+        shown[name] = [family.names(item) for item in view]
     for kind, roles in family.events.items():
         if family.single is str and kind in family.updates:
             yield from edits(world, kind)

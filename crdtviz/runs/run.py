@@ -147,7 +147,8 @@ class Run:
     def right_texts(self, judge: TextJudge) -> dict[str, list]:
         """Judge the texts after the last event. Return each as it is, or a right one in its place."""
         event = self.schedule[-1] if self.schedule else ()
-        judge.follow(len(self), event, self.received[-1], self.seen, self.expected)
+        received = self.received[-1]
+        judge.follow(len(self), event, received, self.seen, self.expected)
         self.text_mistakes.append(judge.mistakes.copy())
         right = self.seen.copy()
         for name, mistake in judge.mistakes.items():

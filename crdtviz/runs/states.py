@@ -37,7 +37,8 @@ def states(trace: Trace) -> list[dict[str, str]]:
 def state_of(replica: Any, family: Family) -> dict[str, str]:
     """Return what a replica of one of our versions stores, without what merges never copy."""
     as_text = shown if family.single is str else steady  # in a text, the order matters
-    return {key: as_text(held) for key, held in vars(replica).items() if key not in family.private}
+    attributes = vars(replica).items()
+    return {key: as_text(held) for key, held in attributes if key not in family.private}
 
 
 def steady(held: Any) -> str:

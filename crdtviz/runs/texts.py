@@ -80,9 +80,9 @@ class TextJudge:
             right, cause = self.correct(name, asked, updates)
             if text != asked:
                 cause = f"{name}'s own edit does not do what was asked"
-            usual = "".join(fixed.get(name, right))
-            if text not in (right, usual) and self.correct(name, usual, updates) == (usual, ""):
-                right = usual
+            preferred = "".join(fixed.get(name, right))
+            if text not in (right, preferred) and self.is_right(preferred, updates):
+                right = preferred
             self.record(Screen(text, name, step), updates, right, cause)
 
     def edit(self, update: tuple, event: Event, text: str) -> str:
@@ -111,6 +111,11 @@ class TextJudge:
             for place, letter in enumerate(letters):
                 self.earlier[letter] = self.earlier[letter].union(letters[:place])
 
+    def is_right(self, text: str, updates: frozenset) -> bool:
+        """Return whether a replica with some updates may show a text."""
+        _, cause = self.correct("", text, updates)
+        return not cause
+
     def correct(self, name: str, text: str, updates: frozenset) -> tuple[str, str]:
         """Return a text if it is right for some updates. Otherwise, return a right one, and what is wrong."""
         first = self.screens.get(updates)
@@ -121,7 +126,8 @@ class TextJudge:
         if not cause and ordered != text:
             cause = self.reversal(name, text, ordered)
         if first:
-            return first.text, cause or f"{name} has the same updates as {first.replica} in step {first.step}"
+            same = f"{first.replica} in step {first.step}"
+            return first.text, cause or f"{name} has the same updates as {same}, but another text"
         return ordered, cause
 
     def with_right_letters(self, name: str, text: str, updates: frozenset) -> tuple[str, str]:
@@ -160,6 +166,7 @@ class TextJudge:
         left = next(letter for letter, other in zip(text, ordered) if letter != other)
         _, _, rest = text.partition(left)
         right = next(letter for letter in rest if letter in self.earlier[left] and letter in self.earlier)
-        other = next(screen for screen in self.screens.values() if left in screen.text.partition(right)[2])
+        screens = self.screens.values()
+        other = next(screen for screen in screens if left in screen.text.partition(right)[2])
         then = f"{other.replica} had {right} before {left} in step {other.step}"
         return f"{name} has {left} before {right}, but {then}"

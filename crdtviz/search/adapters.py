@@ -97,7 +97,12 @@ ARGUMENTS = {  # what is not obvious about an argument
 VIEWS: dict = {None: "a list or a set of what", int: "the number that", str: "the text that"}  # by `single`
 
 
-def adapter(family: str, file: str, *, operations: bool = False) -> tuple[str, str]:
+def adapter(
+    family: str,
+    file: str,
+    *,
+    operations: bool = False,
+) -> tuple[str, str]:
     """Return the text of an adapter for a data type, and the command that tests it. The class is named after `file`.
 
     operations: whether the class is to be operation-based.
@@ -109,7 +114,8 @@ def adapter(family: str, file: str, *, operations: bool = False) -> tuple[str, s
     if find(family).bounded and not operations:
         return project(family, Path(file).name, name), hunt
     head = HEAD.format(family=family, name=name, hunt=printable(hunt), todo=todo("__init__"))
-    return "\n".join([head, *methods(find(family), name, operations=operations)]) + TAIL, hunt
+    body = methods(find(family), name, operations=operations)
+    return "\n".join([head, *body]) + TAIL, hunt
 
 
 def project(family: str, file: str, name: str) -> str:

@@ -39,8 +39,13 @@ CLOCKS = (  # the first time, and the step to the next
     (1_700_000_000 * 10**9, 10**15),
 )
 LETTERS = ascii_letters + digits, ascii_letters + digits, "xy"  # of a text, typed in turn
-# Where people edit, as a part of all positions: anywhere, or always at or next to one end, so that one gap fills up.
-CURSORS = slice(None), slice(None), slice(None), slice(1), slice(1, 2), slice(-2, -1), slice(-1, None)
+CURSORS = (  # the positions at which a run edits a text; with only one, the same gap fills up
+    *[slice(None)] * 3,  # anywhere
+    slice(1),  # at the start
+    slice(1, 2),  # after the first letter
+    slice(-2, -1),  # before the last letter
+    slice(-1, None),  # at the end
+)
 FREQUENCIES = 0, 1, 1, 4  # of a kind of event
 ATTEMPTS = 4  # to draw an event that can happen, for each step of a run
 

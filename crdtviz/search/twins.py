@@ -36,7 +36,7 @@ class Twins:
         self.pairs: list[tuple] = []  # by number: the two objects, to read
         self.frozen: list[tuple[bytes, ...]] = []  # by number: the same as bytes, to make copies from
         self.outside = cache(lambda number: outside(self.pairs[number][1], family))
-        self.view = cache(lambda number: view_of(self.pairs[number][0], family.single))
+        self.view = cache(self.uncached_view)
         self.plans: dict[tuple, list[tuple[Event, list]]] = {}  # how a situation looks from outside -> the next events
         self.steps: dict[tuple, Step] = {}  # by all that the call can depend on
         self.calls: dict[tuple, tuple] = {}  # each call once: the same object is found faster than an equal one
@@ -52,6 +52,11 @@ class Twins:
             self.frozen.append(frozen)
             self.stored += sum(map(len, frozen))
         return number
+
+    def uncached_view(self, number: int) -> list:
+        """Return what the version's replica in a pair shows."""
+        replica, _ = self.pairs[number]
+        return view_of(replica, self.family.single)
 
     def world(self, here: dict, side: int) -> World:
         """Return the version's replicas (side 0) or their fixed twins (side 1) in the situation `here`."""
@@ -106,7 +111,9 @@ class Twins:
     def run(self, call: tuple, frozen: Iterable[bytes]) -> list:
         """Run a call on copies; return the replica, the objects it got, and the result."""
         me, *given = map(self.freezer.thaw, frozen)
-        return [me, *given, call_method(me, call[0], [*given, *call[1:]], self.family)]
+        kind, *rest = call
+        result = call_method(me, kind, given + rest, self.family)
+        return [me, *given, result]
 
 
 def shows_wrong_view(pairs: Iterable[tuple], *, single: type | None = None) -> bool:

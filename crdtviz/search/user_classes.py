@@ -139,7 +139,8 @@ def likely_cause(trace: Trace, k: int, name: str) -> str:
             return OPERATIONS
         if not stores_element(trace, k, name):
             return IGNORED
-    if len({type(item) for screen in trace.screens[k][name] for item in screen}) > 1:
+    seen, right = trace.screens[k][name]
+    if len({type(item) for item in seen + right}) > 1:
         return "Let view return the items as the methods got them"
     return ""
 

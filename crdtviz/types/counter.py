@@ -3,6 +3,7 @@
 from collections import defaultdict
 from collections.abc import Iterator
 from functools import partial
+from math import inf
 
 from ..base.messages import Message
 from ..schedules.events import Event, grammar
@@ -71,7 +72,7 @@ def reaches_a_new_high(event: Event, before: World, after: World) -> Iterator[tu
         known = {who: getattr(replica, table) for who, replica in before.items()}
         for name, new in getattr(after[me], table).items():
             old = known[me].get(name)
-            ahead = [who for who in known if name in known[who] and known[who][name] >= new]
+            ahead = [who for who in known if known[who].get(name, -inf) >= new]
             if new == old or not ahead:
                 continue
             entry = f"{table}[{name}]"

@@ -37,11 +37,13 @@ class Text:
 
     def insert(self, position, letter):  # prepare
         after = self.visible()[position - 1].id if position > 0 else None
-        self.apply(Insert((self.clock + 1, self.me), letter, after, self.right_of(after)))
+        new_id = (self.clock + 1, self.me)
+        self.apply(Insert(new_id, letter, after, self.right_of(after)))
 
     def delete(self, position):  # prepare
         target = self.visible()[position].id
-        self.apply(Delete((self.clock + 1, self.me), target))
+        new_id = (self.clock + 1, self.me)
+        self.apply(Delete(new_id, target))
 
     def apply(self, operation):  # effect
         self.clock = max(self.clock, operation.id[0])

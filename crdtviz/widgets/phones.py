@@ -57,9 +57,10 @@ def is_tap_on_screen(event: Event, family: Family) -> bool:
 
 def label(event: Event) -> str:
     """Return the label of an event's button. For an unknown kind, it is the event without its replica."""
-    if event[0] in TAPS:
-        return TAPS[event[0]].format(*event[1:])
-    return " ".join(map(str, (capitalized(event[0]), *event[2:])))
+    kind, replica, *rest = event
+    if kind in TAPS:
+        return TAPS[kind].format(replica, *rest)
+    return " ".join([capitalized(kind), *map(str, rest)])
 
 
 class Phones(w.Box):
@@ -172,7 +173,8 @@ class Phones(w.Box):
         tap = w.Button()
         tap.on_click(tapped)
         self.taps[event, which] = tap
-        at = event[1] if is_tap_on_screen(event, player.family) else player.family.parties(event)[1]
+        family = player.family
+        at = event[1] if is_tap_on_screen(event, family) else family.parties(event)[1]
         row = ROWS.get(event[0], "rare")
         (box,) = [box for box in self.phones[at].children[0].children if row in box._dom_classes]
         box.children = [*box.children, tap]

@@ -136,12 +136,13 @@ class Column:
 
 def find_fault(graph: StateGraph, fixed: StateGraph, step: int) -> Fault:
     """Compare a step at fault with the same step of the fixed version."""
-    _, at = graph.trace.family.parties(graph.trace.schedule[step - 1])
+    trace = graph.trace
+    _, at = trace.family.parties(trace.schedule[step - 1])
     moves = sorted(graph.moves_in(step), key=lambda move: move.replica != at)
-    if graph.trace.family.single is str and graph.trace.right(step) != fixed.trace.right(step):
+    if trace.text_judge and trace.right(step) != fixed.trace.right(step):
         return Fault(moves[-1])  # this version has already chosen another order, which is right as well
     # such a step can leave a replica with the right screen, and yet in the wrong state
-    wrong_tag = not comparable(graph) and graph.trace.violations[step]
+    wrong_tag = not comparable(graph) and trace.violations[step]
     for move in moves:
         right = Node(fixed, fixed.places[step][move.replica])
         if wrong_tag or not alike(Node(graph, move.end), right):

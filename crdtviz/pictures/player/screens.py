@@ -40,7 +40,7 @@ def screen(trace: Trace, k: int, name: str, order: Mapping[Any, int]) -> list[tu
     return rows
 
 
-def value_rows(seen: list, right: list, before: list) -> list[tuple[Any, str]]:
+def value_rows(seen: list, right: list, before: list) -> list[tuple]:
     """Return the rows of a screen that has one number or text. If that is wrong, a second row has the right one."""
     if seen == right:
         return [(value, "value" if seen == before else "value new") for value in seen]
@@ -113,7 +113,8 @@ def storage(trace: Trace, k: int) -> list[list[tuple[str, list]]]:
 
 def attributes(trace: Trace, k: int, name: str) -> Iterator[tuple[str, str, bool]]:
     """Yield the attributes of a replica, as (name, value as text, whether event k changed it)."""
-    replicas = [trace.worlds[at][name] for at in (k, max(k - 1, 0))]
+    worlds = trace.worlds[k], trace.worlds[max(k - 1, 0)]
+    replicas = [world[name] for world in worlds]
     if issubclass(trace.version, Logged):
         replicas = [logged.replica for logged in replicas]
     held = (getattr(replica, "__dict__", {}) for replica in replicas)
