@@ -16,13 +16,16 @@ dependencies:
       - matplotlib==3.11.2
       - nbformat==5.11.1
       - networkx==3.6.1
+      - pycrdt==0.14.13
       - PyYAML==6.0.4
+      - automerge==1.0.0rc1
       - axe-playwright-python==0.1.8
       - codespell==2.4.3
       - crdt-merge==0.11.0
       - hypothesis==6.170.17
       - import-linter==2.18
       - jupyter-repo2docker==2026.4.0
+      - loro==1.19.0
       - mypy==2.4.1
       - nbclient==0.11.0
       - nbconvert==7.17.2

@@ -14,4 +14,5 @@ dependencies:
       - matplotlib==3.11.2
       - nbformat==5.11.1
       - networkx==3.6.1
+      - pycrdt==0.14.13
       - PyYAML==6.0.4

@@ -27,6 +27,7 @@ from tests.tools import benchmark, faults, visits
 PROJECT = tomllib.loads((REPOSITORY / "pyproject.toml").read_text())["project"]
 RUNTIME, TEST = (PROJECT["optional-dependencies"][extra] for extra in ("pinned", "test"))
 SITE = PROJECT["optional-dependencies"]["site"]
+OPTIONAL = {"pycrdt"}  # lessons use it where it is installed; the package never does
 PUBLISHED = {"nexus", "xotl"}  # the tests find them, where make has put them
 BROWSER = {"pyodide", "pyodide_js"}  # Python in a browser has them
 JUPYTER = {"zmq"}  # JupyterLab chooses its version, and `crdtviz lab` only asks what it can do
@@ -90,9 +91,11 @@ def test_the_tools_of_the_web_site_are_pinned_and_are_not_in_the_way_of_jupyterl
     assert not (extensions / "@jupyterlite").exists()
 
 
-def test_what_a_wheel_asks_for_is_pinned():
+def test_a_wheel_asks_for_what_is_pinned_and_not_optional():
     # that each pin lies in its range, pip has seen to
-    assert [*map(distribution, PROJECT["dependencies"])] == [*map(distribution, RUNTIME)]
+    pinned = [*map(distribution, RUNTIME)]
+    assert OPTIONAL <= {*pinned}
+    assert [*map(distribution, PROJECT["dependencies"])] == [name for name in pinned if name not in OPTIONAL]
 
 
 def test_conda_installs_the_same_versions():
@@ -109,7 +112,7 @@ def test_both_ask_for_python_3_12(path):
     assert conda(path)[0] == ["python=3.12", "pip"]
 
 
-@pytest.mark.parametrize(("folder", "allowed"), [("crdtviz", RUNTIME), ("tests", RUNTIME + TEST)])
+@pytest.mark.parametrize(("folder", "allowed"), [("crdtviz", PROJECT["dependencies"]), ("tests", RUNTIME + TEST)])
 def test_every_import_is_a_direct_dependency(folder, allowed):
     known = {distribution(requirement) for requirement in allowed}
     providers = importlib.metadata.packages_distributions()
