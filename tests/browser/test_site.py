@@ -270,7 +270,7 @@ REPLAY = """(async () => {
     const { cells } = (await contents.get(name, { content: true })).content;
     for (const cell of cells.filter(cell => cell.cell_type == "code")) {
       let found = [], failed = false;
-      const run = kernel.requestExecute({ code: [cell.source].flat().join("") });
+      const code = [cell.source].flat().join(""), run = kernel.requestExecute({ code });
       run.onIOPub = ({ header, content }) => {
         if (header.msg_type == "clear_output") found = [];
         if (/^(stream|display_data|execute_result|error)$/.test(header.msg_type)) found.push(text(content));
@@ -278,7 +278,10 @@ REPLAY = """(async () => {
       };
       await run.done;
       const tested = !cell.metadata.tags?.includes("nbval-ignore-output");
-      if (failed || (tested && found.join("") != cell.outputs.map(text).join("")))
+      const same = code.includes("from pycrdt import") // which a browser does not have
+        ? found.join("").startsWith("This cell needs pycrdt")
+        : found.join("") == cell.outputs.map(text).join("");
+      if (failed || (tested && !same))
         different.push([name, cell.source, found, cell.outputs.map(text)]);
     }
   }

@@ -166,6 +166,17 @@ def test_02_equal_screens_are_not_equivalent_states():
     assert trace.views(6) == [["lake"], ["lake"]] and trace.view(7, "b") == []
 
 
+@pytest.mark.parametrize(("omars_id", "texts"), [(1, ["lake", "park"]), (2, ["lakepark", "lakepark"])])
+def test_02_pycrdt_converges_only_with_different_client_ids(omars_id, texts):
+    cells = nbformat.read(NOTEBOOKS / "02_or_set.ipynb", as_version=4).cells
+    (source,) = [cell.source for cell in cells if cell.id == "pycrdt"]
+    exec(source.replace('"park")}, client_id=1', f'"park")}}, client_id={omars_id}'), names := {})
+    nora, omar = names["nora"], names["omar"]
+    nora.apply_update(omar.get_update())
+    omar.apply_update(nora.get_update())
+    assert [str(nora["stop"]), str(omar["stop"])] == texts
+
+
 # 03
 
 
