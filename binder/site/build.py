@@ -30,6 +30,7 @@ from .jupyterlite import add_notebooks
 
 HERE = Path(__file__).parent
 PAGES = environment(HERE)
+SECOND_PART = "07"  # the first lesson of "design your own"
 
 
 class Usual:
@@ -76,10 +77,12 @@ def write_start_page(folder: Path) -> None:
     rows = [row.strip("| ").split(" | ") for row in table.splitlines() if ".ipynb" in row]
     situations = {"00_start_here": "two phones share a shopping list"}
     situations |= {link.partition("(")[2].removesuffix(".ipynb)"): situation for link, situation in rows}
-    lessons = []
+    first: list[dict[str, Any]] = []
+    second: list[dict[str, Any]] = []
     for name in LESSONS:
         title = handouts.title_of(nbformat.read(ROOT / "notebooks" / f"{name}.ipynb", as_version=4))
-        lessons.append({"name": name, "title": title, "situation": situations.get(name), "phones": phones(name)})
+        part = first if name < SECOND_PART else second
+        part.append({"name": name, "title": title, "situation": situations.get(name), "phones": phones(name)})
     player = Player(
         "or_set",
         COMES_BACK,
@@ -89,7 +92,7 @@ def write_start_page(folder: Path) -> None:
     )
     css = Markup(read_sheet(PAGE_STYLE))
     page = PAGES.get_template("start.html.j2").render(
-        css=css, lessons=lessons, player=Markup(alone(player.html())), link=link, colours=REPLICAS
+        css=css, first=first, second=second, player=Markup(alone(player.html())), link=link, colours=REPLICAS
     )
     (folder / "index.html").write_text(page, encoding="utf-8")
 

@@ -52,7 +52,12 @@ def for_touch(text: str) -> str:
     return text.replace("Save the notebook (*Ctrl+S*) to keep it.", "This browser keeps it, and what you write.")
 
 
-FILTERS = {"alone": alone, "spoilers": spoilers}
+def to_pages(text: str) -> str:
+    """Return Markdown in which the links to lessons, or to their headings, lead to their pages."""
+    return re.sub(r"(\]\(\w+)\.ipynb(?=[)#])", r"\1.html", text)
+
+
+FILTERS = {"alone": alone, "spoilers": spoilers, "to_pages": to_pages}
 
 
 def main(folder: Path, live: bool = False) -> None:

@@ -1,5 +1,5 @@
 // The cells: a ▶ for each, and links that lead to the right place.
-import { HERE, app, bar, context, notebook, open, pause, session, until } from "./lesson.js";
+import { HERE, LESSON, app, bar, context, notebook, open, pause, session, until } from "./lesson.js";
 
 const buttons = new Map(); // by cell
 
@@ -48,11 +48,12 @@ export function running() {
 notebook.node.addEventListener(
   "click",
   event => {
-    const lesson = event.target.closest("a")?.href.match(/\/(\d\d_\w+\.ipynb)/)?.[1];
+    const anchor = event.target.closest("a");
+    const lesson = anchor?.href.match(/\/(\d\d_\w+\.ipynb)/)?.[1];
     if (!lesson) return;
     event.preventDefault();
     event.stopPropagation();
-    open(lesson);
+    open(lesson, anchor.hash);
   },
   true,
 );
@@ -60,6 +61,7 @@ notebook.node.addEventListener(
 // A reader comes back to where they left.
 const PLACE = `place ${HERE}`;
 const named = id => notebook.widgets.findIndex(cell => cell.model.id == id);
+const headed = text => notebook.widgets.findIndex(cell => cell.model.sharedModel.getSource().includes(`# ${text}\n`));
 
 async function show(place) {
   let moved = false;
@@ -73,12 +75,22 @@ addEventListener("visibilitychange", () => {
   localStorage.setItem(PLACE, first.model.id);
 });
 
+// A link to an exercise that has moved leads to its new lesson, unless the learner's saved one still has it.
+const MOVED = { "06_playground.ipynb#counter": "07_counter.ipynb#counter" };
+
 // `#cell-12` in the address, from a lesson's page, runs this cell, and shows it with the text above.
+// `#Glossary` shows the cell with that heading, but not after a reload: the reader may have moved on.
 const asksFor = named(location.hash.slice(1));
+const heading = location.hash ? headed(location.hash.slice(1).replaceAll("-", " ")) : -1;
+const reloaded = performance.getEntriesByType("navigation")[0]?.type == "reload";
 if (asksFor > 0) {
   history.replaceState(null, "", location.search); // a reload does not run it again
   show(asksFor - 1);
   run(notebook.widgets[asksFor]);
+} else if (heading > 0 && !reloaded) {
+  show(heading);
+} else if (MOVED[LESSON + location.hash]) {
+  location.replace(`?path=${MOVED[LESSON + location.hash]}`);
 } else if (location.hash != "#reset" && named(localStorage.getItem(PLACE)) > 0) {
   show(named(localStorage.getItem(PLACE)));
 }

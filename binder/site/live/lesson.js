@@ -8,7 +8,7 @@ export function element(tag, text, more = {}) {
   return Object.assign(document.createElement(tag), { textContent: text }, more);
 }
 export const link = (text, path) => element("a", text, { href: `?path=${encodeURIComponent(path)}` });
-export const open = path => location.assign(link("", path).href);
+export const open = (path, hash = "") => location.assign(link("", path).href + hash);
 export const pause = time => new Promise(done => setTimeout(done, time));
 
 export const bar = element("header", "", { id: "lesson-bar" });
