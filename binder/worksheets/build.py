@@ -30,7 +30,7 @@ from .pdfs import write_pdfs
 HERE = Path(__file__).parent
 PAGES = environment(HERE)
 PAGES.filters["markdown"] = lambda text: Markup(markdown2html(text))
-TAUGHT = [name for name in LESSONS if "01" <= name[:2] <= "05"]  # 00 and 06 need a screen
+TAUGHT = [name for name in LESSONS if "01" <= name[:2] <= "05"]  # the five ways to fail
 PAPERS = {"a4": "A4", "letter": "Letter"}
 
 ON_SCREEN = re.compile(r"▶|\b(?:click|press|tap|watch|run the cell)\b", re.IGNORECASE)

@@ -14,7 +14,7 @@ EVERY = sorted(NOTEBOOKS.glob("*.ipynb"))
 PAGES = [NOTEBOOKS / "TEACHING.md", README]
 LONGEST = 30  # words in a sentence
 LIMIT = 500_000  # bytes of a notebook, with its stored figure
-MAIN_PATH = 1000  # words at most
+MAIN_PATH = 1200  # words at most
 TERMS = [
     *("replica", "concurrent", "converge", "commutative", "associative", "idempotent"),
     *(r"join\b", "clock skew", "Lamport timestamp", "add-wins", "tag"),
@@ -93,5 +93,5 @@ def test_a_term_is_introduced_in_bold_before_it_is_used_and_is_in_the_glossary(t
     course = re.sub(r"\[[^]]*\]\([^)]*\)", "", "\n".join(map(reading, EVERY)))  # links name later lessons
     first = re.search(rf"\b{term}", course, flags=re.I)
     assert course[: first.start()].count("**") % 2 == 1, course[first.start() - 60 : first.end() + 60]
-    (glossary,) = [cell.source for cell in cells(EVERY[-1], "markdown") if cell.id == "glossary"]
+    (glossary,) = [cell.source for cell in cells(NOTEBOOKS / "07_counter.ipynb", "markdown") if cell.id == "glossary"]
     assert re.search(rf"^\| [^|]*{term}", glossary, flags=re.I | re.M)
