@@ -19,6 +19,7 @@ from tests.browser.firefox import FIREFOX, Firefox
 from tests.browser.lab import RESULTS
 from tests.browser.servers import NGINX, Quiet, plain_nginx, python_server
 from tests.browser.visitors import Chromium, Visitor
+from tests.notebooks.test_saved import saved_playground
 
 pytestmark = pytest.mark.slow
 
@@ -229,6 +230,42 @@ def test_an_updated_lesson_says_so_and_keeps_what_was_written(chromium, address)
     assert window.run("!/mine|was updated/.test(document.body.innerText)")
     learner.tap("My copy 1")
     learner.see("mine")
+    window.close()
+
+
+CELLS = "jupyterapp.shell.currentWidget.content.model.toJSON().cells.map(cell => [cell.id, cell.source])"
+SAVE = """jupyterapp.serviceManager.contents
+  .save("06_playground.ipynb", { type: "notebook", format: "json", content: %s })
+  .then(() => true)"""
+
+
+def test_a_saved_playground_keeps_its_counter_which_still_runs(chromium, address):
+    window = Chromium(chromium)
+    learner, saved = Visitor(window), saved_playground()
+    cells = [[cell.id, cell.source] for cell in saved.cells]
+    window.goto(f"{address}live/notebooks/index.html?path=00_start_here.ipynb")
+    learner.see("Reset lesson")
+    assert window.run(SAVE % json.dumps(saved))
+
+    window.goto(f"{address}live/notebooks/index.html?path=06_playground.ipynb#counter")  # this link runs the cell
+    learner.see("This lesson was updated since you started it.")
+    assert window.run(CELLS) == cells
+    learner.wait("document.querySelector('.crdtviz-solved-counter')")
+
+    learner.tap("Open the new one")
+    learner.see("My copy 1")
+    assert "counter" not in dict(window.run(CELLS))
+    learner.tap("My copy 1")
+    learner.see("Back to the lesson")
+    assert window.run(CELLS) == cells
+    window.close()
+
+
+def test_a_link_to_the_counter_of_lesson_06_leads_to_lesson_07(chromium, address):
+    window = Chromium(chromium)
+    window.goto(f"{address}live/notebooks/index.html?path=06_playground.ipynb#counter")
+    Visitor(window).see("The shortest counterexample")
+    assert window.run("location.search") == "?path=07_counter.ipynb"
     window.close()
 
 

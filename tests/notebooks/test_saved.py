@@ -1,0 +1,59 @@
+"""A learner's lesson 06 from when it had the counter: it is kept, and it still runs.
+
+`saved_06_playground.json` is that lesson as the web site published it. `tests/browser/test_site.py` opens it there.
+"""
+
+import re
+from pathlib import Path
+
+import nbformat
+
+from binder.shared.lessons import run
+from crdtviz.cli.lab import lay_out
+from tests.notebooks.execute import NOTEBOOKS
+
+
+def saved_playground(solved=True):
+    """The notebook, with the lesson's own solution in place of the starter code if it is `solved`."""
+    notebook = nbformat.read(Path(__file__).with_name("saved_06_playground.json"), as_version=4)
+    if solved:
+        cells = by_id(notebook)
+        (starter,) = re.findall(r"class Counter:.*?\n\n\n", cells["counter"].source, flags=re.S)
+        (fix,) = re.findall(r"```python\n(.*?)```", cells["counter-hints"].source, flags=re.S)
+        cells["counter"].source = cells["counter"].source.replace(starter, f"# my own counter\n{fix}\n\n")
+    return notebook
+
+
+def by_id(notebook):
+    return {cell.id: cell for cell in notebook.cells}
+
+
+def headings(notebook):
+    text = "\n".join(cell.source for cell in notebook.cells if cell.cell_type == "markdown")
+    return set(re.findall(r"^##+ (.*)$", text, flags=re.M))
+
+
+def test_its_counter_is_still_judged(monkeypatch):
+    monkeypatch.setattr("crdtviz.widgets.solved.done", set())
+    starter = run(by_id(saved_playground(solved=False))["counter"].source)
+    assert not starter.solved and starter.words and not starter.mark
+    mine = run(by_id(saved_playground())["counter"].source)
+    assert mine.solved and "#Build-a-counter" in mine.mark
+
+
+def test_each_of_its_cells_and_headings_is_in_lesson_06_or_07():
+    playground, counter = (nbformat.read(path, as_version=4) for path in sorted(NOTEBOOKS.glob("0[67]_*.ipynb")))
+    saved = saved_playground()
+    assert by_id(saved).keys() <= by_id(playground).keys() | by_id(counter).keys()
+    assert headings(saved) <= headings(playground) | headings(counter)
+
+
+def test_its_folder_gets_the_new_lessons_and_keeps_it(tmp_path, monkeypatch):
+    monkeypatch.setenv("JUPYTER_DATA_DIR", str(tmp_path / "signatures"))
+    mine = tmp_path / "lessons" / "06_playground.ipynb"
+    mine.parent.mkdir()
+    nbformat.write(saved_playground(), mine)
+    before = mine.read_bytes()
+    lay_out(mine.parent)
+    assert mine.read_bytes() == before
+    assert {"07_counter", "08_text"} <= {path.stem for path in mine.parent.iterdir()}
