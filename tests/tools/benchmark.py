@@ -12,7 +12,7 @@ from __future__ import annotations
 import asyncio
 import sys
 import tempfile
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from contextlib import suppress
 from functools import partial
 from pathlib import Path
@@ -63,6 +63,7 @@ HEADLINE = """\
   and finds it for {} of them.
 """
 PAIR = ["a", "b"]
+WITH_LISTS = [name for name, family in FAMILIES.items() if not family.single]  # `enumerated` compares only lists
 MOST = 8  # steps in a schedule that Hypothesis tries
 TRIES = {"max_examples": 1000, "database": None, "deadline": None}
 # Waits for a key, then for the frame before which another step was chosen, then for that one to be shown.
@@ -123,7 +124,8 @@ def machine(family: str, wrong: list) -> type[RuleBasedStateMachine]:
 
         @invariant()
         def right(self):
-            if any(seen != right for seen, right in (views(self.world[name], self.model[name]) for name in PAIR)):
+            screens = [views(self.world[name], self.model[name], single=kind.single) for name in PAIR]
+            if any(seen != right for seen, right in screens):
                 wrong.append(self.past)
                 raise AssertionError
 
@@ -148,10 +150,10 @@ def stateful(family: str) -> int:
     return len(wrong[-1]) if wrong else 0  # the last run repeats the shortest schedule
 
 
-def times(slow: Callable, fast: Callable) -> float:
+def times(slow: Callable, fast: Callable, families: Iterable[str] = FAMILIES) -> float:
     """How many times as long one takes as the other: the median of the types, of each the best of two runs."""
     runs = {"timer": process_time, "repeat": 2, "number": 1}
-    return median(min(repeat(partial(slow, f), **runs)) / min(repeat(partial(fast, f), **runs)) for f in FAMILIES)
+    return median(min(repeat(partial(slow, f), **runs)) / min(repeat(partial(fast, f), **runs)) for f in families)
 
 
 def step() -> list[float]:
@@ -194,7 +196,7 @@ def main() -> None:
         len(FAMILIES),
         mean(lengths.values()),
         mean(map(hunted, lengths)),
-        times(lambda family: enumerated(family, "fixed", ("x", "y"), 3), search),
+        times(lambda family: enumerated(family, "fixed", ("x", "y"), 3), search, WITH_LISTS),
         times(partial(build, events=20), build),
         times(partial(search, most=4), partial(search, most=2)),
         times(partial(build, people=6), build),

@@ -16,6 +16,7 @@ from tests.notebooks.test_lessons import LESSONS
 from tests.tools.long_use import story
 
 RELEASE = "09b4ad3"
+RELEASED = [family for family in FAMILIES if family not in ("counter", "text")]  # the data types that it has
 ROUNDS = 5
 # Prints the best time for each player. A release that cannot show code builds it without.
 MEASURE = """
@@ -50,12 +51,12 @@ def ratio(earlier: Path, players: list) -> float:
 def ratios() -> list[float]:
     """The ratios for players with phones, with merge graphs, and for the comparisons of the lessons with their code."""
     lessons = []
-    for family, path in zip(FAMILIES, LESSONS):
+    for family, path in zip(RELEASED, LESSONS):
         player = player_of(path)
         options = {"explain": player.explain, "graph": True, "code": True}
         lessons.append(((family, player.schedule, list(player.lanes)), options))
-    phones = [(story(family), {}) for family in FAMILIES]
-    graphs = [(story(family), {"graph": True}) for family in FAMILIES]
+    phones = [(story(family), {}) for family in RELEASED]
+    graphs = [(story(family), {"graph": True}) for family in RELEASED]
     with TemporaryDirectory() as folder:
         archive = subprocess.check_output(["git", "archive", RELEASE, "crdtviz"], cwd=REPOSITORY)
         subprocess.run(["tar", "-x"], cwd=folder, input=archive, check=True)
