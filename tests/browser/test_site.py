@@ -269,6 +269,21 @@ def test_a_link_to_the_counter_of_lesson_06_leads_to_lesson_07(chromium, address
     window.close()
 
 
+def test_a_link_to_a_heading_of_another_lesson_shows_that_heading(chromium, address):
+    window = Chromium(chromium)
+    learner, live = Visitor(window), f"{address}live/notebooks/index.html"
+    window.goto(f"{live}?path=07_counter.ipynb#counter")  # the place to which the reader would come back
+    learner.see("Reset lesson")
+    window.goto(f"{live}?path=08_text.ipynb")
+    learner.see("Reset lesson")
+    learner.tap("glossary", "a")
+    learner.see("Counter: the concert hall")
+    time.sleep(3)  # the pictures above it grow
+    top = window.run("document.querySelector('[data-jupyter-id=Glossary]').getBoundingClientRect().top")
+    assert 0 < top < 800
+    window.close()
+
+
 # Each save ends a second after it was written, as on a slow phone.
 SLOWLY = """(() => {
   const { contents } = jupyterapp.serviceManager, save = contents.save.bind(contents);

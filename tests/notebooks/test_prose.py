@@ -21,6 +21,7 @@ TERMS = [
     *("sibling", "version vector", "happens.before", "partial order", "semilattice", "inflation"),
     *("delta", r"dots?\b", "causal context", "causal delivery"),
     *("tombstone", "safety", "liveness", "causal(ly)? stab", "eventual consistency"),
+    *("G-Counter", "PN-Counter", "RGA", "interleaving", "operational transformation"),
 ]
 
 
@@ -56,7 +57,11 @@ def test_links_lead_somewhere(path):
         if target.startswith("http"):
             assert re.fullmatch(r"https://[\w.-]+(/[\w.~%#?=&-]+)*/?", target), target
         else:
-            assert (path.parent / target.split("#")[0]).exists(), target
+            file, _, heading = target.partition("#")
+            assert (path.parent / file).exists(), target
+            if heading and file.endswith(".ipynb"):
+                theirs = "\n".join(cell.source for cell in cells(path.parent / file, "markdown"))
+                assert heading.replace("-", " ") in re.findall(r"^#+ (.*)$", theirs, flags=re.M), target
 
 
 @pytest.mark.parametrize("path", EVERY, ids=lambda path: path.stem)

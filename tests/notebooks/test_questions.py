@@ -35,7 +35,7 @@ def test_votes_have_their_right_answers_at_different_places():
     assert {0, 1, 2} == {*places} and max(places.values()) <= len(VOTES) / 2
 
 
-@pytest.mark.parametrize("path", [path for path in EVERY if path.stem[:2] in "0102030405"], ids=lambda path: path.stem)
+@pytest.mark.parametrize("path", EVERY, ids=lambda path: path.stem)
 def test_the_votes_of_a_lesson_differ_in_their_right_place(path):
     asked = re.findall(r'ask="(.*?)"', "\n".join(sources(path)))
     assert len({right(VOTES[name]) for name in asked}) == min(len(asked), 3)

@@ -97,6 +97,13 @@ def test_links_between_the_pages_lead_somewhere(page):
             assert place in map(anchor, headings), f"{file}#{place}"
 
 
+@pytest.mark.parametrize("page", ["README.md", "notebooks/00_start_here.ipynb"])
+def test_the_tables_of_lessons_have_every_lesson_in_order(page):
+    text = (REPOSITORY / page).read_text(encoding="utf-8")
+    rows = re.findall(r'^[ "]*\| [^|]*\b(0[1-9]_\w+)', text, re.MULTILINE)
+    assert rows == sorted(path.stem for path in (REPOSITORY / "notebooks").glob("0[1-9]_*.ipynb"))
+
+
 def test_the_code_layout_has_every_folder_in_the_order_of_the_contract():
     package = REPOSITORY / "crdtviz"
     layout = (package / "README.md").read_text(encoding="utf-8").split("## Code layout")[1].split("\n## ")[0]
