@@ -15,9 +15,9 @@ from tests.browser.firefox import FIREFOX, Firefox
 from tests.browser.lab import step_through
 from tests.browser.test_player import MOST_WITH_CODE, THEMES, document, shown
 from tests.notebooks.test_graphs import player_of
-from tests.notebooks.test_lessons import LESSONS
+from tests.notebooks.test_lessons import LESSONS, WITH_VERSIONS
 
-each_lesson = pytest.mark.parametrize("path", LESSONS, ids=lambda path: path.stem)
+each_lesson = pytest.mark.parametrize("path", WITH_VERSIONS, ids=lambda path: path.stem)
 # For each graph, the number of the box that is nearest to each token.
 PLACES = """all => all.map(svg => {
   const boxes = [...svg.querySelectorAll('.state')].map(box => box.getBoundingClientRect());

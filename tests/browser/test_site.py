@@ -19,6 +19,7 @@ from tests.browser.firefox import FIREFOX, Firefox
 from tests.browser.lab import RESULTS
 from tests.browser.servers import NGINX, Quiet, plain_nginx, python_server
 from tests.browser.visitors import Chromium, Visitor
+from tests.notebooks.test_design_lessons import COUNTER, TEXT, solution
 from tests.notebooks.test_saved import saved_playground
 
 pytestmark = pytest.mark.slow
@@ -149,6 +150,36 @@ def test_a_learner_does_a_lesson(window, served, request):
     learner.tap("All lessons")
     learner.tap("Continue: 1 of 2 solved")
     learner.see("✓ Solved.")
+
+
+# Replaces the code of the cell with an id, and presses its ▶.
+RUN = """(() => {
+  const cell = jupyterapp.shell.currentWidget.content.widgets.find(cell => cell.model.id == %s);
+  cell.model.sharedModel.setSource(%s);
+  cell.node.querySelector(".run-cell").click();
+  return true;
+})()"""
+
+
+@pytest.mark.parametrize(
+    ("lesson", "sources", "fixes"),
+    [
+        ("07_counter", COUNTER, {"counter": "counter-hints", "operations": "operations-fix"}),
+        ("08_text", TEXT, {"rule": "rule-fix"}),
+    ],
+    ids=["counter", "text"],
+)
+def test_a_learner_solves_the_exercises_of_the_second_part(chromium, address, lesson, sources, fixes):
+    window = Chromium(chromium)
+    learner = Visitor(window)
+    window.goto(f"{address}live/notebooks/index.html?path={lesson}.ipynb")
+    learner.wait(READY)
+    for name, fix in fixes.items():
+        (starter,) = re.findall(r"^(?:class|def) .*?\n\n\n", sources[name], flags=re.S | re.M)
+        answer = sources[name].replace(starter, solution(sources[fix]))
+        assert window.run(RUN % (json.dumps(name), json.dumps(answer)))
+        learner.wait(f"document.querySelector('.crdtviz-solved-{name}')")
+    window.close()
 
 
 # Presses Ctrl+Enter in the exercise at the moment when it appears, which is before there is a kernel.

@@ -9,7 +9,7 @@ from crdtviz import Trace, draw_merge_graph, merge_graph
 from crdtviz.pictures.graphs.captions import captions
 from crdtviz.pictures.graphs.model import StateGraph
 from tests.notebooks.execute import NOTEBOOKS
-from tests.notebooks.test_lessons import LESSONS
+from tests.notebooks.test_lessons import LESSONS, WITH_VERSIONS
 from tests.pictures.graphs.test_model import taken
 
 
@@ -29,7 +29,7 @@ def graphs(lesson):
     return [merge_graph(trace, nodes="states") for trace in player_of(LESSONS[lesson - 1]).traces]
 
 
-@pytest.mark.parametrize("path", LESSONS, ids=lambda path: path.stem)
+@pytest.mark.parametrize("path", WITH_VERSIONS, ids=lambda path: path.stem)
 def test_all_three_versions_end_differently_and_the_figure_shows_the_same_run(path):
     traces = player_of(path).traces
     assert [trace.name for trace in traces] == ["broken", "attempt", "fixed"]
