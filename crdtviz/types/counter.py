@@ -8,7 +8,7 @@ from math import inf
 from ..base.messages import Message
 from ..schedules.events import Event, grammar
 from .family import Family
-from .notation import Notation, Row, detail, item, picture_of
+from .notation import Notation, Row, cells, detail, initials, item, picture_of
 from .replica import World
 
 TABLES = "up", "down"
@@ -94,13 +94,23 @@ def stores(replica: Counter) -> Iterator[str]:
 
 
 def tables(world: World, me: str) -> list[Row]:
-    """Return a row for each table that is not empty."""
+    """Return the same lines as rows, for the space under a phone."""
     return [[detail(line)] for line in stores(world[me])]
 
 
 def rows(world: World, me: str) -> list[Row]:
-    """Return a row with the number that is shown, then the tables."""
-    return [[item(world[me].view())], *tables(world, me)]
+    """Return one row, unless nothing is stored: the number that is shown, as the cells of up minus those of down."""
+    replica, names = world[me], initials(world)
+    if not replica.up and not replica.down:
+        return []
+
+    def entries(table: dict) -> Row:
+        return cells(table, {key: names.get(key, str(key)) for key in sorted(table, key=str)})
+
+    row = [item(replica.view()), detail("="), *entries(replica.up)]
+    if replica.down:
+        row += [detail("\u2212"), *entries(replica.down)]
+    return [row]
 
 
 FAMILY = Family(
@@ -111,6 +121,6 @@ FAMILY = Family(
     law=reaches_a_new_high,
     picture=partial(picture_of, tables),
     telling=True,
-    stores=Notation(stores, rows, "The number on top is the sum of up minus the sum of down."),
+    stores=Notation(stores, rows, "A number is up minus down; {initial}1 means {{{name}: 1}}."),
     single=int,
 )

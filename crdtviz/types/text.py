@@ -2,13 +2,14 @@
 
 from collections.abc import Iterator
 from functools import partial
-from itertools import islice, pairwise
+from itertools import groupby, islice, pairwise
 from typing import Any, NamedTuple
 
 from ..base.messages import Message
+from ..base.words import shown
 from ..schedules.events import Event, grammar
 from .family import Family
-from .notation import Notation, Row, detail, item, picture_of
+from .notation import Notation, Row, detail, initials, item, picture_of
 from .replica import World
 
 
@@ -116,25 +117,31 @@ def reversals(me: str, before: World, after: World) -> Iterator[tuple]:
                 yield left.letter, Message(f"{me} puts {left} before {right}, but {name} has {right} first", kind)
 
 
-def written(id: tuple) -> str:
-    """Return the id of a letter as text."""
-    time, replica = id
-    return f"({time}, {replica})"
-
-
-def rows(world: World, me: str) -> Iterator[Row]:
-    """Yield a row for each letter with its id, in the order of the text."""
-    visible = set(world[me].visible())
-    for letter in world[me].letters:
-        yield [item(letter, removed=letter not in visible), detail(written(letter.id))]
-
-
 def stores(replica: Any) -> Iterator[str]:
-    """Yield a line for each letter."""
+    """Yield a line for each letter, with its id."""
     visible = set(replica.visible())
     for letter in replica.letters:
-        line = f"{letter} {written(letter.id)}"
+        line = f"{letter} {shown(letter.id)}"
         yield line if letter in visible else f"{line} deleted"
+
+
+def letters(world: World, me: str) -> list[Row]:
+    """Return the same lines as one row, for the space under a phone."""
+    row = [detail(line) for line in stores(world[me])]
+    return [row] if row else []
+
+
+def rows(world: World, me: str) -> list[Row]:
+    """Return one row: the text, then the id of each letter in a short form."""
+    replica = world[me]
+    labels = initials(world, [letter.id[1] for letter in replica.letters])
+    visible = set(replica.visible())
+    row = [item(replica.view())] if visible else []
+    for is_visible, neighbours in groupby(replica.letters, key=visible.__contains__):
+        ids = [letter.id for letter in neighbours]
+        text = " ".join(f"{time}{labels[name]}" for time, name in ids)
+        row.append(detail(text, removed=not is_visible))
+    return [row] if row else []
 
 
 FAMILY = Family(
@@ -143,8 +150,8 @@ FAMILY = Family(
     rule="place",
     versions={"broken": TextBroken, "attempt": TextAttempt, "fixed": TextFixed},
     law=one_order,
-    picture=partial(picture_of, rows),
+    picture=partial(picture_of, letters),
     private=("me", "clock"),
-    stores=Notation(stores, rows, "The letters go from top to bottom, each with its id."),
+    stores=Notation(stores, rows, "The ids of the letters follow the text: 1{initial} is (1, {name})."),
     single=str,
 )

@@ -428,7 +428,9 @@ def test_the_notebook_describes_events_as_the_pictures_do():
     cells = ["".join(cell["source"]) for cell in json.loads(notebook.read_text(encoding="utf-8"))["cells"]]
     rows = re.findall(r"^\| `(.*)` \| (.*) \|$", "\n".join(cells), flags=re.M)
     grammar = {
-        kind: roles for family in ("lww_map", *reversed(RECORDS)) for kind, roles in FAMILIES[family].events.items()
+        kind: roles
+        for family in ("counter", "text", "lww_map", *reversed(RECORDS))
+        for kind, roles in FAMILIES[family].events.items()
     }
     assert [sentence(tuple(parse_text(event, grammar)[0])) for event, _ in rows] == [words for _, words in rows]
     assert {event.split()[0] for event, _ in rows} == {*grammar, "reset", "deliver"} - {"observe"}
