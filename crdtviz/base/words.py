@@ -60,6 +60,11 @@ def short(value: Any) -> str:
     return text if len(text) <= 42 else text[:40] + "…"
 
 
+def with_visible_spaces(text: str) -> str:
+    """Return a text for use in a sentence: in quotes if it begins or ends with a space."""
+    return text if text == text.strip() else f'"{text}"'
+
+
 def printable(line: str) -> str:
     """Escape control characters, so that a name can neither break the line nor control the terminal."""
     return "".join(

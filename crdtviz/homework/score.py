@@ -18,6 +18,7 @@ from ..search.judge import Judge
 from ..search.random_runs import STORIES, random_schedules
 from ..search.trial import Subject, failure
 from ..types import Family, find
+from ..types.operations import without_log
 
 
 def marks(family: str, version: str | type, seconds: float = 20) -> list[dict[str, Any]]:
@@ -30,6 +31,7 @@ def marks(family: str, version: str | type, seconds: float = 20) -> list[dict[st
     """
     data_type, report = find(family), []
     version = data_type.version(version)
+    data_type = data_type.for_version(version)
 
     def part(check: str, actual: Any, expected: Any, *points: int, note: str = "") -> None:
         result = {"check": check, "actual": actual, "expected": expected, "passed": actual == expected}
@@ -77,11 +79,12 @@ def growth(family: Family, version: type, *, seconds: float = inf) -> str | None
     turn = (("add", "a", "x"), ("merge", "a", "b"), ("add", "b", "x"), ("rem", "b", "x"), ("merge", "b", "a"))
 
     def measure() -> None:
-        network = Network(family, new_world(version, names), copies=True)
+        network = Network(family, new_world(family.version(version), names), copies=True)
         for _ in range(100):
             for event in turn:
                 network.play(event)
-            sizes.append(stored_size(network.world["a"]))
+            replica = without_log(network.world["a"])
+            sizes.append(stored_size(replica))
 
     guarded(users_call, measure, seconds=seconds)
     start, end = sizes[9:10], sizes[-1:]

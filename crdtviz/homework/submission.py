@@ -153,6 +153,8 @@ def mark(job: dict[str, Any], guard: Guard) -> dict[str, Any]:
         version = choose(names, family, job["class"])
     except ScheduleError as none:
         return not_marked(tests, error or str(none))
+    if family.for_version(family.version(version)) is not family:
+        return not_marked(tests, f"{version.__name__} is operation-based, but this task needs a class with merge")
     guard.limit(version, ["__init__", "apply", *calls(family)], single=family.single)
     earned, failed = take(tests, family, version, guard)
     if failed and guard.needed:

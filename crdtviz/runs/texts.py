@@ -1,8 +1,8 @@
 """Judge what the replicas of a text show. More than one order can be right, so the fixed version cannot decide that.
 
-The conditions follow Attiya and others, "Specification and complexity of collaborative text editing", PODC 2016: a
-local edit does what was asked; a replica shows exactly the letters that it has received, except those whose delete it
-has received; equal updates give equal text; and no two letters are ever seen in both orders.
+The conditions follow the weak list specification of Attiya and others ("Specification and complexity of collaborative
+text editing", PODC 2016): a local edit does what was asked; a replica shows exactly the letters that it has received,
+except those whose delete it has received; equal updates give equal text; and no two letters are seen in both orders.
 
 Only the screens are known, so a letter is recognized by its character. If one was typed more than once, its order is
 not tested, and its number only within the bounds that follow from the updates.
@@ -14,6 +14,8 @@ from collections import Counter
 from collections.abc import Mapping
 from typing import NamedTuple
 
+from ..base.messages import Message
+from ..base.words import with_visible_spaces
 from ..schedules.events import Event
 
 
@@ -80,9 +82,10 @@ class TextJudge:
             right, cause = self.correct(name, asked, updates)
             if text != asked:
                 cause = f"{name}'s own edit does not do what was asked"
-            preferred = "".join(fixed.get(name, right))
-            if text not in (right, preferred) and self.is_right(preferred, updates):
-                right = preferred
+            elif cause and name in fixed:
+                preferred = "".join(fixed[name])
+                if self.is_certainly_right(preferred, updates):
+                    right = preferred
             self.record(Screen(text, name, step), updates, right, cause)
 
     def edit(self, update: tuple, event: Event, text: str) -> str:
@@ -111,10 +114,10 @@ class TextJudge:
             for place, letter in enumerate(letters):
                 self.earlier[letter] = self.earlier[letter].union(letters[:place])
 
-    def is_right(self, text: str, updates: frozenset) -> bool:
-        """Return whether a replica with some updates may show a text."""
+    def is_certainly_right(self, text: str, updates: frozenset) -> bool:
+        """Return whether a replica with some updates may show a text, and the order of all its letters is tested."""
         _, cause = self.correct("", text, updates)
-        return not cause
+        return not cause and self.earlier.keys() >= set(text)
 
     def correct(self, name: str, text: str, updates: frozenset) -> tuple[str, str]:
         """Return a text if it is right for some updates. Otherwise, return a right one, and what is wrong."""
@@ -141,13 +144,14 @@ class TextJudge:
         for letter in extra:
             text = text.replace(letter, "", 1)
         text += "".join(missing)
+        if not missing and not extra:
+            return text, ""
+        letter = with_visible_spaces((missing or extra)[0])
         if missing:
-            return text, f"{name} lacks the letter {missing[0]}, although no delete of it has arrived"
-        if extra and extra[0] in deleted:
-            return text, f"{name} shows the letter {extra[0]}, although its delete has arrived"
-        if extra:
-            return text, f"{name} shows the letter {extra[0]} more often than it has received it"
-        return text, ""
+            return text, f"{name} lacks the letter {letter}, although no delete of it has arrived"
+        if extra[0] in deleted:
+            return text, f"{name} shows the letter {letter}, although its delete has arrived"
+        return text, f"{name} shows the letter {letter} more often than it has received it"
 
     def in_order(self, text: str) -> str:
         """Return a text with its letters in an order that agrees with the earlier screens, if there is one."""
@@ -168,5 +172,6 @@ class TextJudge:
         right = next(letter for letter in rest if letter in self.earlier[left] and letter in self.earlier)
         screens = self.screens.values()
         other = next(screen for screen in screens if left in screen.text.partition(right)[2])
+        left, right = with_visible_spaces(left), with_visible_spaces(right)
         then = f"{other.replica} had {right} before {left} in step {other.step}"
-        return f"{name} has {left} before {right}, but {then}"
+        return Message(f"{name} has {left} before {right}, but {then}", "both-orders")

@@ -7,7 +7,7 @@ from collections.abc import Iterator, Sequence
 from math import inf
 from typing import Any, NamedTuple
 
-from ..base.words import series, shown
+from ..base.words import series, shown, with_visible_spaces
 from .clocks import told
 from .trace import LONG, Trace
 
@@ -86,4 +86,5 @@ def shown_steps(trace: Trace) -> Iterator[str]:
 
 def items(view: list[Any]) -> str:
     """Return what a screen shows, for use in a sentence: "eggs and milk", or "nothing"."""
-    return series([*map(shown, view)]) if view else "nothing"
+    texts = [with_visible_spaces(shown(item)) for item in view]
+    return series(texts) if view else "nothing"

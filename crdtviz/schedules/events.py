@@ -17,7 +17,7 @@ COMMON: Grammar = {  # the events that every data type has
     "reset": ("device",),
     "deliver": ("source", "destination", "step sent"),  # a merge of the state that the source had after an earlier step
 }
-COUNT_ROLES = {"timestamp": 0, "number": 1, "step sent": 0, "position": 0}  # role -> the smallest integer allowed
+COUNT_ROLES = {"timestamp": 0, "number": 1, "step sent": 0, "text position": 0}  # role -> the smallest integer allowed
 REPLICA_ROLES = ("replica", "source", "destination", "leaver", "device")
 
 

@@ -32,6 +32,8 @@ SYNONYMS = {
     "set": "write put assign update edit change save",
     "merge": f"{VERBS['SYNC']} {VERBS['SEND']}",
     "ack": "acknowledge confirm",
+    "insert": "add type put",
+    "delete": "remove del erase",
     "increment": "inc incr increase",
     "decrement": "dec decr decrease",
 }
@@ -91,7 +93,7 @@ MERGE = {
 EDIT = {  # the position, then the letter of an insert
     "VERB {0} {1} …": "",
     "{0} VERB {1} …": "",
-    "{0} VERB … at [position|index] {1}": "",
+    "{0} VERB [the] [letter] … at [position|index] {1}": "",
     "VERB {0} … at [position|index] {1}": "",
 }
 LATE = {"deliver {0} {1} {2}": ""}  # in other words, it would be a guess who sends, and whether the number is a step
@@ -134,7 +136,7 @@ def forms_of(kind: str, roles: Sequence[str]) -> Iterator[Form]:
     table: Mapping[str, str]
     if "step sent" in roles:
         table = LATE
-    elif "position" in roles:
+    elif "text position" in roles:
         table = EDIT
     elif kind == "merge" and len(roles) == 2:
         table = MERGE

@@ -114,6 +114,8 @@ class Reader:
             if not as_we_write_it and not {*stems(verb)} & {*VERBS["SEND"].split()}:
                 doubt = 'its columns do not say who sends to whom; name them "from" and "to"'
         important = {key: held for key, held in unused.items() if tables.may_matter(key, held)}
+        if kind in ("increment", "decrement"):  # these count 1, but a number may be meant as an amount
+            important |= {keys[name]: unused[keys[name]] for name in ("n", "number") if keys.get(name) in unused}
         return Step(words, doubt=doubt, unused=important)
 
     def events(self, line: str) -> list[list]:
@@ -214,7 +216,7 @@ class Reader:
 
     def edits(self, tokens: Sequence[Token]) -> list[Step]:
         """Read a sentence whose last number is a position in a text, although it looks like a time."""
-        if not any("position" in roles for roles in self.grammar.values()):
+        if not any("text position" in roles for roles in self.grammar.values()):
             return []
         return self.by_form(tokens, "")
 

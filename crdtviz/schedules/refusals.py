@@ -32,8 +32,9 @@ ELSEWHERE = {
     "causal_context": grammar("delta: source, destination, number"),
     "tombstone_gc": grammar("ack: source, destination; observe: outsider, destination; depart: leaver; purge: replica"),
     "counter": grammar("increment: replica; decrement: replica"),
-    "text": grammar("insert: replica, position, letter; delete: replica, position"),
+    "text": grammar("insert: replica, text position, letter; delete: replica, text position"),
 }
+IN_A_TEXT = {"add": "insert", "rem": "delete"}
 CLOCK = re.compile(r"clock.*\b(?:back|forward|fast|slow|wrong|off|skew|drift)|(?:clock|time).*\b(?:ahead|behind)")
 NETWORK = re.compile(r"\b(?:o(?:n|ff)-?line|(?:dis|re)?connect|partition|network|wait|sleep|restart|reboot)")
 NEGATION = re.compile(r"\b(?:not|never|cannot|fail(?:s|ed))\b|n't\b")
@@ -139,8 +140,10 @@ def read_elsewhere(text: str, events: Grammar) -> str:
     for other in ELSEWHERE.values():
         steps, _ = attempt(f"@1 {text[:CHARACTERS]}", Reader(other))
         for step in steps:
-            if not step.doubt and step.event[0] not in events and step.event[0] in other:
-                return lacking(step.event[0])
+            kind = step.event[0]
+            is_here = kind in events or IN_A_TEXT.get(kind) in events
+            if not step.doubt and not is_here and kind in other:
+                return lacking(kind)
     return ""
 
 

@@ -111,7 +111,9 @@ def adapter(
     name = "".join(word[:1].upper() + word[1:] for word in words)
     name = name if name.isidentifier() and not iskeyword(name) else "Theirs"
     hunt = f"python -m crdtviz hunt {family} {quoted(f'{file}:{name}')}"
-    if find(family).bounded and not operations:
+    if find(family).bounded:
+        if operations:
+            raise ScheduleError("the starter file of a project is state-based; leave out --operations")
         return project(family, Path(file).name, name), hunt
     head = HEAD.format(family=family, name=name, hunt=printable(hunt), todo=todo("__init__"))
     body = methods(find(family), name, operations=operations)

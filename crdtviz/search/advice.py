@@ -17,7 +17,7 @@ from traceback import StackSummary
 from typing import Any
 
 from ..base.guard import Case, Outcome, guarded, users_call
-from ..base.messages import Message, combined, without_kinds
+from ..base.messages import Message, combined, kinds, without_kinds
 from ..base.tracebacks import place
 from ..base.words import series
 from ..runs.merge_laws import violated_law
@@ -48,6 +48,10 @@ SHARING = (
     "That is harmless only if replicas live on different machines."
 )
 APART = "These steps pass if the replicas share objects in one program. Replicas on different machines cannot do that."
+BOTH_ORDERS = (
+    "Two letters are seen in both orders. If they are concurrent, either order would be right as long as all replicas "
+    "choose it, so the fault can also be in the earlier step that ordered them."
+)
 SAMPLES = 100  # short random runs on which a cause is tested
 CAUSAL = (
     f"It is right under causal delivery, as far as {SAMPLES} short random schedules show: in these, each delta arrives "
@@ -85,13 +89,24 @@ def with_advice(
             notes.append(CAUSAL)
         if found.outcome is Outcome.VIOLATION:
             trace = subject.trace(case)
-            notes.append("" if assumption(subject.version) else violated_law(trace))  # it has no merge
+            notes.append(violated_property(trace))
             if own:
                 notes.append(other_reason(trace, "" if any(notes) else intended(trace)))
 
     guarded(users_call, experiment, seconds=min(seconds, SECONDS))  # whatever goes wrong, the find must not get lost
     notes.append(assumption(subject.version))
     return found._replace(note=without_kinds(combined(*notes, separator=" "), *omit))
+
+
+def violated_property(trace: Trace) -> str:
+    """Return a sentence about the general property that a counterexample violates, or ""."""
+    if trace.text_judge:
+        mistakes = trace.text_mistakes[-1].values()
+        if any("both-orders" in kinds(mistake.cause) for mistake in mistakes):
+            return BOTH_ORDERS
+    if assumption(trace.version):  # it has no merge of its own
+        return ""
+    return violated_law(trace)
 
 
 def samples(subject: Subject, case: Case) -> Iterator[Trial]:

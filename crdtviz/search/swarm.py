@@ -174,7 +174,7 @@ class RandomRun:
         if role == "timestamp":  # it mostly goes forward, but also stands still and goes back
             (start, step), k = self.clock, len(trial)
             return [start + step * ticks for ticks in (k, k, k // 4, k // 4, self.chance.randint(0, k))]
-        if role == "position":
+        if role == "text position":
             length = len(trial.model[chosen["replica"]].view())
             positions = range(length + 1 if kind == "insert" else length)
             return positions[self.cursor] or positions

@@ -19,7 +19,7 @@ class Counter:
 
     def __init__(self, me, members):
         self.me = me
-        self.up = defaultdict(int)  # a new entry starts at 0
+        self.up = defaultdict(int)  # when this replica first changes an entry, it starts at 0
         self.down = defaultdict(int)
 
     def increment(self):

@@ -12,7 +12,7 @@ from typing import Any, Self
 
 from ..base.copies import Freezer
 
-ASSUMPTION = "The class is operation-based: each merge delivers the missing operations once, and in causal order."
+ASSUMPTION = "The class is operation-based: a merge step delivers the missing operations, once and in causal order."
 
 
 class Logged:
@@ -54,9 +54,7 @@ def logged(kind: str, method: Callable) -> Callable:
 
 
 def with_log(version: type, updates: Iterable[str]) -> type:
-    """Return an operation-based class as a state-based one with these `updates`, and any other class as it is."""
-    if hasattr(version, "merge") or not hasattr(version, "apply"):
-        return version
+    """Return an operation-based class as a state-based one with these `updates`."""
     attributes = {"original": version, "freezer": Freezer()}
     attributes["__module__"] = version.__module__
     attributes["__qualname__"] = version.__qualname__
@@ -69,6 +67,11 @@ def with_log(version: type, updates: Iterable[str]) -> type:
 def assumption(version: type) -> str:
     """Return what a verdict on a class assumes about the network, if it is operation-based; or ""."""
     return ASSUMPTION if issubclass(version, Logged) else ""
+
+
+def without_log(replica: Any) -> Any:
+    """Return what a replica itself stores."""
+    return replica.replica if isinstance(replica, Logged) else replica
 
 
 def original(version: type) -> type:

@@ -72,7 +72,7 @@ def refusal(event: Event, world: World, family: Family) -> str | None:
         return f"{roles['new element']} was added before, and can be added only once; choose another name"
     if "seen element" in roles and roles["seen element"] not in world[roles["replica"]].view():
         return f"{roles['replica']} does not see {roles['seen element']}; let it arrive there first"
-    if "position" in roles and family.single is str:
+    if "text position" in roles:
         return wrong_edit(roles, len(world[roles["replica"]].view()))
     if "leaver" in roles and sum(not gone(replica) for replica in world.values()) == 1:
         return f"{roles['leaver']} is the last replica in the group, and one has to stay"
@@ -86,7 +86,7 @@ def wrong_edit(roles: dict, length: int) -> str | None:
     last = length if "letter" in roles else length - 1
     if last < 0:
         return f"{roles['replica']}'s text is empty; insert a letter first, or let one arrive"
-    if roles["position"] > last:
+    if roles["text position"] > last:
         return f"{roles['replica']}'s text has {amount(length, 'letter')}; choose a position from 0 to {last}"
     return None
 

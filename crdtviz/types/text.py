@@ -146,7 +146,9 @@ def rows(world: World, me: str) -> list[Row]:
 
 FAMILY = Family(
     title="Collaborative text",
-    events=grammar("insert: replica, position, letter; delete: replica, position; merge: source, destination"),
+    events=grammar(
+        "insert: replica, text position, letter; delete: replica, text position; merge: source, destination"
+    ),
     rule="place",
     versions={"broken": TextBroken, "attempt": TextAttempt, "fixed": TextFixed},
     law=one_order,

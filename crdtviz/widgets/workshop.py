@@ -26,6 +26,7 @@ from ..runs.trace import Trace
 from ..runs.world import NO_RETURN
 from ..schedules.events import Event
 from ..schedules.writing import plot
+from ..search.advice import BOTH_ORDERS
 from ..search.exhaustive import Progress
 from ..search.found import Found
 from ..search.judge import Judge
@@ -253,8 +254,9 @@ class Workshop:
             self.said += ["\n".join(found.steps), found.result]
             return
         if family.knows(version) and family.rule != "merge" and not unusual(family, found, replicas):
-            self.consequence = found.note
-        beside = [] if family.telling else ["fixed"]
+            self.consequence = found.note.replace(BOTH_ORDERS, "")
+        # the fixed text has only one of the right orders
+        beside = [] if family.telling or family.single is str else ["fixed"]
         name = "yours" if family.knows(version) else version.__name__
         versions = {name: version} | {other: other for other in beside}
         code: Literal["calls", False] = "calls" if family.knows(version) else False  # the fixed rule stays hidden

@@ -229,3 +229,19 @@ def test_08_without_pycrdt_the_cell_says_what_to_install(monkeypatch, capsys):
     monkeypatch.setitem(sys.modules, "pycrdt", None)
     exec(TEXT["pycrdt"], {})
     assert "pip install pycrdt" in capsys.readouterr().out
+
+
+def test_08_pycrdt_can_interleave_a_passage_that_several_replicas_built_backwards():
+    from pycrdt import Doc, Text
+
+    first, other, third = (Doc({"text": Text()}, client_id=number) for number in (1, 2, 3))
+    third["text"].insert(0, "b")
+    first.apply_update(third.get_update())
+    first["text"].insert(0, "a")
+    other["text"].insert(0, "X")
+    first.apply_update(other.get_update())
+    assert str(first["text"]) == "aXb"
+
+
+def test_07_a_door_can_show_minus_one_under_causal_delivery():
+    assert Trace("counter", "fixed", "increment north; decrement south", ["north", "south"]).view(2, "south") == [-1]

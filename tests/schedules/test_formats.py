@@ -118,7 +118,7 @@ FORMS = {
 def schedules(family):
     """Random schedules; whether they make sense does not matter here."""
     pools = {"timestamp": st.integers(0, 99), "number": st.integers(1, 9), "outsider": st.just("printer")}
-    pools |= {"position": st.integers(0, 99), "letter": st.sampled_from("xaI5é%")}
+    pools |= {"text position": st.integers(0, 99), "letter": st.sampled_from("xaI5é%")}
     pools |= dict.fromkeys(("replica", "source", "destination", "leaver"), st.sampled_from(REPLICAS))
 
     def form(kind, roles):

@@ -17,7 +17,7 @@ GAPS = ["", " ", "\t", "\xa0", "\n", "\r", "\x85", "\u2028", "\u2029"]
 WORD = st.sampled_from(WORDS)
 NAMES = WORD | st.tuples(WORD, st.sampled_from(GAPS), WORD).map("".join)
 COUNTS = {"timestamp": st.integers(0, 2**63 - 1), "number": st.integers(1, 9), "step sent": st.just(0)}
-COUNTS["position"] = st.integers(0, 999)
+COUNTS["text position"] = st.integers(0, 999)
 COMMON = {"reset": ("device",), "deliver": ("source", "destination", "step sent")}
 
 
@@ -34,7 +34,7 @@ def test_each_word_can_be_each_name(family):
     grammar = {**COMMON, **FAMILIES[family].events}
     for word in [*WORDS, *(f"x{gap}```" for gap in GAPS)]:
         for kind, roles in grammar.items():
-            counts = {"timestamp": 5, "number": 1, "step sent": 0, "position": 3, "outsider": f"{word}{word}"}
+            counts = {"timestamp": 5, "number": 1, "step sent": 0, "text position": 3, "outsider": f"{word}{word}"}
             assert_reads_back([(kind, *(counts.get(role, word) for role in roles))] * 2, grammar)
 
 

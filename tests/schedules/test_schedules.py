@@ -231,7 +231,9 @@ def test_dict_and_list_subclasses_are_read_as_what_they_are():
 
 def schedules_of_any_names(grammar):
     def form(kind, roles):
-        values = [st.integers(1, 2**63 - 1) if role in ("timestamp", "number", "position") else NAMES for role in roles]
+        values = [
+            st.integers(1, 2**63 - 1) if role in ("timestamp", "number", "text position") else NAMES for role in roles
+        ]
         return st.tuples(st.just(kind), *values)
 
     return st.lists(st.one_of([form(kind, roles) for kind, roles in grammar.items()]), max_size=5)

@@ -2,7 +2,7 @@
 
 import pytest
 
-from crdtviz import BreakIt, Player, Playground, ScheduleError, Trace, hunt
+from crdtviz import BreakIt, Player, Playground, ScheduleError, ScheduleWarning, Trace, hunt
 from crdtviz.types.counter import CounterFixed
 from tests import says
 
@@ -74,3 +74,9 @@ def test_the_game_needs_no_elements():
 
 def test_the_playground_recognizes_a_counter_by_its_methods():
     assert Playground(Maximum).kind.value == "counter"
+
+
+@pytest.mark.parametrize("column", ["n", "number", "amount"])
+def test_an_amount_in_a_log_is_not_ignored_silently(column):
+    with pytest.warns(ScheduleWarning, match=f'"{column}".*ignored'):
+        Trace("counter", "fixed", f"op,device,{column}\ninc,a,5", ["a"])

@@ -5,12 +5,14 @@ from pathlib import Path
 
 import pytest
 
-from crdtviz import FAMILIES, BreakIt, Player, Playground, ScheduleError, Trace, Workshop, hunt, load, seek
+from crdtviz import FAMILIES, BreakIt, Player, Playground, ScheduleError, Trace, Workshop, hunt, load, marks, seek
 from crdtviz.cli.entry import main
+from crdtviz.homework.score import growth
+from crdtviz.types import find
 from tests import says
 from tests.runs.test_network import random_history
 from tests.runs.test_runs import NAMES
-from tests.search.corpus import example
+from tests.search.corpus import FOLDER, example
 
 ASSUMPTION = "once … causal order"
 
@@ -172,3 +174,73 @@ def test_new_writes_an_outline_with_operations(family, tmp_path, monkeypatch):
         package = type("Package", (Sum,), {"__int__": Sum.view})
         theirs.__init__.__globals__["Package"] = lambda client_id: package(client_id, [])
         assert hunt(family, theirs).schedule is None
+
+
+class Wishes:
+    """A right playlist with the first rule."""
+
+    def __init__(self, me, guests):
+        self.me, self.wishes = me, set()
+
+    def add(self, song):
+        return self.apply((True, song, self.me))
+
+    def rem(self, song):
+        return self.apply((False, song, self.me))
+
+    def apply(self, operation):
+        wanted, *wish = operation
+        (self.wishes.add if wanted else self.wishes.discard)(tuple(wish))
+        return operation
+
+    def view(self):
+        return {song for song, _ in self.wishes}
+
+
+class KeepsEveryOperation(Wishes):
+    history = ()
+
+    def apply(self, operation):
+        self.history += (operation,)
+        return super().apply(operation)
+
+
+def test_growth_is_that_of_the_class_and_not_of_its_log():
+    assert growth(find("playlist:1"), Wishes) is None
+    assert "grows" in growth(find("playlist:1"), KeepsEveryOperation)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("family", ["causal_context", "tombstone_gc"])
+def test_points_are_given_for_updates_and_merges_but_homework_needs_a_merge(family, tmp_path, capsys):
+    _, right = example("right_or_set_unique_tags")
+    assert all(part["passed"] for part in marks(family, right))
+    assert main(["marks", family, str(FOLDER / "right_or_set_unique_tags.py"), "--out", str(tmp_path)]) == 0
+    assert "operation-based" in (tmp_path / "marks.csv").read_text(encoding="utf-8-sig")
+
+
+def test_a_replica_can_be_reset_where_the_data_type_has_purges():
+    _, right = example("right_or_set_unique_tags")
+    schedule = "add a x; add a y; a -> b; rem a x; reset a; add a z; b -> a; rem a y; a -> b"
+    trace = Trace("tombstone_gc", right, schedule, ["a", "b"])
+    assert trace.views(9) == [["x", "z"], ["x", "z"]] and not trace.fails()
+
+
+def test_a_class_that_receives_deltas_stays_state_based_although_it_has_apply():
+    class OnlyDeltas:
+        def __init__(self, me, members):
+            self.items = set()
+
+        def add(self, element):
+            self.apply({element})
+            return {element}
+
+        def apply(self, items):
+            self.items |= items
+
+        delta = apply
+
+        def view(self):
+            return self.items
+
+    assert Trace("causal_context", OnlyDeltas, "add a x; delta a b 1", ["a", "b"]).view(2, "b") == ["x"]

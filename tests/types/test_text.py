@@ -2,7 +2,8 @@
 
 import pytest
 
-from crdtviz import FAMILIES, BreakIt, Player, Playground, ScheduleError, Trace, hunt, read_schedule, seek
+from crdtviz import FAMILIES, BreakIt, Player, Playground, ScheduleError, Trace, Workshop, hunt, read_schedule, seek
+from crdtviz.schedules import grammar
 from crdtviz.types.text import Text, TextFixed
 from tests import says
 from tests.meaning import first_wrong_text
@@ -145,7 +146,14 @@ def test_a_wrong_text_is_corrected_to_that_of_the_fixed_version_if_that_is_still
 
 
 @pytest.mark.parametrize(
-    "line", ["insert ana 0 x", "ana inserts x at 0", "ana inserts x at position 0", "ana.insert(0, 'x')"]
+    "line",
+    [
+        "insert ana 0 x",
+        "ana inserts x at 0",
+        "ana inserts x at position 0",
+        "ana.insert(0, 'x')",
+        "ana types the letter x at 0",
+    ],
 )
 def test_an_insert_can_be_written_in_several_ways(line):
     assert read_schedule(line, ["ana"], FAMILIES["text"].events)[0] == [("insert", "ana", 0, "x")]
@@ -208,3 +216,35 @@ def test_the_playground_writes_down_a_tap():
     ground = Playground("text", "insert ana 0 h\ninsert ana 1 i")
     buttons(ground, "ana")[3].click()
     assert ground.story.value.endswith("delete ana 1") and ground.good
+
+
+def test_a_wrong_edit_is_corrected_in_the_order_of_its_own_text():
+    class StopsAtTwo(OtherTies):
+        def insert(self, position, letter):
+            super().insert(min(position, 2), letter)
+
+    trace = Trace("text", StopsAtTwo, "insert a 0 z; insert a 1 z; insert b 0 y; merge a b; insert b 3 x", ["a", "b"])
+    assert trace.view(4, "b") == ["zzy"] and trace.right(5)[1] == ["zzyx"]
+
+
+def test_a_space_is_visible_in_a_verdict():
+    last = Player("text", TIE.replace("y", '" "'), ["a", "b"], "attempt").words()[-1]
+    assert says(last, 'shows " x" … "x " … has " " before x')
+
+
+def test_a_learner_is_told_that_the_fault_can_be_in_either_step_and_sees_no_other_order():
+    workshop = Workshop("text", SkipsOne.place)
+    assert says(workshop._repr_mimebundle_()["text/html"].partition("<details>")[0], "both orders … earlier step")
+    assert ">fixed<" not in workshop.page
+
+
+def test_a_line_with_a_verb_of_the_text_is_not_sent_to_another_data_type():
+    with pytest.raises(ScheduleError) as caught:
+        read_schedule("ana inserts x", ["ana"], FAMILIES["text"].events)
+    assert "or_set" not in str(caught.value)
+
+
+def test_a_role_called_position_in_a_data_type_of_your_own_is_still_a_name():
+    events = grammar("move: replica, element, position; merge: source, destination")
+    assert read_schedule("move ana milk top", ["ana"], events)[0] == [("move", "ana", "milk", "top")]
+    assert read_schedule('[["move", "ana", "milk", "2"]]', ["ana"], events)[0] == [("move", "ana", "milk", "2")]

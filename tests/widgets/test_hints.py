@@ -181,7 +181,7 @@ MISTAKES = {
     "text": [
         (skips_one, "the same left neighbour"),
         (skips_while(lambda other, new: other.id[0] > new.id[0]), "the same left neighbour"),
-        (skips_while(lambda other, new: other.after == new.after and other.id > new.id), "different left neighbours"),
+        (skips_while(lambda other, new: other.after == new.after and other.id > new.id), "different neighbours"),
         (never_stops, "the same left neighbour"),
         (skips_while(lambda other, new: other.id < new.id), "where it was typed"),
         (skips_while(lambda other, new: other.id[1] > new.id[1]), "where it was typed"),

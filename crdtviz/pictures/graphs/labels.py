@@ -10,7 +10,7 @@ from .column import Fault, Link
 from .drawing import Drawing
 from .model import Move
 from .shapes import LEADING, Arrow, Rect, Shape, Text, extent, moved, shifted, shortened, text_width, wrap
-from .space import Space, along, beside, sides
+from .space import Space, along, beside, obstacles, sides
 
 WIDTHS = 140, 78, 54  # words wrap at a smaller one if that brings them nearer to what they describe
 Form = list[Shape]  # one way to write a label, with its top left corner at (0, 0)
@@ -60,6 +60,8 @@ def directions_by_step(drawing: Drawing, fault: Fault, steps: list[int], space: 
     frame = drawing.positions.frames[drawing.grid.place(*fault.right)]
     if frame is drawing.frame(fault.missed.end):
         return {}
+    wrong = drawing.frame(fault.missed.end)
+    space.obstacles += obstacles(Rect(wrong.x, wrong.y - 3 * LEADING, wrong.width, 3 * LEADING, ""))  # not above that
     texts = {k: drawing.column.directions(fault, k) for k in steps}
     choices = []
     for width in WIDTHS:

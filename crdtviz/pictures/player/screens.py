@@ -9,7 +9,7 @@ from typing import Any
 from ...base.words import amount, shown
 from ...runs.trace import Trace
 from ...schedules.events import Event
-from ...types.operations import Logged
+from ...types.operations import without_log
 from ..messages import is_merge, source_step
 
 
@@ -114,10 +114,7 @@ def storage(trace: Trace, k: int) -> list[list[tuple[str, list]]]:
 def attributes(trace: Trace, k: int, name: str) -> Iterator[tuple[str, str, bool]]:
     """Yield the attributes of a replica, as (name, value as text, whether event k changed it)."""
     worlds = trace.worlds[k], trace.worlds[max(k - 1, 0)]
-    replicas = [world[name] for world in worlds]
-    if issubclass(trace.version, Logged):
-        replicas = [logged.replica for logged in replicas]
-    held = (getattr(replica, "__dict__", {}) for replica in replicas)
+    held = (getattr(without_log(world[name]), "__dict__", {}) for world in worlds)
     now, before = ({label: shown(part, trace.family.number) for label, part in parts.items()} for parts in held)
     for label, text in now.items():
         if label not in ("me", "members"):
