@@ -15,11 +15,12 @@ from crdtviz.found import mistake
 from crdtviz.hunt import SHORTEST, clock, fails, roam, stories, ticks, until_wrong, varied
 from crdtviz.laws import LAWS
 from crdtviz.runs import copied, following, play
+from crdtviz.runs.world import view_of
 from crdtviz.schedules.events import grammar
 from crdtviz.shrink import blind, without
 from crdtviz.types import FAMILIES
 from tests import says
-from tests.meaning import EVENTS, History, possible
+from tests.meaning import EVENTS, History, first_wrong_text, possible
 
 PEOPLE = ["ana", "ben", "cem"]
 LWW, OR, MV, DELTA, GC, *_ = (family.fixed for family in FAMILIES.values())
@@ -78,6 +79,7 @@ def enumerated(family, version, elements, depth, replicas=("a", "b")):
     kind, found = FAMILIES[family], dict.fromkeys(LAWS)
     version = kind.version(version)
     layer = [((), {name: version(name, replicas) for name in replicas}, History(family, replicas), {*LAWS})]
+    texts = {(): [dict.fromkeys(replicas, "")]}  # of a text, by schedule: what the replicas showed after each event
     for length in range(1, depth + 1):
         nearer, layer = layer, []
         for past, world, history, laws in nearer:
@@ -89,9 +91,13 @@ def enumerated(family, version, elements, depth, replicas=("a", "b")):
                 after, then, path = copied(world), history.copy(), (*past, event)
                 play(after, event, kind)
                 then.do(event)
-                shown = {name: sorted(after[name].view()) for name in replicas}
+                shown = {name: view_of(after[name], kind.single) for name in replicas}
+                wrong = any(shown[name] != then.view(name) for name in replicas if name not in then.left)
+                if family == "text":  # other orders are right as well
+                    texts[path] = [*texts[past], {name: after[name].view() for name in replicas}]
+                    wrong = first_wrong_text(path, texts[path])
                 breaks = {
-                    "shows": any(shown[name] != then.view(name) for name in replicas if name not in then.left),
+                    "shows": wrong,
                     "own": kind.violations(version, event, world, after),
                     "agrees": then.known["a"] == then.known["b"] and shown["a"] != shown["b"],
                 }

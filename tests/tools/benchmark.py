@@ -12,7 +12,7 @@ from __future__ import annotations
 import asyncio
 import sys
 import tempfile
-from collections.abc import Callable, Iterable
+from collections.abc import Callable
 from contextlib import suppress
 from functools import partial
 from pathlib import Path
@@ -63,7 +63,6 @@ HEADLINE = """\
   and finds it for {} of them.
 """
 PAIR = ["a", "b"]
-WITH_LISTS = [name for name, family in FAMILIES.items() if not family.single]  # `enumerated` compares only lists
 MOST = 8  # steps in a schedule that Hypothesis tries
 TRIES = {"max_examples": 1000, "database": None, "deadline": None}
 # Waits for a key, then for the frame before which another step was chosen, then for that one to be shown.
@@ -125,7 +124,10 @@ def machine(family: str, wrong: list) -> type[RuleBasedStateMachine]:
         @invariant()
         def right(self):
             screens = [views(self.world[name], self.model[name], single=kind.single) for name in PAIR]
-            if any(seen != right for seen, right in screens):
+            differs = any(seen != right for seen, right in screens)
+            if kind.single is str:  # another order can be right as well
+                differs = Trace(family, "broken", self.past, PAIR).fails()
+            if differs:
                 wrong.append(self.past)
                 raise AssertionError
 
@@ -150,10 +152,10 @@ def stateful(family: str) -> int:
     return len(wrong[-1]) if wrong else 0  # the last run repeats the shortest schedule
 
 
-def times(slow: Callable, fast: Callable, families: Iterable[str] = FAMILIES) -> float:
+def times(slow: Callable, fast: Callable) -> float:
     """How many times as long one takes as the other: the median of the types, of each the best of two runs."""
     runs = {"timer": process_time, "repeat": 2, "number": 1}
-    return median(min(repeat(partial(slow, f), **runs)) / min(repeat(partial(fast, f), **runs)) for f in families)
+    return median(min(repeat(partial(slow, f), **runs)) / min(repeat(partial(fast, f), **runs)) for f in FAMILIES)
 
 
 def step() -> list[float]:
@@ -196,7 +198,7 @@ def main() -> None:
         len(FAMILIES),
         mean(lengths.values()),
         mean(map(hunted, lengths)),
-        times(lambda family: enumerated(family, "fixed", ("x", "y"), 3), search, WITH_LISTS),
+        times(lambda family: enumerated(family, "fixed", ("x", "y"), 3), search),
         times(partial(build, events=20), build),
         times(partial(search, most=4), partial(search, most=2)),
         times(partial(build, people=6), build),
