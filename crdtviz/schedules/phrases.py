@@ -115,7 +115,8 @@ class Reader:
                 doubt = 'its columns do not say who sends to whom; name them "from" and "to"'
         important = {key: held for key, held in unused.items() if tables.may_matter(key, held)}
         if kind in ("increment", "decrement"):  # these count 1, but a number may be meant as an amount
-            important |= {keys[name]: unused[keys[name]] for name in ("n", "number") if keys.get(name) in unused}
+            numbers = [key for key in unused if tables.column(key) in ("n", "number")]
+            important |= {key: unused[key] for key in numbers}
         return Step(words, doubt=doubt, unused=important)
 
     def events(self, line: str) -> list[list]:

@@ -7,8 +7,9 @@ from functools import partial
 
 from ..base.copies import LiteralFreezer
 from ..base.errors import ScheduleError
-from ..base.guard import Case, Outcome, goes_wrong
+from ..base.guard import Case, Outcome, goes_wrong, guarded
 from ..base.messages import Message, combined
+from ..runs.trace import Trace
 from ..schedules.events import Event
 from ..schedules.writing import plot
 from .advice import with_advice
@@ -54,6 +55,8 @@ def report(
         if exhaustive and not found.error:
             clearest = with_distinct_values(family, version, *case, elements, law)
         trace = subject.trace(Case(clearest, replicas))
+        if trace.text_judge and law == "shows" and not found.error:
+            trace = with_fault_last(subject, trace)
         confirmed = found.at(trace.case)._replace(law=law, error="", line="")
         return explained(confirmed, trace)
 
@@ -62,6 +65,29 @@ def report(
     else:
         found = within_limits(family, version, replay, found, seconds)
     return with_advice(found, subject._replace(law=found.law), names, seconds, omit_advice)
+
+
+def with_fault_last(subject: Subject, trace: Trace) -> Trace:
+    """Return a run of a text that is easier to follow, if its last two merges can change places.
+
+    Of two screens with opposite orders, the later one counts as wrong. That should be the one that differs from the
+    fixed version, because its step is more likely to be at fault.
+    """
+
+    def blames_the_fixed_order(run: Trace) -> bool:
+        last = len(run)
+        fixed = run.twin
+        return any(run.view(last, name) == fixed.view(last, name) for name in run.wrong(last))
+
+    kinds = [event[0] for event in trace.schedule[-2:]]
+    if kinds != ["merge", "merge"] or not blames_the_fixed_order(trace):
+        return trace
+    *start, first, second = trace.schedule
+    swapped = Case([*start, second, first], trace.replicas)
+    other = guarded(subject.trace, swapped).value
+    if other and other.wrong(len(other)) and not blames_the_fixed_order(other):
+        return other
+    return trace
 
 
 class Live(Trial):

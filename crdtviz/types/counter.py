@@ -105,7 +105,8 @@ def rows(world: World, me: str) -> list[Row]:
         return []
 
     def entries(table: dict) -> Row:
-        return cells(table, {key: names.get(key, str(key)) for key in sorted(table, key=str)})
+        keys = sorted(table, key=str)
+        return cells(table, {key: names.get(key, str(key)) for key in keys})
 
     row = [item(replica.view()), detail("="), *entries(replica.up)]
     if replica.down:

@@ -193,7 +193,7 @@ def test_it_finds_what_plain_enumeration_finds(family, version):
                 continue  # a law of its own is known of our versions only
             found = hunt(family, version, law, elements=elements, max_events=depth).schedule
             # there the hunt tells of different values where it can, and of merges first
-            if family in ("mv_register", "lww_map") and found:
+            if family in ("mv_register", "lww_map", "text") and found:
                 assert len(found) == len(expected) and Trace(family, version, found, ["a", "b"]).fails(law)
             else:
                 assert found == expected, law

@@ -248,3 +248,20 @@ def test_a_role_called_position_in_a_data_type_of_your_own_is_still_a_name():
     events = grammar("move: replica, element, position; merge: source, destination")
     assert read_schedule("move ana milk top", ["ana"], events)[0] == [("move", "ana", "milk", "top")]
     assert read_schedule('[["move", "ana", "milk", "2"]]', ["ana"], events)[0] == [("move", "ana", "milk", "2")]
+
+
+class SkipsSiblings(Text):
+    def place(self, new):
+        index = self.right_of(new.after)
+        for other in self.letters[index:]:
+            if other.after != new.after or other.id < new.id:
+                break
+            index += 1
+        return index
+
+
+@pytest.mark.parametrize("version", ["broken", "attempt", SkipsOne, SkipsSiblings])
+def test_a_counterexample_ends_with_the_screen_that_differs_from_the_fixed_version(version):
+    trace = Trace("text", version, *seek("text", version).case)
+    last = len(trace)
+    assert trace.wrong(last) and trace.right(last) == trace.twin.views(last)

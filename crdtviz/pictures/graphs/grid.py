@@ -63,7 +63,8 @@ class Grid:
     def is_empty_start(self, place: int) -> bool:
         """Return whether a place has only states in which replicas start, and which show nothing or 0."""
         nodes = self.sharing[list(self.numbers)[place]]
-        return all(node.state == 0 and node.shows in ([], [0]) for node in nodes)
+        empty: list[list] = [[], [0]]
+        return all(node.state == 0 and node.shows in empty for node in nodes)
 
     def rank(self, place: int) -> int:
         """Return the number of the replica that first gets to a place."""

@@ -60,8 +60,9 @@ def directions_by_step(drawing: Drawing, fault: Fault, steps: list[int], space: 
     frame = drawing.positions.frames[drawing.grid.place(*fault.right)]
     if frame is drawing.frame(fault.missed.end):
         return {}
-    wrong = drawing.frame(fault.missed.end)
-    space.obstacles += obstacles(Rect(wrong.x, wrong.y - 3 * LEADING, wrong.width, 3 * LEADING, ""))  # not above that
+    wrong, height = drawing.frame(fault.missed.end), 3 * LEADING
+    above = Rect(wrong.x, wrong.y - height, wrong.width, height, "")
+    space.obstacles += obstacles(above)  # there, the words would seem to mean the wrong state
     texts = {k: drawing.column.directions(fault, k) for k in steps}
     choices = []
     for width in WIDTHS:
