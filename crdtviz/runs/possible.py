@@ -27,7 +27,7 @@ def following(
         view = right_view(world[name], family.single)
         shown[name] = [family.names(item) for item in view]
     for kind, roles in family.events.items():
-        if family.single is str and kind in family.updates:
+        if kind in family.edits:
             yield from edits(world, kind)
             continue
         if coloured := keyed(roles):

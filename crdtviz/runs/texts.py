@@ -120,7 +120,7 @@ class TextJudge:
         return not cause and self.earlier.keys() >= set(text)
 
     def correct(self, name: str, text: str, updates: frozenset) -> tuple[str, str]:
-        """Return a text if it is right for some updates. Otherwise, return a right one, and what is wrong."""
+        """Return a right text for some updates, and what is wrong with `text`. If it is right, return it and ""."""
         first = self.screens.get(updates)
         if first and first.text == text:
             return text, ""
@@ -130,11 +130,11 @@ class TextJudge:
             cause = self.reversal(name, text, ordered)
         if first:
             same = f"{first.replica} in step {first.step}"
-            return first.text, cause or f"{name} has the same updates as {same}, but another text"
+            return first.text, cause or f"{name} has the same updates as {same}, but a different text"
         return ordered, cause
 
     def with_right_letters(self, name: str, text: str, updates: frozenset) -> tuple[str, str]:
-        """Return a text without the letters that it must not have and with those that it lacks, and name one."""
+        """Remove extra letters from a text and append missing ones. Return it with a sentence about one, or ""."""
         inserted = Counter(self.inserts[update] for update in self.inserts.keys() & updates)
         deleted = Counter(self.deletes[update] for update in self.deletes.keys() & updates)
         most = inserted - Counter(set(deleted))  # concurrent deletes can mean the same letter

@@ -246,6 +246,10 @@ class Trace(Run):
             return self
         return Trace(self.family, "fixed", *self.case)
 
+    def has_fixed_order(self, k: int) -> bool:
+        """Return whether the right texts after k events are those of the fixed version. Others can be right as well."""
+        return self.right(k) == self.twin.right(k)
+
     def surprises(self, k: int) -> list[str]:
         """Explain why the result of event k is right if it may be surprising; usually there is nothing to explain."""
         family = self.family

@@ -59,10 +59,10 @@ def copied(world: World, parts: Collection | None = None, freezer: Freezer | Non
 def call_method(replica: Replica, kind: str, arguments: Sequence, family: Family) -> Any:
     """Call the method of a replica for an event, and return its result.
 
-    The positions in a schedule fit the fixed text, but with another order of letters, a text can become shorter.
+    The positions in a schedule fit the fixed text, but with a different order of letters, a text can become shorter.
     Beyond its end, an insert appends, and a delete does nothing.
     """
-    if family.single is str and kind in family.updates:
+    if kind in family.edits:
         position, *letter = arguments
         length = len(replica.view())
         if kind == "delete" and position >= length:

@@ -34,7 +34,7 @@ ELSEWHERE = {
     "counter": grammar("increment: replica; decrement: replica"),
     "text": grammar("insert: replica, text position, letter; delete: replica, text position"),
 }
-IN_A_TEXT = {"add": "insert", "rem": "delete"}
+IN_A_TEXT = {"add": "insert", "rem": "delete"}  # a text has these events under other names
 CLOCK = re.compile(r"clock.*\b(?:back|forward|fast|slow|wrong|off|skew|drift)|(?:clock|time).*\b(?:ahead|behind)")
 NETWORK = re.compile(r"\b(?:o(?:n|ff)-?line|(?:dis|re)?connect|partition|network|wait|sleep|restart|reboot)")
 NEGATION = re.compile(r"\b(?:not|never|cannot|fail(?:s|ed))\b|n't\b")

@@ -50,7 +50,8 @@ def sentence(event: tuple) -> str:
     kind, *parts = event
     if kind == "deliver" and len(parts) == 3:  # a user's data type may have another event of this name
         return f"{SAYS['merge'].format(*parts)} from step {parts[2]}"
-    if kind in EDITS and len(parts) > 1 and isinstance(parts[1], int):  # or one of these
+    has_position = len(parts) > 1 and isinstance(parts[1], int)
+    if kind in EDITS and has_position:  # in a user's data type, an insert may have none
         return EDITS[kind].format(*parts)
     said = SAYS[kind].format(*parts) if kind in SAYS else " ".join([parts[0], f"{kind}s", *parts[1:2]])
     timed = kind != "delta" and isinstance(parts[-1], int)  # a delta ends with its number

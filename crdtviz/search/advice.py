@@ -29,7 +29,7 @@ from ..runs.world import call_parts, new_world
 from ..schedules.events import Event
 from ..schedules.writing import sentence
 from ..types import KNOWN, Family, find
-from ..types.operations import assumption
+from ..types.operations import Logged, assumption
 from .found import Found
 from .simplify import arguments, circumstances
 from .swarm import Names, more_replicas, short_runs
@@ -104,7 +104,7 @@ def violated_property(trace: Trace) -> str:
         mistakes = trace.text_mistakes[-1].values()
         if any("both-orders" in kinds(mistake.cause) for mistake in mistakes):
             return BOTH_ORDERS
-    if assumption(trace.version):  # it has no merge of its own
+    if issubclass(trace.version, Logged):  # it has no merge of its own
         return ""
     return violated_law(trace)
 

@@ -135,7 +135,8 @@ def shortest(
                         wrong = disagree(twins.world(then, 0), known, single=family.single)
                     elif judge:
                         later = judge.copy()
-                        views = {name: twins.view(number) for name, number in then.items()}
+                        world = twins.world(then, 0)
+                        views = {name: view_of(world[name], str) for name in replicas}
                         later.follow(length, event, received(), views, fixed={})
                         wrong = bool(later.mistakes)
                     if wrong:

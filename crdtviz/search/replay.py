@@ -68,25 +68,20 @@ def report(
 
 
 def with_fault_last(subject: Subject, trace: Trace) -> Trace:
-    """Return a run of a text that is easier to follow, if its last two merges can change places.
+    """Swap the last two merges of a text's counterexample, if that makes it easier to follow.
 
     Of two screens with opposite orders, the later one counts as wrong. That should be the one that differs from the
     fixed version, because its step is more likely to be at fault.
     """
-
-    def blames_the_fixed_order(run: Trace) -> bool:
-        last = len(run)
-        fixed = run.twin
-        return any(run.view(last, name) == fixed.view(last, name) for name in run.wrong(last))
-
+    last = len(trace)
     kinds = [event[0] for event in trace.schedule[-2:]]
-    if kinds != ["merge", "merge"] or not blames_the_fixed_order(trace):
+    if kinds != ["merge", "merge"] or trace.has_fixed_order(last):
         return trace
     *start, first, second = trace.schedule
-    swapped = Case([*start, second, first], trace.replicas)
-    other = guarded(subject.trace, swapped).value
-    if other and other.wrong(len(other)) and not blames_the_fixed_order(other):
-        return other
+    case = Case([*start, second, first], trace.replicas)
+    swapped = guarded(subject.trace, case).value
+    if swapped and swapped.wrong(last) and swapped.has_fixed_order(last):
+        return swapped
     return trace
 
 

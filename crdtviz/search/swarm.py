@@ -179,7 +179,7 @@ class RandomRun:
             positions = range(length + 1 if kind == "insert" else length)
             return positions[self.cursor] or positions
         if role == "letter":
-            return next(self.letters)
+            return [next(self.letters)]
         if role == "new element":
             return [*islice(self.new_elements, 1)]
         if role == "seen element":

@@ -9,7 +9,7 @@ from typing import Any, NamedTuple
 from ..base.copies import Freezer
 from ..runs.clocks import stamped
 from ..runs.possible import following
-from ..runs.world import call_method, call_parts, next_delta, view_of, views
+from ..runs.world import call_method, call_parts, next_delta, views
 from ..schedules.events import Event
 from ..types import Family
 from ..types.replica import World
@@ -36,7 +36,6 @@ class Twins:
         self.pairs: list[tuple] = []  # by number: the two objects, to read
         self.frozen: list[tuple[bytes, ...]] = []  # by number: the same as bytes, to make copies from
         self.outside = cache(lambda number: outside(self.pairs[number][1], family))
-        self.view = cache(self.uncached_view)
         self.plans: dict[tuple, list[tuple[Event, list]]] = {}  # how a situation looks from outside -> the next events
         self.steps: dict[tuple, Step] = {}  # by all that the call can depend on
         self.calls: dict[tuple, tuple] = {}  # each call once: the same object is found faster than an equal one
@@ -52,11 +51,6 @@ class Twins:
             self.frozen.append(frozen)
             self.stored += sum(map(len, frozen))
         return number
-
-    def uncached_view(self, number: int) -> list:
-        """Return what the version's replica in a pair shows."""
-        replica, _ = self.pairs[number]
-        return view_of(replica, self.family.single)
 
     def world(self, here: dict, side: int) -> World:
         """Return the version's replicas (side 0) or their fixed twins (side 1) in the situation `here`."""

@@ -2,7 +2,7 @@
 
 `replica` is the contract that each of these classes follows, `family` describes a data type to the rest of the package,
 `roles` says which arguments its events can have, `purging` when it may forget a tombstone, and `notation` how pictures
-write its states. `operations` lets an operation-based class take part.
+write its states. `operations` wraps an operation-based class, so that it can be run like the others.
 """
 
 from collections import ChainMap

@@ -61,7 +61,10 @@ class CounterFixed(Counter):
 
 
 def reaches_a_new_high(event: Event, before: World, after: World) -> Iterator[tuple]:
-    """Yield each violation of the invariant: an update counts 1, and takes its entry above that of every replica."""
+    """Yield each violation of the invariant.
+
+    An update changes the number by 1. The entry that it changes is then higher than at any other replica.
+    """
     if event[0] == "merge":
         return
     kind, me = event

@@ -35,7 +35,7 @@ class Logged:
         by_origin = sorted(missing, reverse=len(self.log) % 2 == 1)  # to vary the order of concurrent operations
         for key in sorted(by_origin, key=lambda key: key[0]):
             self.replica.apply(self.freezer.thaw(source.log[key]))
-        self.log = dict(sorted({**self.log, **source.log}.items()))
+        self.log = dict(sorted({**self.log, **source.log}.items()))  # sorted, so that equal logs are equal bytes
 
     def view(self) -> Any:
         return self.replica.view()

@@ -12,7 +12,7 @@ from .family import Family
 from .replica import AddsOnce, HasLetters, Member, Replica, World
 
 OUTSIDER = "printer"  # the device that is tried for the role `outsider`
-ALPHABETS = "xyzuvw", "PQRSTU", "klmnop", "123456"  # what each replica types, so that one sees whose a letter is
+ALPHABETS = "xyzuvw", "PQRSTU", "klmnop", "123456"  # one for each replica, so a letter shows who typed it
 
 
 def candidates(world: World, elements: Sequence[str], times: Sequence[int]) -> dict[str, Sequence]:
@@ -81,9 +81,10 @@ def refusal(event: Event, world: World, family: Family) -> str | None:
 
 def wrong_edit(roles: dict, length: int) -> str | None:
     """Return why an insert or a delete with these arguments does not fit a text of some length, or None."""
-    if len(roles.get("letter", "x")) > 1:
+    is_insert = "letter" in roles
+    if is_insert and len(roles["letter"]) > 1:
         return "an insert has one letter; write a step for each"
-    last = length if "letter" in roles else length - 1
+    last = length if is_insert else length - 1
     if last < 0:
         return f"{roles['replica']}'s text is empty; insert a letter first, or let one arrive"
     if roles["text position"] > last:
@@ -94,7 +95,7 @@ def wrong_edit(roles: dict, length: int) -> str | None:
 def outside(replica: Replica, family: Family) -> tuple:
     """Return all in a replica of the fixed version that decides which events are possible."""
     if family.single is int:
-        return ()
+        return (gone(replica),)
     if family.single is str:
         return replica.view(), typed(replica)
     once = any("new element" in roles for roles in family.events.values())

@@ -106,7 +106,7 @@ def one_order(event: Event, before: World, after: World) -> Iterator[tuple]:
 
 
 def reversals(me: str, before: World, after: World) -> Iterator[tuple]:
-    """Yield the letters that a merge has put in another order than some replica has them."""
+    """Yield the letters that a merge has put in one order, while some replica has them in the opposite order."""
     known = set(before[me].letters)
     for name, other in before.items():
         places = {letter: index for index, letter in enumerate(other.letters)}

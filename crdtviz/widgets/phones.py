@@ -40,19 +40,14 @@ def untimed(event: Event, family: Family, without: tuple[str, ...] = ("timestamp
 
 def key_of(event: Event, family: Family) -> Event:
     """Return what identifies the button of an event. An element has only one, which writes another value each time."""
-    if is_edit(event, family):
+    if event[0] in family.edits:
         return untimed(event, family, ("letter",))
     return untimed(event, family, ("timestamp", "value") if "element" in family.roles(event) else ("timestamp",))
 
 
-def is_edit(event: Event, family: Family) -> bool:
-    """Return whether an event is an insert or a delete in a text."""
-    return family.single is str and family.is_update(event)
-
-
 def is_tap_on_screen(event: Event, family: Family) -> bool:
     """Return whether the button of an event is a part of what the replica shows."""
-    return event[0] == "rem" or is_edit(event, family)
+    return event[0] == "rem" or event[0] in family.edits
 
 
 def label(event: Event) -> str:

@@ -19,7 +19,7 @@ def test_a_library_behind_a_short_adapter_is_accepted(library):
 
 
 @pytest.mark.parametrize("library", [Yjs, Loro])
-def test_a_library_is_right_with_another_text_than_ours(library):
+def test_a_library_is_right_with_a_text_that_differs_from_ours(library):
     different = 0
     for seed in range(30):
         trace = Trace("text", library, [*at_random("text", 20, seed)], NAMES)

@@ -232,7 +232,7 @@ def test_a_space_is_visible_in_a_verdict():
     assert says(last, 'shows " x" … "x " … has " " before x')
 
 
-def test_a_learner_is_told_that_the_fault_can_be_in_either_step_and_sees_no_other_order():
+def test_a_learner_is_told_that_the_fault_can_be_in_either_step_and_sees_no_fixed_text():
     workshop = Workshop("text", SkipsOne.place)
     assert says(workshop._repr_mimebundle_()["text/html"].partition("<details>")[0], "both orders … earlier step")
     assert ">fixed<" not in workshop.page

@@ -58,9 +58,10 @@ def directions_by_step(drawing: Drawing, fault: Fault, steps: list[int], space: 
     if not fault.missed or not fault.right:
         return {}
     frame = drawing.positions.frames[drawing.grid.place(*fault.right)]
-    if frame is drawing.frame(fault.missed.end):
+    wrong = drawing.frame(fault.missed.end)
+    if frame is wrong:
         return {}
-    wrong, height = drawing.frame(fault.missed.end), 3 * LEADING
+    height = 3 * LEADING
     above = Rect(wrong.x, wrong.y - height, wrong.width, height, "")
     space.obstacles += obstacles(above)  # there, the words would seem to mean the wrong state
     texts = {k: drawing.column.directions(fault, k) for k in steps}
