@@ -60,6 +60,7 @@ class Panel(w.VBox):
     kept: dict[str, list] = {}  # by cell: the `keeps` of its previous run's panels
     keeps: Any = None
     former: Any = None
+    unseen: Sequence[w.Widget] = ()  # widgets that are not among its children, and must be closed with it
 
     def __init__(self, children: Sequence[w.Widget]):
         super().__init__(children)
@@ -83,7 +84,8 @@ class Panel(w.VBox):
 
 def close(widget: w.Widget) -> None:
     """Close a widget with its children, layout and style; ipywidgets would close only the widget itself."""
+    inside = *getattr(widget, "children", ()), *getattr(widget, "unseen", ())
     styles = getattr(widget, "layout", None), getattr(widget, "style", None)
-    for part in filter(None, (*getattr(widget, "children", ()), *styles)):
+    for part in filter(None, (*inside, *styles)):
         close(part)
     widget.close()

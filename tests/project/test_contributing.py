@@ -25,7 +25,7 @@ game = BreakIt("g_counter", "broken", ["north", "south"], ["x"])
 for event in (("count", "north"), ("merge", "north", "south"), ("merge", "north", "south")):
     game.phones.taps[event, 0].click()
 assert "You broke it" in game.says.value
-assert Playground("g_counter").story.value == "count ana\\nmerge ana ben\\nmerge ana ben"
+assert Playground("g_counter").story.value == "count ana\\nana -> ben\\nana -> ben"
 assert Workshop("g_counter", lambda self, mine, theirs: max(mine, theirs)).said[0].startswith("✓")
 assert "shows 1. Should be: 2." in Workshop("g_counter", lambda self, mine, theirs: mine or theirs).words[-1]
 """

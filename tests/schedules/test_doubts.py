@@ -180,7 +180,7 @@ def test_the_playground_warns_and_keeps_the_doubtful_line_as_a_comment():
     playground = Playground("or_set", "add ana tea")
     playground.story.value = f"{START}phone sync fails"
     assert says(playground.says.value, "line 3 … phone -&gt; fails")
-    assert says(playground.story.value, "merge phone fails … # phone sync fails")
+    assert says(playground.story.value, "phone -> fails … # phone sync fails")
     assert says(Playground("or_set", "ana adds <b>").says.value, "line 1 … &lt;b&gt; … marks")
 
 

@@ -25,7 +25,7 @@ from crdtviz.widgets.playground.playground import Playground
 from tests import REPOSITORY, says
 
 VERSIONS = ("broken", "attempt", "fixed")
-SCHEDULE = "add ana milk 1\nmerge ana ben\nrem ben milk 2\nmerge ben ana"
+SCHEDULE = "add ana milk 1\nana -> ben\nrem ben milk 2\nben -> ana"
 
 
 @pytest.fixture
@@ -39,7 +39,14 @@ def test_former_names_of_arguments_still_work():
         for named in ({"story": "add dan tea", "names": ["dan"]}, {"schedule": "add dan tea", "replicas": ["dan"]})
     )
     assert (former.story.value, former.names.value) == (new.story.value, new.names.value) == ("add dan tea", "dan")
-    assert [*inspect.signature(Playground).parameters] == ["family", "schedule", "replicas", "data_type", "law"]
+    assert [*inspect.signature(Playground).parameters] == [
+        "family",
+        "schedule",
+        "replicas",
+        "data_type",
+        "law",
+        "simple",
+    ]
     with pytest.raises(TypeError, match="story.*schedule"):
         Playground("or_set", story="", schedule="")
 
@@ -97,7 +104,7 @@ def test_a_new_schedule_is_empty_and_undo_brings_the_old_one_back(ground):
 def test_replicas_are_renamed_added_and_removed(ground):
     ground.story.value += "  # ana"
     ground.names.value = "phone, my server"
-    renamed = "add phone milk 1\nmerge phone 'my server'\nrem 'my server' milk 2\nmerge 'my server' phone  # ana"
+    renamed = "add phone milk 1\nphone -> 'my server'\nrem 'my server' milk 2\n'my server' -> phone  # ana"
     assert ground.story.value == renamed and ground.good and ground.phones.names == ["phone", "my server"]
     ground.names.value = "phone, my server, laptop"
     assert ground.story.value == renamed and "laptop adds milk" in taps(ground)
@@ -113,7 +120,7 @@ def test_replicas_are_renamed_added_and_removed(ground):
 def test_an_item_called_like_a_replica_keeps_its_name():
     ground = Playground("or_set", "add ana ana\nmerge ana ben")
     ground.names.value = "cem, ben"
-    assert ground.story.value == "add cem ana\nmerge cem ben"
+    assert ground.story.value == "add cem ana\ncem -> ben"
     press(ground, "Text ⇄ JSON")
     ground.names.value = "cem, dan"
     assert json.loads(ground.story.value) == [["add", "cem", "ana"], ["merge", "cem", "dan"]]
@@ -191,10 +198,10 @@ def test_a_schedule_from_elsewhere_brings_its_names(ground):
 
 def test_a_schedule_in_another_form_is_shown_in_ours():
     ground = Playground("or_set", "ana: add milk\nana -> ben")
-    assert ground.story.value == "add ana milk\nmerge ana ben" and ground.good
+    assert ground.story.value == "add ana milk\nana -> ben" and ground.good
     ground.story.value = "It fails:\n```\n1. phone: add milk  // offline\n2. phone <-> tablet\n```"
     assert ground.good and ground.names.value == "phone, tablet"
-    assert ground.story.value == "# It fails:\n\nadd phone milk  # offline\nmerge phone tablet\nmerge tablet phone"
+    assert ground.story.value == "# It fails:\n\nadd phone milk  # offline\nphone -> tablet\ntablet -> phone"
     ground.story.value = '[{"op": "add", "device": "phone", "item": "milk"}]'
     assert json.loads(ground.story.value) == [["add", "phone", "milk"]]
     ground.story.value = unclear = "add phone milk\nsync phone with tablet"
@@ -203,7 +210,7 @@ def test_a_schedule_in_another_form_is_shown_in_ours():
 
 def test_another_data_type_keeps_what_was_built(ground):
     ground.names.value, ground.story.value = "ana, ben, cem", f"{SCHEDULE} # the end"
-    untimed = "add ana milk\nmerge ana ben\nrem ben milk\nmerge ben ana # the end"
+    untimed = "add ana milk\nana -> ben\nrem ben milk\nben -> ana # the end"
     ground.kind.value = "or_set"
     assert (ground.story.value, ground.names.value, ground.good) == (untimed, "ana, ben, cem", True)
     ground.kind.value = "mv_register"
@@ -351,7 +358,8 @@ def test_reports_are_listed_by_what_users_noticed(ground):
 @pytest.mark.parametrize("report", reports(), ids=lambda report: report.source)
 def test_every_report_loads(ground, report):
     ground.report.value = report
-    assert ground.good and ground.kind.value == report.family and ground.story.value.splitlines() == report.schedule
+    assert ground.good and ground.kind.value == report.family and ground.text.splitlines() == report.schedule
+    assert "merge " not in ground.story.value
     assert f'href="{links(report.source)[0][1]}"' in ground.says.value
     assert ("similar" in ground.says.value) == (report.fit != "exact")
     assert report.differs in html.unescape(ground.says.value)

@@ -1,10 +1,11 @@
-"""Edit the text of a schedule: rename its replicas, or translate it to another data type. Comments stay."""
+"""Edit the text of a schedule: write arrows, rename replicas, or translate it to another data type. Comments stay."""
 
 from __future__ import annotations
 
 import json
 import re
 from collections.abc import Callable, Mapping, Sequence
+from contextlib import suppress
 from difflib import SequenceMatcher
 from typing import Any
 
@@ -14,13 +15,55 @@ from ...schedules.events import EVENTS, REPLICA_ROLES, Event, with_common
 from ...schedules.formats import COMMENT, is_json, own_lines, parse_with_doubts, split_words, without_comment
 from ...schedules.reading import check_event, named_replicas, parse_text, read_schedule
 from ...schedules.refusals import data_type_with, refuse
-from ...schedules.writing import show_event
+from ...schedules.writing import quoted, show_event
 from ...types import FAMILIES, Family
 
 CHANGES = ("add", "rem", "write", "set")  # (kind, replica, item) and, in some data types, a value or a time
 SAME = {"add": "write", "write": "add"}  # where a data type lacks one, it may have the other
 AS_SET = {"add": (2, "yes"), "write": (1, "value")}  # where it has only `set`: the missing argument, and its place
 GRAMMAR = with_common({kind: roles for family in FAMILIES.values() for kind, roles in family.events.items()})
+
+MERGE, ARROW = "merge {} {}", "{} -> {}"  # two ways to write the same event
+
+
+def with_arrows(text: str, family: Family) -> str:
+    """Write each `merge ana ben` in a schedule as `ana -> ben`.
+
+    Arrows make `read_schedule` take all lines for sentences. If that would misread a name, the merges stay as they are.
+    """
+    arrows = respelled(text, MERGE, ARROW)
+    own = own_lines(text, family.events)
+    if not own or arrows == text:
+        return arrows
+    try:
+        return arrows if parse_text(arrows, family.events) == own.events else text
+    except ScheduleError:
+        return text
+
+
+def without_arrows(text: str) -> str:
+    """Undo `with_arrows`."""
+    return respelled(text, ARROW, MERGE)
+
+
+def respelled(text: str, old: str, new: str) -> str:
+    """Rewrite the lines that have exactly the form `old` in the form `new`. Each form has places for two names."""
+    lines = []
+    for line in text.split("\n"):
+        code = without_comment(line).rstrip()
+        with suppress(ScheduleError):  # a quote is missing
+            words = zip(old.split(), split_words(code, ""))
+            names = [quoted(word) for part, word in words if part == "{}"]
+            if len(names) == 2 and code == old.format(*names):
+                line = new.format(*names) + line[len(code) :]
+        lines.append(line)
+    return "\n".join(lines)
+
+
+def own_or_typed(text: str, family: Family) -> str:
+    """Return a schedule in our own format if only its arrows differ from that, and else as it was typed."""
+    plain = without_arrows(text)
+    return plain if own_lines(plain, family.events) else text
 
 
 def as_json(events: Sequence) -> str:
@@ -33,8 +76,9 @@ def tidied(text: str, family: Family) -> str:
     """Return a schedule that follows another format in our own; what is no event becomes a comment.
 
     A line that may have been misread is kept as a comment next to its event.
-    A text that is in our format already, or cannot be read as a schedule of this data type, comes back unchanged.
+    A text that cannot be read as a schedule of this data type comes back unchanged.
     """
+    text = own_or_typed(text, family)
     try:
         (events, _, numbers, _), doubts, _ = parse_with_doubts(text, family.events)
         replicas = [*dict.fromkeys(name for event in events for name in named_replicas([event], family.events))]
@@ -58,7 +102,7 @@ def tidied(text: str, family: Family) -> str:
 def misread(text: str, replicas: Sequence[str], family: Family) -> str:
     """Say which lines of a schedule with these replicas may have been misread, or return ""."""
     try:
-        doubts = parse_with_doubts(text, family.events).doubts
+        doubts = parse_with_doubts(own_or_typed(text, family), family.events).doubts
     except ScheduleError:  # `read` reports it
         return ""
     return "\n".join(f"⚠ {isolate(doubt.message)}." for doubt in doubts if doubt.replica not in replicas)

@@ -18,8 +18,9 @@ from ...base.guard import Outcome, guarded
 from ...base.words import isolate, steps
 from ...pictures.player import Player
 from ...pictures.player.pages import SCOPE
-from ...pictures.timeline import STEPS
+from ...pictures.timeline import STEPS, check_picture
 from ...runs.possible import following
+from ...runs.trace import Trace
 from ...schedules.events import Event, keyed
 from ...schedules.formats import is_json, split_words
 from ...schedules.reading import check_replicas, named_replicas
@@ -34,13 +35,14 @@ from .. import break_it
 from ..break_it import check_own_class, play, run_versions
 from ..panel import Panel, close, paragraphs
 from ..phones import Phones
-from .edits import CHANGES, as_json, misread, read, rename, shifted, tidied, translate
+from .edits import CHANGES, as_json, misread, read, rename, shifted, tidied, translate, with_arrows, without_arrows
 from .fits import data_type_of, fits, judged
 from .history import History
 from .incidents import about, choices
 
 ITEMS = ("milk", "eggs", "tea", "bread", "rice", "soap")
 THINGS = ("door", "car", "lamp", "wall", "coat", "cup")  # for data types in which an element has a colour
+WRAP = {"flex_flow": "row wrap"}
 FRAME = '<div style="opacity:{}">{}</div>'  # while a schedule is invalid, the last picture stays, but dimmed
 
 
@@ -65,6 +67,8 @@ class Playground(Panel):
     data_type: the name of the data type that your class implements. It is needed only if the methods of the class fit
         several. `Playground(MySet, "or_set")` works as well.
     law: only "shows": a playground compares every screen with the fixed version. `hunt` checks other properties.
+    simple: True shows only the phones, *Undo*, *Start again* and the comparison of the versions, as in the lessons.
+        There is no box in which to correct the schedule, so an invalid one raises ScheduleError.
 
     For example, `Playground("or_set", "add ana milk", ["ana", "ben"])` starts with one event.
 
@@ -80,6 +84,8 @@ class Playground(Panel):
         replicas: Sequence[str] = ("ana", "ben"),
         data_type: str = "",
         law: str = "shows",
+        *,
+        simple: bool = False,
     ):
         if law != "shows":
             raise ScheduleError(f"a playground compares with the fixed version; for that law, use hunt(…, law={law!r})")
@@ -91,7 +97,8 @@ class Playground(Panel):
                 data_type, schedule = schedule, ""
             data_type = data_type or data_type_of(family)
             check_own_class(find(data_type), family, replicas)
-        asked = getattr(family, "__name__", family), schedule, *replicas, data_type
+        self.simple = simple
+        asked = getattr(family, "__name__", family), schedule, *replicas, data_type, simple
         families = {data_type: find(data_type)} if data_type else {**FAMILIES, family: find(family)}  # type: ignore
         fit = {"max_width": "calc(100% - 4px)"}  # for narrow pages
         look: dict[str, Any] = {"style": {"description_width": "initial"}, "layout": fit}
@@ -102,8 +109,10 @@ class Playground(Panel):
         self.kind = w.Dropdown(options=titles, value=data_type or family, description="Data type", **look)
         self.report = w.Dropdown(options=options, description="A public report", **look)
         self.names = w.Text(in_line(replicas), description="Who takes part", **field)
-        tidy = tidied(schedule, find(data_type or family))  # type: ignore[arg-type]
-        self.story = w.Textarea(tidy, description="The schedule", rows=7, **field)
+        self.story = w.Textarea(description="The schedule", rows=7, **field)
+        self.text = self.start = tidied(schedule, find(self.kind.value))
+        if simple:
+            check_picture(Trace(self.kind.value, "fixed", self.text or [], replicas).schedule, replicas)
         self.item = w.Text("", description="A new item", placeholder="for example, oat milk", **field)
         # each change replaces the player, and the kernel cannot see how its switch was set
         self.graph = w.Checkbox(False, description="Keep the merge graph open", indent=False, layout=fit)
@@ -124,28 +133,51 @@ class Playground(Panel):
         }
         presses |= {"Redo": partial(self.go, 1), "Shrink": self.shrink, "Text ⇄ JSON": self.rewrite, "Save": self.save}
         presses |= {"Which data types fit?": self.compare}
+        if simple:
+            presses = {"Undo": self.take_back, "Start again": self.start_again}
         self.buttons = {name: w.Button(description=name, layout={"width": "auto"}) for name in presses}
         for name, act in presses.items():
             self.buttons[name].on_click(partial(self.did, act))
-        wrap = {"flex_flow": "row wrap"}
-        offer, *others = self.buttons.values()
         self.phones = Phones([], self.append)
-        self.story.layout.width, self.report.layout.width = "auto", "32em"
-        self.new_item = w.HBox([self.item, offer], layout=wrap)
-        texts = [self.new_item, self.story, w.HBox(others, layout=wrap)]
-        texts += [self.graph, self.says]
-        self.floor = w.HBox([self.phones, w.VBox(texts).add_class("beside")]).add_class("floor")
-        stage = w.VBox([self.floor]).add_class("crdtviz").add_class(SCOPE).add_class("touch")
-        super().__init__([w.HBox(self.controls[:3], layout=wrap), stage, self.page])
+        self.new_item = w.HBox([self.item], layout=WRAP)
+        super().__init__(self.simple_form() if simple else self.full_form())
         if self.former and self.former[0] == asked:
             _, self.past, self.examples = self.former
             self.did(partial(self.go, 0))
             if isinstance(family, type):  # it may have changed
-                own = self.story.value.strip() and self.story.value not in self.examples
+                own = self.text.strip() and self.text not in self.examples
                 self.did(self.other if own else self.example)
         else:
             self.did(partial(misread, schedule, replicas, find(self.kind.value)) if schedule else self.example)
         self.keeps = asked, self.past, self.examples
+
+    def stage(self, beside: Sequence[w.Widget]) -> w.VBox:
+        """Return the phones, with some widgets next to them."""
+        self.floor = w.HBox([self.phones, w.VBox(beside).add_class("beside")]).add_class("floor")
+        return w.VBox([self.floor]).add_class("crdtviz").add_class(SCOPE).add_class("touch")
+
+    def full_form(self) -> list[w.Widget]:
+        """Return the parts of a playground with all its controls."""
+        offer, *others = self.buttons.values()
+        self.story.layout.width, self.report.layout.width = "auto", "32em"
+        self.new_item.children += (offer,)
+        beside = [self.new_item, self.story, w.HBox(others, layout=WRAP), self.graph, self.says]
+        return [w.HBox(self.controls[:3], layout=WRAP), self.stage(beside), self.page]
+
+    def simple_form(self) -> list[w.Widget]:
+        """Return the parts of a simple playground. The controls that it does not show still hold its schedule."""
+        self.unseen = *self.controls, self.new_item, self.graph
+        bar = w.HBox([*self.buttons.values()]).add_class("bar")
+        return [self.stage([bar, self.says]).add_class("simple"), self.page]
+
+    @property
+    def text(self) -> str:
+        """The schedule in the box, with `merge ana ben` where the box shows `ana -> ben`."""
+        return without_arrows(self.story.value)
+
+    @text.setter
+    def text(self, text: str) -> None:
+        self.story.value = with_arrows(text, find(self.kind.value))
 
     def did(self, act: Callable[[], Any] | None, _: object = None) -> None:
         """Run a user's action and show the schedule; or show the error if one of the two fails."""
@@ -178,15 +210,17 @@ class Playground(Panel):
 
     def told(self) -> tuple[list[Event], tuple[str, ...]]:
         """Return the schedule in the controls, and its replicas; raises ScheduleError if they are invalid."""
-        return read(self.story.value, self.people(), find(self.kind.value))
+        return read(self.text, self.people(), find(self.kind.value))
 
     def player(self) -> tuple[Player, str]:
         """Return a Player of that schedule, and what stopped the user's own class, or ""."""
         schedule, replicas = self.told()
         if len(schedule) > STEPS:
             what = f"The schedule has {steps(schedule)}, but a picture has room for only {STEPS}"
-            raise ScheduleError(f"{what}: press Shrink to remove the steps that are not needed.")
-        return play(self.kind.value, schedule, replicas, self.versions, graph=self.graph.value or "offered")
+            remedy = "press Undo" if self.simple else "press Shrink to remove the steps that are not needed"
+            raise ScheduleError(f"{what}: {remedy}.")
+        graph = False if self.simple else self.graph.value or "offered"
+        return play(self.kind.value, schedule, replicas, self.versions, graph=graph)
 
     def show(self) -> str:
         """Draw the schedule, offer on each phone the events that can happen next, and return the verdict.
@@ -211,8 +245,10 @@ class Playground(Panel):
             close(old)
         own = isinstance(self.versions[0], type) and not trouble
         self.phones.show(player, able, items, version=0 if own else -1)
+        if self.simple:
+            self.buttons["Undo"].disabled = not player.schedule
         if not player.schedule:
-            return "Tap a phone, or write the first step."
+            return "Tap what happens first." if self.simple else "Tap a phone, or write the first step."
         result = judged(player.traces)
         phones = "the fixed version" if player.traces[-1].fails() else "how it should be"
         right = f" The phones show {phones}." if result.wrong and not own else ""
@@ -229,8 +265,8 @@ class Playground(Panel):
     def example(self) -> str:
         """Write the shortest counterexample, and return a remark; if there is none, return a sentence that says so."""
         found = self.search()
-        self.story.value = show_schedule(found.schedule or ())
-        self.examples.add(self.story.value)
+        self.text = show_schedule(found.schedule or ())
+        self.examples.add(self.text)
         if found.schedule:
             return found.note
         return f"✓ {found}" if found.outcome is Outcome.PASSED else str(found)
@@ -245,17 +281,17 @@ class Playground(Panel):
     def retype(self) -> str | None:
         """Translate the schedule to the chosen data type, or replace an example by one for that data type."""
         self.report.value = ""
-        if self.story.value in self.examples:
+        if self.text in self.examples:
             return self.example()
-        self.story.value = translate(self.story.value, find(self.kind.value))
+        self.text = translate(self.text, find(self.kind.value))
         return self.tidy()
 
     def regroup(self) -> None:
         """Rename replicas in the schedule as under "Who takes part". To add or remove a name changes no event."""
         now, before = self.people(), self.phones.names
-        known = {*before, *named_replicas(self.story.value, find(self.kind.value).events)}
+        known = {*before, *named_replicas(self.text, find(self.kind.value).events)}
         gone, new = [name for name in before if name not in now], [name for name in now if name not in known]
-        self.story.value = rename(self.story.value, dict(zip(gone, new)))
+        self.text = rename(self.text, dict(zip(gone, new)))
 
     def write(self) -> str:
         """Deselect the report, because the schedule was edited, and write it in our format.
@@ -265,7 +301,7 @@ class Playground(Panel):
         """
         self.report.value = ""
         family, said = find(self.kind.value), [self.tidy()]
-        replicas = named_replicas(self.story.value, family.events)
+        replicas = named_replicas(self.text, family.events)
         if len(replicas) > 1 and not set(replicas) & set(self.people()):
             self.names.value = in_line(replicas)
         with suppress(ScheduleError):  # `show` reports it
@@ -275,14 +311,14 @@ class Playground(Panel):
     def tidy(self) -> str:
         """Write the schedule in our format, and say which of its lines may have been misread."""
         text, family = self.story.value, find(self.kind.value)
-        self.story.value = tidied(text, family)
+        self.text = tidied(text, family)
         return misread(text, self.people(), family)
 
     def load(self) -> None:
         """Load the schedule of the chosen report."""
         if report := self.report.value:
             self.kind.value, self.names.value = report.family, in_line(report.replicas)
-            self.story.value = "\n".join(report.schedule)
+            self.text = "\n".join(report.schedule)
 
     def offer(self) -> None:
         """Give each phone a button that adds the typed item."""
@@ -292,8 +328,19 @@ class Playground(Panel):
 
     def clear(self) -> None:
         """Start a new, empty schedule."""
-        self.report.value = self.story.value = ""
+        self.report.value = self.text = ""
         self.offered = ()
+
+    def take_back(self) -> None:
+        """Remove the last step."""
+        schedule, _ = self.told()
+        self.tell(schedule[:-1])
+
+    def start_again(self) -> None:
+        """Go back to the schedule with which the playground started."""
+        self.text = self.start
+        if not self.start:
+            self.example()
 
     def append(self, event: Event) -> None:
         """Add the event that was tapped to the schedule, and show it."""
@@ -301,14 +348,14 @@ class Playground(Panel):
 
     def write_down(self, event: Event) -> None:
         """Write an event below the others, as text or JSON like them. Comments in text stay."""
-        text = self.story.value.rstrip()
+        text = self.text.rstrip()
         as_text = f"{text}\n{show_event(event)}".lstrip()
-        self.story.value = as_json([*self.told()[0], event]) if is_json(text) else as_text
+        self.text = as_json([*self.told()[0], event]) if is_json(text) else as_text
 
     def tell(self, events: Sequence[Event], other: bool = False) -> None:
         """Replace the schedule. It keeps its form, text or JSON, or gets the `other` one."""
-        in_json = is_json(self.story.value) != other
-        self.story.value = as_json(events) if in_json else show_schedule(events)
+        in_json = is_json(self.text) != other
+        self.text = as_json(events) if in_json else show_schedule(events)
 
     def go(self, by: int) -> None:
         """Undo (-1) or redo (1) a change of the controls; 0 restores their state after the cell runs again."""
@@ -349,7 +396,7 @@ class Playground(Panel):
 
     def compare(self) -> Markup:
         """Say for each other data type whether the schedule can happen there, and which versions go wrong."""
-        here, found = find(self.kind.value).base, zip(FAMILIES.values(), fits(self.story.value, self.people()))
+        here, found = find(self.kind.value).base, zip(FAMILIES.values(), fits(self.text, self.people()))
         return Markup("<br>").join(str(fit) for family, fit in found if family.base is not here)
 
     def save(self) -> str:
