@@ -12,6 +12,7 @@ from ..base.words import short
 from ..runs.states import states
 from ..runs.trace import Trace
 from .graphs.drawing import too_large
+from .graphs.focus import check_step
 from .graphs.model import StateGraph
 from .graphs.sheet import Sheet
 from .timeline import one_schedule
@@ -42,7 +43,7 @@ def timeline(traces: Trace | list[Trace], ax: Axes | None = None) -> Axes:
     return draw(one_schedule(traces), (), ax)
 
 
-def draw_merge_graph(trace: Trace | list[Trace], ax: Axes | None = None) -> Axes:
+def draw_merge_graph(trace: Trace | list[Trace], ax: Axes | None = None, *, step: int | None = None) -> Axes:
     """Draw a merge graph: a box for each different state, above those that it includes, and arrows between them.
 
     >>> trace = Trace("or_set", "fixed", [("add", "ana", "milk"), ("merge", "ana", "ben")], ["ana", "ben"])
@@ -50,18 +51,21 @@ def draw_merge_graph(trace: Trace | list[Trace], ax: Axes | None = None) -> Axes
 
     trace: the run of one version, or a list of runs of the same schedule, which are drawn side by side on one grid.
     ax: the matplotlib Axes to draw on, as in `timeline`.
+    step: the number of the only step to draw, from 1. Each graph then has the states before and after it, the state
+        that it merges, and the one to which it should have led. Raises ScheduleError if there is no such step.
 
     Returns the Axes; `get_label()` is its alt text. If a graph has more than 20 states or 30 steps, the picture says so
     and shows the timeline instead: for one version, with a letter for each state.
     """
     traces = one_schedule(trace)
+    check_step(traces[0], step)
     graphs = [StateGraph(one) for one in traces]
     if message := too_large(graphs):
         letters = states(traces[0]) if len(graphs) == 1 and graphs[0].exact else []
         ax = draw(traces, letters, ax, note=message)
         ax.set_label(message)
         return ax
-    sheet = Sheet(graphs)
+    sheet = Sheet(graphs, step=step)
     axes, scale = canvas(ax, sheet.width, sheet.height, PER_INCH)
     paint(axes, sheet.shapes, scale)
     axes.set_label(sheet.alt)
@@ -74,7 +78,7 @@ def described(ax: Axes, sheet: Sheet) -> tuple[dict, dict]:
     """Return a merge graph as the output of a cell: a PNG, and its alt text."""
     figure: Any = ax.figure
     data = {"image/png": b64encode(image(figure, dpi=144)).decode(), "text/plain": sheet.alt}
-    return data, {"image/png": {"width": round(sheet.width * 96 / PER_INCH), "alt": sheet.alt}}
+    return data, {"image/png": {"width": round(sheet.width * sheet.zoom), "alt": sheet.alt}}
 
 
 def save(picture: Axes | Figure, file: str | Path) -> None:

@@ -179,6 +179,37 @@ def captions(graph: StateGraph, faults: bool = True) -> list[Caption]:
     return found
 
 
+def step_caption(graph: StateGraph, k: int) -> Caption:
+    """Return the caption for a figure of only step k. It always describes that step, and marks no earlier fault."""
+    caption = captions(graph)[k]
+    step, cause = root_faults(graph.trace)[k]
+    if step == k:
+        return caption
+    said = [course(graph, k)]
+    if step:
+        said.append(f"The fault is in step {step}: {cause}.")
+    result = caption.result if graph.trace.wrong(k) else "No screen is wrong."
+    return Caption(caption.status, result, 0, " ".join(said).strip())
+
+
+def course(graph: StateGraph, k: int) -> str:
+    """Say where step k leads in the graph, or return "" if the stored data cannot be compared."""
+    if not graph.exact:
+        return ""
+    if unusual := shape(graph, k):
+        return f"Step {k} {unusual}."
+    moves = [move for move in graph.moves_in(k) if move.start != move.end]
+    if not moves:
+        return f"Step {k} changes nothing."
+    if is_merge(graph.trace, k):
+        return f"Step {k} leads to a box that includes both states."
+    direction = graph.direction(moves[0].start, moves[0].end)
+    if direction == "equivalent":
+        return f"Step {k} leads to an equivalent box."
+    is_new = graph.states[moves[0].end].step == k
+    return f"Step {k} goes {direction}, to a new box." if is_new else f"Step {k} goes {direction}."
+
+
 def right_screens(graph: StateGraph, k: int) -> str:
     """Say that the screens are right after k steps and, where the graph may suggest otherwise, why."""
     if k == 0:

@@ -7,7 +7,8 @@ from typing import NamedTuple
 
 from ...types.notation import ZONES, Notation, Position, detail, differing
 from .boxes import FrozenRows, shown_rows, stored_rows
-from .captions import captions
+from .captions import Caption, captions, step_caption
+from .focus import Focus
 from .grid import Grid, Node, alike, comparable
 from .model import Move, StateGraph
 from .shapes import shortened
@@ -51,11 +52,17 @@ class Column:
 
     fixed: the graph of the fixed version, if it is at hand.
     explain: whether to mark the step at fault, and to show what is stored.
+    focus: the only step to show. After all other steps, the graph is empty.
     """
 
-    def __init__(self, graph: StateGraph, fixed: StateGraph | None, explain: bool):
-        self.graph, self.explain = graph, explain
-        self.captions = captions(graph, explain)
+    def __init__(self, graph: StateGraph, fixed: StateGraph | None, explain: bool, focus: Focus | None = None):
+        self.graph, self.explain, self.focus = graph, explain, focus
+        if focus:
+            self.states = focus.states(graph)  # all that are ever drawn
+            self.captions = [Caption("good", "")] * focus.step + [step_caption(graph, focus.step)]
+        else:
+            self.states = list(range(len(graph.states)))
+            self.captions = captions(graph, explain)
         self.lasting = lasting_moves(graph)
         self.faults: dict[int, Fault] = {}
         for caption in self.captions:
@@ -63,6 +70,12 @@ class Column:
                 fixed = fixed or StateGraph(graph.trace.twin)
                 self.faults[caption.step] = find_fault(graph, fixed, caption.step)
         self.fixed = fixed
+
+    def visible(self, k: int) -> list[int]:
+        """Return the states that are drawn after k steps."""
+        if self.focus and k != self.focus.step:
+            return []
+        return [state for state in self.states if self.graph.states[state].step <= k]
 
     def fault(self, k: int) -> Fault | None:
         """Return the one fault that is marked after k steps."""
@@ -99,6 +112,8 @@ class Column:
         fault = self.fault(k)
         moves = [move for move in self.lasting if move.step < k]
         moves += [move for move in self.graph.moves_in(k) if move.start != move.end]
+        visible = set(self.visible(k))
+        moves = [move for move in moves if {move.start, move.end} <= visible]
         solid: dict[Track, Link] = {}  # the arrow of the current step replaces an earlier one on its track
         for move in moves:
             if not fault or move != fault.move:
@@ -109,16 +124,18 @@ class Column:
         steps = {move.step for move in moves}
         dotted: dict[Track, Link] = {}
         for move in self.graph.inputs:
-            track = self.track(move, grid)
-            if move.step in steps and track not in taken:
-                dotted[track] = Link(track, "dotted", move)
+            if move.step in steps and {move.start, move.end} <= visible:
+                track = self.track(move, grid)
+                if track not in taken:
+                    dotted[track] = Link(track, "dotted", move)
         return [*dotted.values(), *solid.values(), *marked]
 
     def fault_links(self, fault: Fault, grid: Grid) -> Iterator[Link]:
         """Yield the arrow that a replica should have taken, and that of the fault."""
         faulty = self.track(fault.move, grid)
         other_moves = set(self.graph.moves) - {fault.move}
-        others = {self.track(move, grid) for move in other_moves}
+        drawn = set(self.states)
+        others = {self.track(move, grid) for move in other_moves if {move.start, move.end} <= drawn}
         if fault.missed and fault.right:
             start, end, _ = self.track(fault.missed, grid)
             right = Track(start, grid.place(*fault.right))

@@ -4,12 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from functools import cache
-from math import ceil, floor
+from math import ceil, floor, inf
 
 from .boxes import Content
 from .captions import legend
 from .column import Column, Track
 from .drawing import Drawing, Positions
+from .focus import focus_on
 from .grid import Grid
 from .labels import add_labels
 from .layout import ROOM, Box, Edge, Layout
@@ -26,19 +27,21 @@ class Comparison:
     Each drawing is inside the same rectangle, which has the corner (`x`, `y`), a `width` and a `height`.
 
     explain: whether to mark the step at fault, and to show what is stored.
+    step: the only step to draw, with the states that it involves. It is then the last step of each drawing.
     """
 
-    def __init__(self, graphs: Sequence[StateGraph], explain: bool = True):
+    def __init__(self, graphs: Sequence[StateGraph], explain: bool = True, *, step: int | None = None):
+        focus = focus_on(graphs, step) if step else None
         self.legend = legend(graphs, explain)
         by_version = {graph.trace.version: graph for graph in graphs}
         fixed = by_version.get(graphs[0].trace.family.fixed)
         columns, missed = [], {}
         for graph in graphs:
-            column = Column(graph, fixed, explain)
+            column = Column(graph, fixed, explain, focus)
             columns.append(column)
             fixed = column.fixed
             missed[graph] = [fault.right for fault in column.faults.values() if fault.right]
-        self.grid = Grid(sorted(graphs, key=lambda graph: graph is not fixed), missed)
+        self.grid = Grid(sorted(graphs, key=lambda graph: graph is not fixed), missed, focus)
         content = cache(Content)  # most boxes are the same in all versions
         self.drawings = [Drawing(column, self.grid, content) for column in columns]
         positions = self.positions()
@@ -54,6 +57,10 @@ class Comparison:
         """Place all that any version draws in any step."""
         edges = self.edges()
         boxes = [self.box(place) for place in range(len(self.grid.rows))]
+        linked = {place for track in edges for place in (track.start, track.end)}
+        for place, box in enumerate(boxes):
+            if place not in linked:  # no arrow should have to go around it
+                boxes[place] = box._replace(rank=inf)
         layout = Layout(boxes, list(edges.values()))
         lines = {track: tuple(line) for track, line in zip(edges, layout.lines)}
         token_rooms = [layout.token_room(place) for place in range(len(boxes))]

@@ -65,11 +65,10 @@ class Drawing:
         self.steps = range(len(self.captions))
         self.links = [column.links(k, grid) for k in self.steps]
         self.all_links = list(dict.fromkeys(chain(*self.links)))
-        states = range(len(self.graph.states))
-        self.places = [grid.place(self.graph, state) for state in states]
+        self.places = {state: grid.place(self.graph, state) for state in column.states}
         self.names = [self.names_by_place(k) for k in self.steps]
-        rows = map(column.rows, states)
-        self.contents = dict(zip(self.places, map(content, rows)))
+        rows = map(column.rows, column.states)
+        self.contents = dict(zip(self.places.values(), map(content, rows)))
         self.missed: dict[int, Content] = {}  # by place
         self.marked: set[int] = set()  # those with a dashed frame inside their own, which needs more room
         for fault in column.faults.values():
@@ -78,7 +77,7 @@ class Drawing:
                 self.missed[place] = content(column.missed_rows(fault.right))
                 if fault.missing_fields:
                     self.marked.add(place)
-        self.dot = self.places[0] if grid.is_empty_start(self.places[0]) else None
+        self.dot = next(filter(grid.is_empty_start, self.contents), None)
         self.inside: dict[int, list[Shape]] = {}  # the contents where they are drawn
         self.shapes: list[list[Shape]] = []
         self.tokens: list[dict[str, Token]] = []
@@ -88,7 +87,10 @@ class Drawing:
         trace = self.graph.trace
         wrong = trace.wrong(k)
         names: dict[int, dict[str, str]] = {}
+        visible = self.column.visible(k)
         for name, state in self.graph.places[k].items():
+            if state not in visible:
+                continue
             text = shortened(name, 15)
             if name in wrong:
                 text += " ✗"
@@ -106,7 +108,8 @@ class Drawing:
         occupied = [names[place] for names in self.names if place in names]
         together = [list(texts.values()) for texts in occupied]
         if place == self.dot:
-            widest_half = max(tokens_width(half) for texts in together for half in halves(texts))
+            widths = [tokens_width(half) for texts in together for half in halves(texts)]
+            widest_half = max(widths, default=0)
             return Box(row, DOT, DOT, widest_half, rank=0, headroom=HEADROOM, is_dot=True)
         pad = PAD + 2 if place in self.marked else PAD
         width = max(content.width for content in contents) + 2 * pad
@@ -163,7 +166,7 @@ class Drawing:
                     x = frame.x + DOT + GAP
                 tokens[name] = self.token(k, name, text, (x, room.y))
                 x += tokens_width([text])
-        return {name: tokens[name] for name in self.colours}
+        return {name: tokens[name] for name in self.colours if name in tokens}
 
     def token(self, k: int, name: str, text: str, corner: Point) -> Token:
         """Return the token of a replica. If the replica has left, its token is only an outline."""
@@ -193,9 +196,8 @@ class Drawing:
                 yield self.number(link)
 
     def reached(self, k: int) -> list[int]:
-        """Return the places of the states that have occurred in the first k steps."""
-        count = sum(state.step <= k for state in self.graph.states)
-        return self.places[:count]
+        """Return the places of the states that are drawn after k steps."""
+        return [self.places[state] for state in self.column.visible(k)]
 
     def dashed_place(self, k: int) -> int | None:
         """Return the place of the state that a replica missed, unless a replica has reached it after k steps."""

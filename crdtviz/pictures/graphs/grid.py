@@ -9,6 +9,7 @@ from collections.abc import Iterable, Sequence
 from itertools import product
 from typing import NamedTuple
 
+from .focus import Focus
 from .model import StateGraph
 from .rows import Rows
 
@@ -35,9 +36,10 @@ class Grid:
 
     graphs: the graphs that are drawn. The states of later ones choose their places among those of earlier ones.
     missed: for each graph, the states of the fixed version that it draws as well, because a replica missed them.
+    focus: if it is given, only its states and the missed ones get a place.
     """
 
-    def __init__(self, graphs: Sequence[StateGraph], missed: dict[StateGraph, list[Node]]):
+    def __init__(self, graphs: Sequence[StateGraph], missed: dict[StateGraph, list[Node]], focus: Focus | None = None):
         extra = [node for nodes in missed.values() for node in nodes]
         fixed = [node.graph for node in extra]
         self.graphs = list(dict.fromkeys([*fixed, *graphs]))
@@ -50,7 +52,10 @@ class Grid:
             for move in graph.level_moves():
                 self.order.align(Node(graph, move.start), Node(graph, move.end))
         self.match_corresponding_states()
-        drawn = [self.sharing[node][0] for node in nodes_of(graphs) + extra]
+        own = nodes_of(graphs)
+        if focus:
+            own = [node for node in own if node.state in focus.states(node.graph)]
+        drawn = [self.sharing[node][0] for node in own + extra]
         self.numbers = {node: number for number, node in enumerate(dict.fromkeys(drawn))}
         rows = self.order.lowest(self.numbers)
         self.rows = [rows[node] for node in self.numbers]

@@ -81,9 +81,9 @@ def current_labels(drawing: Drawing, k: int) -> Iterator[Shape]:
         space = free_space(drawing, [k])
         for link in links:
             yield from arrow_label(drawing, link, space)
-    elif drawing.captions[k].step != k and evidence_of(drawing, k):
+    elif drawing.captions[k].step != k and drawing.reached(k) and evidence_of(drawing, k):
         move = drawing.graph.moves_in(k)[0]
-        words = forms(drawing, move, f"{k}\xa0no change", "own")
+        words = forms(drawing, move, f"{k}:\xa0no change", "own")
         anchors = beside(drawing.frame(move.end))
         yield from free_space(drawing, [k]).place_near(words, anchors)
 
@@ -91,7 +91,7 @@ def current_labels(drawing: Drawing, k: int) -> Iterator[Shape]:
 def arrow_label(drawing: Drawing, link: Link, space: Space) -> Form:
     """Return the label of a current arrow. Where it is crowded, it has fewer words: the heading of the step has all."""
     move, anchors = link.move, along(drawing.positions.lines[link.track])
-    says = f"{move.step}\xa0{action(drawing.graph.trace, move)}"
+    says = f"{move.step}:\xa0{action(drawing.graph.trace, move)}"
     verb = says.partition(" ")[0]
     for text in (says, verb):
         if label := space.place_near(forms(drawing, move, text, "own"), anchors):

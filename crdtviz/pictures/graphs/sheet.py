@@ -1,11 +1,11 @@
-"""A figure with the finished merge graphs of some versions side by side, their captions and a legend."""
+"""A figure with the merge graphs of some versions side by side, finished or at one step, with captions and a legend."""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
 
 from ...base.words import amount
-from ...schedules.writing import plot
+from ...schedules.writing import plot, sentence
 from .captions import limitation
 from .comparison import Comparison
 from .drawing import Drawing
@@ -13,44 +13,61 @@ from .model import StateGraph
 from .shapes import LEADING, Rect, Shape, Text, moved, text_width, wrap
 
 MARGIN, NARROWEST = 10, 260  # wide enough for the longest piece of a word
+ZOOM, STEP_ZOOM = 1.2, 1.4  # pixels for each unit, in a notebook: for whole graphs, and for one step
 SIGNS = {"good": "✓", "soon": "!", "bad": "✗"}
 
 
 class Sheet:
-    """The `shapes` of a figure, its `width` and `height`, and `alt`, a text that can take its place."""
+    """The `shapes` of a figure, its `width` and `height`, and `alt`, a text that can take its place.
+
+    step: the only step to draw, below a title. By default, the graphs have all steps.
+    """
 
     x, y = 0, 0  # its top left corner
 
-    def __init__(self, graphs: Sequence[StateGraph]):
+    def __init__(self, graphs: Sequence[StateGraph], *, step: int | None = None):
+        schedule = graphs[0].trace.schedule
         self.shapes: list[Shape] = []
-        self.comparison = Comparison(graphs)
-        self.said = [f"Merge graph of this schedule: {plot(graphs[0].trace.schedule)}."]
+        self.comparison = Comparison(graphs, step=step)
+        self.zoom = STEP_ZOOM if step else ZOOM
+        self.said = [f"Merge graph of this schedule: {plot(schedule)}."]
         titles = [text_width(f"{graph.trace.name} ✗", True) for graph in graphs]
         width = max(self.comparison.width, NARROWEST, *titles)
+        self.width = len(graphs) * (width + 2 * MARGIN)
+        room = self.width - 2 * MARGIN
+        top = MARGIN
+        if step:
+            title = f"Step {step}: {sentence(schedule[step - 1])}"
+            self.said.append(f"It shows only one step. {title}.")
+            top = self.add_title(title, room)
         left, bottom = MARGIN, 0
         for drawing in self.comparison.drawings:
-            bottom = max(bottom, self.add_column(drawing, left, width))
+            bottom = max(bottom, self.add_column(drawing, left, top, width))
             left += width + 2 * MARGIN
-        self.width = left - MARGIN
-        room = self.width - 2 * MARGIN
         bottom = self.write(self.comparison.legend, MARGIN, bottom + MARGIN, room, "quiet")
         self.height = bottom + MARGIN
         self.alt = "\n".join(self.said)
 
-    def add_column(self, drawing: Drawing, left: int, width: int) -> int:
+    def add_title(self, title: str, room: int) -> int:
+        """Add a title with a line below it, and return the y at which the columns begin."""
+        y = self.write(title, MARGIN, MARGIN, int(0.9 * room), "bold") + 3  # bold letters are wider
+        self.shapes.append(Rect(MARGIN, y, room, 1, "divider", radius=0))
+        return y + MARGIN
+
+    def add_column(self, drawing: Drawing, left: int, top: int, width: int) -> int:
         """Add the name of a version, its graph after the last step, and its caption. Return the y below them."""
         graph, caption, comparison = drawing.graph, drawing.captions[-1], self.comparison
-        top = MARGIN + LEADING + 4
-        floor = top + comparison.height
-        self.shapes.append(Text(left, MARGIN, f"{graph.trace.name} {SIGNS[caption.status]}", "bold"))
+        ceiling = top + LEADING + 4
+        floor = ceiling + comparison.height
+        self.shapes.append(Text(left, top, f"{graph.trace.name} {SIGNS[caption.status]}", "bold"))
         if left > MARGIN:
-            self.shapes.append(Rect(left - MARGIN, MARGIN, 1, floor - MARGIN, "divider"))
+            self.shapes.append(Rect(left - MARGIN, top, 1, floor - top, "divider"))
         dx = left + (width - comparison.width) / 2 - comparison.x
         tokens = [part for token in drawing.tokens[-1].values() for part in token]
-        shapes = [*drawing.picture(len(graph.trace)), *tokens]
-        self.shapes += moved(shapes, dx, top - comparison.y)
+        shapes = [*drawing.picture(drawing.steps[-1]), *tokens]
+        self.shapes += moved(shapes, dx, ceiling - comparison.y)
         remarks = f"{caption.fault} {limitation(graph)}".strip()
-        states = amount(len(graph.states), "state")
+        states = amount(len(drawing.column.states), "state")
         self.said.append(f"{graph.trace.name}: {states}. {caption.result} {remarks}".strip())
         ink = "wrong" if caption.status == "bad" else ""
         y = self.write(caption.result, left, floor + MARGIN, width, ink)

@@ -12,6 +12,7 @@ from ...runs.trace import Trace
 from ..graphs.captions import description, limitation
 from ..graphs.comparison import Comparison
 from ..graphs.drawing import too_large
+from ..graphs.focus import check_step
 from ..graphs.model import StateGraph
 from ..graphs.sheet import Sheet
 from ..graphs.svg import element, frames
@@ -52,13 +53,15 @@ def graph_view(
 class GraphFigure:
     """The figure of `draw_merge_graph` as SVG, for notebooks in a browser that has not loaded matplotlib."""
 
-    def __init__(self, trace: Trace | list[Trace]):
-        self.graphs = [StateGraph(one) for one in one_schedule(trace)]
+    def __init__(self, trace: Trace | list[Trace], *, step: int | None = None):
+        traces = one_schedule(trace)
+        check_step(traces[0], step)
+        self.graphs, self.step = [StateGraph(one) for one in traces], step
 
     def _repr_mimebundle_(self, **_: Any) -> dict[str, str]:
         if message := too_large(self.graphs):
             return {"text/plain": message}
-        sheet = Sheet(self.graphs)
+        sheet = Sheet(self.graphs, step=self.step)
         svg = Markup("".join(map(element, sheet.shapes)))
         page = PAGES.get_template("figure.html").render(sheet=sheet, svg=svg, style=css("page", "graph"))
         return {"text/html": page, "text/plain": sheet.alt}

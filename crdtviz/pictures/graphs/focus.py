@@ -1,0 +1,66 @@
+"""Choose the states that a figure of a single step shows."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from typing import NamedTuple
+
+from ...base.errors import ScheduleError
+from ...base.words import short
+from ...runs.trace import Trace
+from ..messages import source_step
+from .model import StateGraph
+
+Moment = tuple[int, str]  # a number of steps and a replica; in each version, it stands for the state of that replica
+
+
+class Focus(NamedTuple):
+    """The one step to draw, and the moments whose states are drawn with it. They are the same for all versions."""
+
+    step: int
+    moments: frozenset[Moment]
+
+    def states(self, graph: StateGraph) -> list[int]:
+        """Return the states to draw in the graph of one version."""
+        return sorted({graph.places[k][name] for k, name in self.moments})
+
+
+def check_step(trace: Trace, step: int | None) -> None:
+    """Raise ScheduleError unless `step` is None or the number of a step of the schedule."""
+    if step is None:
+        return
+    if not trace.schedule:
+        raise ScheduleError("step: the schedule has no steps")
+    if type(step) is not int or not 1 <= step <= len(trace):
+        raise ScheduleError(f"step: choose a step of the schedule, from 1 to {len(trace)}, not {short(step)}")
+
+
+def focus_on(graphs: Sequence[StateGraph], k: int) -> Focus:
+    """Return what to draw of step k: all that it involves in any version."""
+    moments = [moment for graph in graphs for moment in involved(graph, k)]
+    return Focus(k, frozenset(moments))
+
+
+def involved(graph: StateGraph, k: int) -> Iterator[Moment]:
+    """Yield the moments before and after step k, and earlier ones that are needed to see its shape."""
+    for move in graph.moves_in(k):
+        yield k - 1, move.replica
+        yield k, move.replica
+    source, at = graph.trace.family.parties(graph.trace.schedule[k - 1])
+    before, after = graph.places[k - 1][at], graph.places[k][at]
+    earlier = set()
+    if source:
+        then = source_step(graph.trace, k)
+        yield then, source
+        sent = graph.places[then][source]
+        if sent != before:  # the state in which their paths split
+            earlier = origins(graph, before, k) & origins(graph, sent, k)
+    elif after != before:  # an update can lead to the same state as an earlier one
+        earlier = {after}
+    for state in earlier:
+        yield graph.states[state].step, graph.states[state].replica
+
+
+def origins(graph: StateGraph, state: int, k: int) -> set[int]:
+    """Return the states from which one of the steps before step k leads to a state."""
+    return {move.start for move in graph.moves if move.end == state and move.step < k}
