@@ -8,12 +8,13 @@ from random import Random
 import nbformat
 import pytest
 
+from binder.shared.lessons import run
 from crdtviz import FAMILIES, Player, Quiz, Trace
 from crdtviz.hunt import stories
 from crdtviz.pictures.player.quiz import questions
 from crdtviz.types.causal_context import DeltaBroken, DeltaFixed
 from crdtviz.types.family import joined
-from crdtviz.types.lww_element_set import LwwFixed, LwwSet
+from crdtviz.types.lww_element_set import LwwAttempt, LwwBroken, LwwFixed, LwwSet
 from crdtviz.types.mv_register import MvFixed, covers
 from crdtviz.types.or_set import OrSet
 from crdtviz.types.tombstone_gc import GcFixed, TombstoneGc
@@ -37,8 +38,8 @@ def asked(name):
 
 
 def ends(family, version, schedule, who, replicas):
-    run = Trace(family, version, schedule, replicas)
-    return run.drawn(len(run), who)
+    trace = Trace(family, version, schedule, replicas)
+    return trace.drawn(len(trace), who)
 
 
 def outcomes(family, schedule, who, replicas):
@@ -87,6 +88,36 @@ def test_01_the_small_questions():
     assert ana.view() == ["eggs"] and joined({"milk": 1}, {"milk": 3}) == {"milk": 3}
 
 
+def test_01_her_test_passes_because_bens_merge_changes_anas_list():
+    trace = Trace("lww_element_set", "attempt", told("01", "test"), ["ana", "ben"])
+    assert trace.schedule[4] == ("merge", "ana", "ben")
+    assert [trace.view(step, "ana") for step in (4, 5)] == [["milk"], []]
+
+
+def test_01_in_the_attempt_a_remove_reaches_the_source_instead_of_the_replica_that_merges():
+    attempt, fixed = Player(ask="who-sees-flour", versions=["attempt", "fixed"]).traces
+    assert attempt.views(6) == [[], [], ["flour"]] and fixed.views(6) == [["flour"], [], []]
+    assert Quiz.right(questions()["who-sees-flour"]) == ["only Cleo"]
+
+
+def test_01_over_a_network_her_line_has_no_effect():
+    screens = []
+    for version in (LwwBroken, LwwAttempt):
+        ana, ben = (version(name, ["ana", "ben"]) for name in ("ana", "ben"))
+        ana.add("milk", 1)
+        ben.merge(deepcopy(ana))
+        ben.rem("milk", 3)
+        ana.merge(deepcopy(ben))
+        ben.merge(deepcopy(ana))
+        screens.append([ana.view(), ben.view()])
+    assert screens == [[["milk"], []]] * 2
+
+
+def test_01_concurrent_updates_can_get_the_same_lamport_number_and_the_name_breaks_the_tie():
+    world = Trace("text", "fixed", "insert ana 0 a; insert ben 0 b", ["ana", "ben"]).worlds[2]
+    assert [world[name].letters[0].id for name in ("ana", "ben")] == [(1, "ana"), (1, "ben")]
+
+
 def test_01_what_ana_and_ben_bring_home():
     ana, ben = (outcomes("lww_element_set", told("01", "pancakes"), who, ["ana", "ben"]) for who in ("ana", "ben"))
     assert ana == [["milk"], ["milk"], []] and ben == [["eggs"], [], ["eggs"]]
@@ -126,6 +157,11 @@ def test_01_a_slow_clock_loses_an_add_that_right_clocks_and_lamport_timestamps_k
 
 
 # 02
+
+
+def test_02_her_test_passes_because_the_two_stops_differ():
+    nora = Trace("or_set", "attempt", told("02", "test"), ["nora", "omar"]).worlds[4]["nora"]
+    assert nora.buried == {("lake", 1)} and nora.live == {("park", ("park", 1))}
 
 
 def test_02_who_stands_in_the_rain():
@@ -320,6 +356,18 @@ def test_05_the_three_sets_in_spring():
     assert [["door", "laptop", "phone"], ["door", "phone"], []] in got
 
 
+def test_05_her_test_is_toms_case_and_passes_because_the_door_waits_for_the_laptop():
+    trace = Trace("tombstone_gc", "attempt", told("05", "test"), DEVICES)
+    assert trace.schedule == Player(ask="who-has-tom-in-spring").schedule
+    assert trace.drawn(6, "door") == ["†tom"] and trace.worlds[6]["door"].acks == {"phone": {"door": 2}}
+
+
+def test_05_the_vector_counts_removes_and_that_of_lesson_04_does_not():
+    schedule = "add door tom; rem door tom"
+    assert Trace("tombstone_gc", "fixed", schedule, ["door"]).worlds[2]["door"].delivered == {"door": 2}
+    assert Trace("causal_context", "fixed", schedule, ["door"]).worlds[2]["door"].vector == {"door": 1}
+
+
 def test_05_who_gets_in_and_what_stays():
     assert outcomes("tombstone_gc", told("05", "year"), "door", ["door", "laptop"]) == [["tom"], ["†tom"], []]
 
@@ -420,3 +468,15 @@ def test_05_both_remedies_work_on_a_network_that_breaks_the_fixed_version():
     assert fails(GcFixed, in_order=False)
     assert not fails(GcFixed, in_order=True)
     assert not fails(told("05", "RejectsLate"), in_order=False)
+
+
+# 06
+
+
+def test_06_the_first_picture_shows_what_the_class_cart_does():
+    cells = {cell.id: cell.source for cell in nbformat.read(NOTEBOOKS / "06_playground.ipynb", as_version=4).cells}
+    shown = run(cells["complaint"]).traces[0]
+    cart = Trace("or_set", told("06", "Cart"), shown.schedule, shown.replicas)
+    assert cart.fails()
+    for step in range(len(shown) + 1):
+        assert shown.views(step) == cart.views(step)

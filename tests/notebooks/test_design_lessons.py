@@ -144,6 +144,68 @@ def test_07_only_an_operation_counts_twice():
     ]
 
 
+class SendsCommands:
+    """A set whose operations are the user's commands."""
+
+    def __init__(self, me, members):
+        self.items = set()
+
+    def add(self, item):
+        return self.apply(("add", item))
+
+    def rem(self, item):
+        return self.apply(("rem", item))
+
+    def apply(self, operation):
+        kind, item = operation
+        if kind == "add":
+            self.items.add(item)
+        else:
+            self.items.discard(item)
+        return operation
+
+    def view(self):
+        return sorted(self.items)
+
+
+class SendsTags:
+    """An operation-based OR-Set: a remove names the tags that its replica has seen."""
+
+    def __init__(self, me, members):
+        self.me, self.counter, self.live = me, 0, set()
+
+    def add(self, item):
+        self.counter += 1
+        return self.apply(("add", {(item, self.me, self.counter)}))
+
+    def rem(self, item):
+        return self.apply(("rem", {entry for entry in self.live if entry[0] == item}))
+
+    def apply(self, operation):
+        kind, entries = operation
+        if kind == "add":
+            self.live |= entries
+        else:
+            self.live -= entries
+        return operation
+
+    def view(self):
+        return sorted({entry[0] for entry in self.live})
+
+
+def test_07_an_or_set_must_send_tags_instead_of_the_command():
+    concurrent = "add omar lake; omar -> nora; rem nora lake; add omar lake; nora -> omar; omar -> nora"
+    commands, tags = (Trace("or_set", version, concurrent, ["nora", "omar"]) for version in (SendsCommands, SendsTags))
+    assert commands.views(6) == [["lake"], []]
+    assert tags.views(6) == [["lake"], ["lake"]]
+    assert not hunt("or_set", SendsTags, most=4).schedule
+
+
+def test_07_her_test_passes_because_each_door_has_its_own_entry():
+    (trace,) = run(COUNTER["her-test"]).traces
+    assert trace.worlds[3]["north"].up == {"north": 1, "south": 1}
+
+
 def test_07_a_counter_cannot_keep_a_limit():
     exec(solution(COUNTER["counter-hints"]), names := {})
     north, south = (names["Counter"](door, DOORS) for door in DOORS)
@@ -155,6 +217,12 @@ def test_07_a_counter_cannot_keep_a_limit():
         door.increment()
     north.merge(south)
     assert north.view() == 101
+
+
+def test_08_her_test_passes_because_the_neighbour_has_moved_with_the_text():
+    (trace,) = run(TEXT["her-test"]).traces
+    last = trace.worlds[7]["ana"].letters[4]
+    assert last.id == (4, "ben") and last.sender_index == 3
 
 
 def test_08_only_the_fixed_version_closes_the_diamond():

@@ -1,0 +1,90 @@
+"""What all lessons have in common: folded code, an engineer's test to step through, and one notation for merges."""
+
+import re
+
+import nbformat
+import pytest
+
+from binder.shared.lessons import lesson, printed, run
+from crdtviz import Player
+from crdtviz.pictures.player.quiz import questions
+from tests.notebooks.test_lessons import EVERY, WITH_VERSIONS, prose
+
+each_notebook = pytest.mark.parametrize("path", EVERY, ids=lambda path: path.stem)
+each_lesson = pytest.mark.parametrize("path", WITH_VERSIONS, ids=lambda path: path.stem)
+
+SHOWS = re.compile(r"\b(Player|Quiz|Laws|Dots|draw_merge_graph|program|Markdown)\(")
+TEACHES = re.compile(r"^(assert|class) |\bhunt\(", flags=re.M)  # a test, a class or a search that the text discusses
+
+
+def code_cells(path):
+    return [cell for cell in nbformat.read(path, as_version=4).cells if cell.cell_type == "code"]
+
+
+def is_folded(cell):
+    return cell.metadata.get("jupyter", {}).get("source_hidden", False)
+
+
+def her_test(path):
+    """Return the cell with the engineer's test."""
+    (cell,) = [cell for cell in code_cells(path) if "Test passed" in cell.source]
+    return cell
+
+
+@each_notebook
+def test_code_that_only_shows_a_question_a_picture_or_a_listing_is_folded(path):
+    for cell in code_cells(path):
+        if SHOWS.search(cell.source) and not TEACHES.search(cell.source):
+            assert is_folded(cell), cell.source
+
+
+@each_notebook
+def test_a_folded_cell_says_what_it_is_and_has_a_stored_result(path):
+    """JupyterLab shows its first line, and a learner would not think of running it."""
+    for cell in filter(is_folded, code_cells(path)):
+        assert cell.source.startswith("# the code ") and cell.outputs, cell.source
+
+
+@each_lesson
+def test_the_engineers_test_is_open_and_ends_with_a_player_of_its_schedule(path):
+    cell = her_test(path)
+    assert not is_folded(cell) and "\nassert " in cell.source
+    assert printed(cell.source).startswith("Test passed.")
+    player = run(cell.source)
+    exec(cell.source, names := {})
+    (trace,) = player.traces
+    assert trace.name == "attempt"
+    assert player.schedule == Player(trace.family, names["test"], trace.replicas).schedule
+
+
+@each_lesson
+def test_no_later_question_repeats_steps_of_the_engineers_test(path):
+    cells = code_cells(path)
+    test = her_test(path)
+    shown = run(test.source).schedule
+    for cell in cells[cells.index(test) :]:
+        for name in re.findall(r'ask="(.*?)"', cell.source):
+            asked = Player(ask=name).schedule
+            assert asked != shown[: len(asked)], name
+
+
+@each_lesson
+def test_the_figure_closes_the_main_path(path):
+    last = lesson(path.stem).sections[-1]
+    assert last.heading == "Remember"
+    assert [piece.kind for piece in last.pieces] == ["text", "result", "text"]
+    assert "draw_merge_graph(" in last.pieces[1].code
+
+
+@each_notebook
+def test_learners_see_a_merge_only_as_an_arrow_or_a_join(path):
+    """`merge ana ben` and `merge(a, b)` would go in opposite directions."""
+    seen = [prose(path)]
+    for cell in code_cells(path):
+        seen.append(cell.source)
+        for name in re.findall(r'"([\w-]+)"', cell.source):
+            asked = questions().get(name, {})
+            seen += [asked.get("question", ""), str(asked.get("options", ""))]
+    text = "\n".join(seen)
+    assert re.findall(r"(?<![.\w])merge\((?!self)\w+, ", text) == []
+    assert re.findall(r"(?:^|[`\"]|; |\\n)(?:merge \w+ \w+|deliver \w+ \w+ \d+)(?:$|[`\";\\])", text, flags=re.M) == []
