@@ -28,7 +28,7 @@ def told(lesson, name):
     """A schedule or class that a cell of a lesson defines under a name."""
     (path,) = NOTEBOOKS.glob(f"{lesson}_*.ipynb")
     cells = [cell.source for cell in nbformat.read(path, as_version=4).cells if cell.cell_type == "code"]
-    (source,) = [source for source in cells if f"\n{name} = " in source or f"class {name}(" in source]
+    (source,) = [source for source in cells if re.search(rf"^({name} = |class {name}\b)", source, flags=re.M)]
     exec(source, found := {})
     return found[name]
 
