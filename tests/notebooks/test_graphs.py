@@ -1,10 +1,12 @@
 """Each lesson steps through its three versions with their merge graphs, which have the shapes that its text names."""
 
+import re
 from itertools import takewhile
 
 import nbformat
 import pytest
 
+from binder.shared.lessons import lesson
 from crdtviz import Trace, draw_merge_graph, merge_graph
 from crdtviz.pictures.graphs.captions import captions
 from crdtviz.pictures.graphs.model import StateGraph
@@ -25,8 +27,13 @@ def player_of(path):
     return names["player"]
 
 
-def graphs(lesson):
-    return [merge_graph(trace, nodes="states") for trace in player_of(LESSONS[lesson - 1]).traces]
+def step_of_figure(path):
+    (step,) = re.findall(r"step=(\d+)", on_main_path(path, "draw_merge_graph(").source)
+    return int(step)
+
+
+def graphs(number):
+    return [merge_graph(trace, nodes="states") for trace in player_of(LESSONS[number - 1]).traces]
 
 
 @pytest.mark.parametrize("path", WITH_VERSIONS, ids=lambda path: path.stem)
@@ -35,7 +42,15 @@ def test_all_three_versions_end_differently_and_the_figure_shows_the_same_run(pa
     assert [trace.name for trace in traces] == ["broken", "attempt", "fixed"]
     assert len({str([trace.drawn(len(trace), name) for name in trace.replicas]) for trace in traces}) == 3
     (figure,) = on_main_path(path, "draw_merge_graph(").outputs
-    assert figure.data["image/png"] and figure.metadata["image/png"]["alt"] == draw_merge_graph(traces).get_label()
+    expected = draw_merge_graph(traces, step=step_of_figure(path))
+    assert figure.data["image/png"] and figure.metadata["image/png"]["alt"] == expected.get_label()
+
+
+@pytest.mark.parametrize("path", WITH_VERSIONS, ids=lambda path: path.stem)
+def test_the_figure_shows_a_step_at_fault_and_the_text_names_it(path):
+    step = step_of_figure(path)
+    assert step in [captions(StateGraph(trace))[-1].step for trace in player_of(path).traces]
+    assert f"step {step}" in lesson(path.stem).sections[-1].pieces[0].text.lower()
 
 
 def test_the_steps_at_fault():

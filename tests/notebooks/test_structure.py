@@ -88,3 +88,9 @@ def test_learners_see_a_merge_only_as_an_arrow_or_a_join(path):
     text = "\n".join(seen)
     assert re.findall(r"(?<![.\w])merge\((?!self)\w+, ", text) == []
     assert re.findall(r"(?:^|[`\"]|; |\\n)(?:merge \w+ \w+|deliver \w+ \w+ \d+)(?:$|[`\";\\])", text, flags=re.M) == []
+
+
+@each_lesson
+def test_the_playground_of_a_lesson_is_the_simple_one(path):
+    (cell,) = [cell for cell in code_cells(path) if "Playground(" in cell.source]
+    assert run(cell.source).simple
