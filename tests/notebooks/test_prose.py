@@ -13,7 +13,7 @@ from tests.notebooks.execute import NOTEBOOKS
 EVERY = sorted(NOTEBOOKS.glob("*.ipynb"))
 PAGES = [NOTEBOOKS / "TEACHING.md", README]
 LONGEST = 30  # words in a sentence
-LIMIT = 550_000  # bytes of a notebook; lesson 05 stores seven players, of up to three devices each, and a figure
+LIMIT = 500_000  # bytes of a notebook, with its stored figure
 # About 1,200 words are the aim. A lesson that teaches more, as 07 and 08 do, states more minutes: sentences that are
 # shortened to meet a number lose their sense.
 MAIN_PATH = 1500
