@@ -1,8 +1,8 @@
 """The parts of a lesson that need a kernel.
 
 `workshop` tests a learner's rule, and `hints` chooses a hint from `hints.toml`. `exercises` checks smaller answers,
-`break_it` is the game, `playground/` builds and edits schedules, and `source` shows code. They share `panel`, `phones`
-and `solved`.
+`break_it` and `vectors` are games, `playground/` builds and edits schedules, and `source` shows code. They share
+`panel`, `phones` and `solved`.
 """
 
 import sys

@@ -1,7 +1,8 @@
-"""Pages that need no kernel, script or widget: a player that steps through a schedule, and a quiz.
+"""Pages that need no kernel, script or widget: a player that steps through a schedule, a quiz, and two pictures.
 
 `player` collects each step from the timeline, `screens` (the phones), `graph` and `rules` (code and calls); `quiz`
-reads `questions.toml`. `pages` loads the HTML and the style sheets in `templates/`.
+reads `questions.toml`. `laws` and `dots` are pictures to touch, for the four laws and the causal context. `pages`
+loads the HTML and the style sheets in `templates/`.
 """
 
 from .player import Player

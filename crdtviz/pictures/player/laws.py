@@ -1,0 +1,142 @@
+"""The four laws as a picture: for each law, two routes that should end in the same box.
+
+laws.html contains the routes for several ways to merge a shopping list; laws.css shows those of the chosen one.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from typing import Any, NamedTuple
+
+from ...types.notation import Field, item
+from .pages import PAGES, css
+
+State = list[Field]  # the items of a list, in alphabetical order; a removed one may stay, struck through
+MILK, EGGS, TEA = [item("milk")], [item("eggs")], [item("tea")]
+REMOVED_MILK = [item("milk", removed=True)]
+
+
+def union(mine: State, theirs: State) -> State:
+    """Keep every item once. If either side knows that it was removed, it stays removed."""
+    both = mine + theirs
+    removed = {field.text for field in both if field.has("removed")}
+    return sorted({item(field.text, removed=field.text in removed) for field in both})
+
+
+def replace(mine: State, theirs: State) -> State:
+    """Take the other list."""
+    return theirs
+
+
+def longer(mine: State, theirs: State) -> State:
+    """Keep the longer list, or the union if they have the same length."""
+    if len(mine) == len(theirs):
+        return union(mine, theirs)
+    return max(mine, theirs, key=len)
+
+
+def append(mine: State, theirs: State) -> State:
+    """Keep all entries of both lists."""
+    return sorted(mine + theirs)
+
+
+class Design(NamedTuple):
+    """A shopping list: how it merges, and what is left of a list with milk after the milk is removed."""
+
+    label: str
+    description: str
+    merge: Callable[[State, State], State]
+    after_remove: State = REMOVED_MILK
+
+
+DESIGNS = [
+    Design("combine", "A merge keeps every item once. A removed item is remembered, and stays removed.", union),
+    Design("replace", "A merge replaces the list with the other one.", replace),
+    Design("keep the longer", "A merge keeps the longer list, and combines two lists of the same length.", longer),
+    Design("append", "A merge keeps all entries of both lists, even if they repeat.", append),
+    Design("forget removes", "A merge keeps every item once. A removed item leaves no trace.", union, []),
+]
+
+
+class Step(NamedTuple):
+    """An arrow of a route: what happens, the state that is merged (or None), and the box that it leads to."""
+
+    text: str
+    merged: State | None
+    result: State
+
+
+class Route(NamedTuple):
+    """The state of a replica, and the steps that follow."""
+
+    owner: str
+    start: State
+    steps: list[Step]
+
+
+class Law(NamedTuple):
+    """A law with its two routes."""
+
+    name: str
+    formula: str
+    routes: tuple[Route, Route]
+
+    @property
+    def holds(self) -> bool:
+        """Whether both routes end in the same state."""
+        first, second = self.routes
+        return first.steps[-1].result == second.steps[-1].result
+
+
+def laws(design: Design) -> list[Law]:
+    """Return the routes of each law. Ana has milk, Ben has eggs, and Cleo has tea."""
+
+    def merges(who: str, mine: State, theirs: State) -> Step:
+        return Step(f"{who} merges", theirs, design.merge(mine, theirs))
+
+    ana_gets_eggs = merges("Ana", MILK, EGGS)
+    ben_gets_milk = merges("Ben", EGGS, MILK)
+    commutative = Route("Ana", MILK, [ana_gets_eggs]), Route("Ben", EGGS, [ben_gets_milk])
+
+    ana_gets_tea = merges("Ana", ana_gets_eggs.result, TEA)
+    ben_gets_tea = merges("Ben", EGGS, TEA)
+    ana_gets_both = Step("Ana merges this into", MILK, design.merge(MILK, ben_gets_tea.result))
+    associative = Route("Ana", MILK, [ana_gets_eggs, ana_gets_tea]), Route("Ben", EGGS, [ben_gets_tea, ana_gets_both])
+
+    ana_waits = Step("Ana does nothing", None, MILK)
+    ana_gets_own_state = Step("Ana merges her own", MILK, design.merge(MILK, MILK))
+    idempotent = Route("Ana", MILK, [ana_gets_own_state]), Route("Ana", MILK, [ana_waits])
+
+    ana_removes = Step("Ana removes milk", None, design.after_remove)
+    ana_gets_old_state = Step("Ana merges her old", MILK, design.merge(ana_removes.result, MILK))
+    upwards = Route("Ana", MILK, [ana_removes, ana_gets_old_state]), Route("Ana", MILK, [ana_removes])
+    return [
+        Law("Commutative", "a ⊔ b = b ⊔ a", commutative),
+        Law("Associative", "(a ⊔ b) ⊔ c = a ⊔ (b ⊔ c)", associative),
+        Law("Idempotent", "a ⊔ a = a", idempotent),
+        Law("Updates go up", "new ⊔ old = new", upwards),
+    ]
+
+
+class Laws:
+    """A page that draws each of the four laws as two routes. The reader chooses how a shopping list is merged.
+
+    It needs no kernel: `Laws()`.
+    """
+
+    def __init__(self) -> None:
+        self.designs = [(design, laws(design)) for design in DESIGNS]
+
+    def _repr_mimebundle_(self, **_: Any) -> dict[str, str]:
+        return {"text/html": self.html(), "text/plain": str(self)}
+
+    def __str__(self) -> str:
+        lines = []
+        for design, its_laws in self.designs:
+            verdicts = [f"{law.name}: {'yes' if law.holds else 'no'}." for law in its_laws]
+            lines.append(" ".join([design.description, *verdicts]))
+        return "\n".join(lines)
+
+    def html(self) -> str:
+        """Return the picture as HTML, with its style, for use in any page."""
+        return PAGES.get_template("laws.html").render(designs=self.designs, style=css("page", "laws"))
