@@ -15,7 +15,7 @@ from ..base.copies import Freezer
 from ..base.guard import guarded, users_call
 from .states import state_of
 from .trace import Trace
-from .verdicts import items
+from .views import contrast
 from .world import view_of
 
 LAST_STEPS, MOST_PARTS = 15, 5  # how many steps are examined, and how many replicas and deltas are combined in each
@@ -40,12 +40,21 @@ def violated_law(trace: Trace) -> str:
                 return text
         return ""
 
-    for law in ("source_unchanged", "idempotent", "commutative", "inflationary", "associative"):
+    for law in ("source_unchanged", "idempotent", "commutative", "inflationary", "associative", "lasting"):
         for k in range(len(trace), 0, -1)[:LAST_STEPS]:
             # a class need not be able to run what is not in the schedule
             if text := guarded(users_call, refutation, law, k).value:
                 return str(text)
     return ""
+
+
+def unequal_attribute(one: dict[str, str], other: dict[str, str]) -> list[str]:
+    """Say what each of two different states has in the first attribute in which they differ."""
+    name = min(name for name in one | other if one.get(name) != other.get(name))
+    texts = []
+    for state in (one, other):
+        texts.append(f"has {state[name]} in `self.{name}`" if name in state else f"has no attribute `self.{name}`")
+    return texts
 
 
 class Experiments:
@@ -59,9 +68,11 @@ class Experiments:
         """Return a sentence with the two results of a claim if they differ, or else ""."""
         (first, one), (second, other), family = claim.one, claim.other, self.trace.family
         if self.view(one) != self.view(other):
-            results = [f"shows {items(self.view(state))}" for state in (one, other)]
+            results = [f"shows {text}" for text in contrast(self.view(one), self.view(other))]
         elif self.known and family.stores and state_of(one, family) != state_of(other, family):
             results = [f"stores [{'; '.join(family.stores(state)) or 'nothing'}]" for state in (one, other)]
+            if results[0] == results[1]:
+                results = unequal_attribute(state_of(one, family), state_of(other, family))
         else:
             return ""
         return f"{claim.violation}: {first} {results[0]}, but {second} {results[1]}."
@@ -128,3 +139,15 @@ class Experiments:
             left = f"before step {k}, merge(merge({x}, {y}), {z})", self.merged(first, second, third)
             right = f"merge({x}, merge({y}, {z}))", self.merged(first, self.merged(second, third))
             yield Claim("The merge is not associative", left, right)
+
+    def lasting(self, k: int) -> Iterator[Claim]:
+        """An update survives older states. This finds updates that go down where `inflationary` sees no difference."""
+        kind, me, *_ = self.trace.schedule[k - 1]
+        others = [name for name in self.trace.replicas if name != me]
+        if self.known or kind not in self.trace.family.updates or not others:
+            return
+        worlds = self.trace.worlds
+        older = self.merged(worlds[0][others[0]], worlds[k - 1][me])
+        updated = f"after that step, {me}", worlds[k][me]
+        undone = "after merging a copy from before that step, it", self.merged(worlds[k][me], older)
+        yield Claim(f"Merging an older copy undoes the update in step {k}", updated, undone)

@@ -11,9 +11,9 @@ from typing import TYPE_CHECKING
 from ..base.copies import stored_size
 from ..base.guard import guarded
 from ..base.tracebacks import describe
-from ..base.words import shown
 from ..schedules.events import Event
 from .run import Run, UsersCode
+from .views import contrast
 
 if TYPE_CHECKING:
     from .trace import Trace
@@ -30,9 +30,10 @@ def shared_memory(trace: Trace) -> str:
     for k, screens in enumerate(live.screens):
         for name, (view, _) in screens.items():
             if view != trace.view(k, name):
+                together, apart = contrast(view, trace.view(k, name))
                 return (
-                    f"If all replicas are objects in one program, {name} shows {shown(view)} after step {k}. "
-                    f"With copies of them, it shows {shown(trace.view(k, name))}: the objects share data, "
+                    f"If all replicas are objects in one program, {name} shows {together} after step {k}. "
+                    f"With copies of them, it shows {apart}: the objects share data, "
                     "or they keep something that a copy leaves out, such as a cache."
                 )
     if result.failed:

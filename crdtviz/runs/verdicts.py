@@ -7,9 +7,11 @@ from collections.abc import Iterator, Sequence
 from math import inf
 from typing import Any, NamedTuple
 
-from ..base.words import series, shown, with_visible_spaces
+from ..base.words import series
 from .clocks import told
 from .trace import LONG, Trace
+from .views import contrast
+from .views import items as items
 
 EFFORT = 15_000  # for all causes in a long run; see `Trace.effort`
 
@@ -65,7 +67,8 @@ def violated(trace: Trace, k: int) -> str:
 def expected(seen: list[Any], right: list[Any]) -> str:
     """Return what a wrong screen should show, with "only" if it just shows too much."""
     only = "only " if right and not Counter(right) - Counter(seen) else ""
-    return only + items(right)
+    _, text = contrast(seen, right)
+    return only + text
 
 
 def wrong_screens(trace: Trace, k: int, *, replicas: Sequence = ()) -> str:
@@ -73,7 +76,8 @@ def wrong_screens(trace: Trace, k: int, *, replicas: Sequence = ()) -> str:
     alike: dict[str, list[str]] = {}
     for name in replicas or trace.wrong(k):
         seen, right = trace.screens[k][name]
-        alike.setdefault(f"{items(seen)}. Should be: {expected(seen, right)}.", []).append(name)
+        text, _ = contrast(seen, right)
+        alike.setdefault(f"{text}. Should be: {expected(seen, right)}.", []).append(name)
     return " ".join(f"{series(names)} {'shows' if len(names) == 1 else 'show'} {what}" for what, names in alike.items())
 
 
@@ -82,9 +86,3 @@ def shown_steps(trace: Trace) -> Iterator[str]:
     for k, event in enumerate(trace.schedule, 1):
         _, at = trace.family.parties(event)
         yield f"{k}. {told(event, trace.family)}. {at} shows {items(trace.view(k, at))}."
-
-
-def items(view: list[Any]) -> str:
-    """Return what a screen shows, for use in a sentence: "eggs and milk", or "nothing"."""
-    texts = [with_visible_spaces(shown(item)) for item in view]
-    return series(texts) if view else "nothing"

@@ -9,7 +9,8 @@ from ..base.words import amount, printable, series, steps
 from ..runs.clocks import wrong_clock
 from ..runs.storage import STORAGE_LAWS
 from ..runs.trace import Trace
-from ..runs.verdicts import items, shown_steps, wrong_screens
+from ..runs.verdicts import shown_steps, wrong_screens
+from ..runs.views import contrast, items
 from ..schedules.events import Event
 from ..schedules.writing import plot, sentence
 from .regression import name_of_type, name_of_version, regression_test
@@ -148,5 +149,10 @@ def mistake(trace: Trace, law: str) -> str:
     if law == "shows":
         return wrong_screens(trace, last)
     names = trace.diverged(last)
-    shows = " and ".join(f"{name} shows {items(trace.view(last, name))}" for name in names)
+    views = [trace.view(last, name) for name in names]
+    texts = [items(view) for view in views]
+    if len(set(texts)) == 1:  # they only read the same
+        place = next(place for place, view in enumerate(views) if view != views[0])
+        texts[0], texts[place] = contrast(views[0], views[place])
+    shows = " and ".join(f"{name} shows {text}" for name, text in zip(names, texts))
     return f"{series(names)} received the same updates, but {shows}."

@@ -2,7 +2,8 @@
 
 `workshop` tests a learner's rule, and `hints` chooses a hint from `hints.toml`. `exercises` checks smaller answers,
 `break_it` and `vectors` are games, `playground/` builds and edits schedules, and `source` shows code. They share
-`panel`, `phones` and `solved`.
+`panel`, `phones` and `solved`. `report` is the page with the result of an exercise; `reasons`, `counterexamples`,
+`failed_tests` and `stories` provide its parts. `symptoms` examines a wrong rule.
 """
 
 import sys

@@ -3,14 +3,16 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from contextlib import suppress
 from copy import deepcopy
 from typing import Any, NamedTuple
 
 from ..base.errors import pick
 from ..base.guard import guarded, users_call
 from ..base.tracebacks import describe
-from ..base.words import short
-from .panel import paragraphs
+from ..base.words import series, short
+from .reasons import crash
+from .report import Report
 from .solved import solved
 
 
@@ -25,8 +27,8 @@ class Check(NamedTuple):
 EVERY = "Look at every name in b: a `return` ends the loop."
 EXERCISES = {
     "numbers": [
-        Check(("mia",), 1, "Look at Mia's entry. How many of her writes did Noah see before he wrote Garden?"),
-        Check(("noah",), 2, "Look at Noah's entry. Beach was his first write, and Garden is his next."),
+        Check(("mia",), 1, "How many of her writes did Noah see before he wrote Garden?"),
+        Check(("noah",), 2, "Beach was his first write, and Garden is his next."),
     ],
     "covers": [
         Check(({"mia": 1}, {"mia": 1}), True, "Equal numbers are enough."),
@@ -43,6 +45,33 @@ START = "Change the numbers, and run the cell again."
 ABSENT = "A name can be missing in either dictionary. `a.get(name, 0)` and `b.get(name, 0)` return 0 then."
 ERROR_HINTS = {KeyError: ABSENT, TypeError: ONE_BY_ONE}
 NUMBERS = 'Write a dictionary with a number for each name: `{"mia": 0, "noah": 0}`.'
+SOLVED = {
+    "numbers": "Both entries are right.",
+    "covers": "Your function is right for every pair of vectors that was tried.",
+}
+
+
+def as_table(answer: Any, names: list[str]) -> dict[str, int] | None:
+    """Return an answer as {name: number}, or None if it is no such table. Capitals and initials are accepted."""
+    if not isinstance(answer, dict):
+        return None
+    spellings = {spelling: name for name in names for spelling in (name, name[0])}
+    table = {}
+    for key, value in answer.items():
+        name = spellings.get(key.strip().lower()) if isinstance(key, str) else None
+        number = whole_number(value)
+        if name is None or name in table or number is None:
+            return None
+        table[name] = number
+    return table
+
+
+def whole_number(value: Any) -> int | None:
+    """Return the number that 2, 2.0 or "2" stands for; for anything else, None."""
+    with suppress(ValueError, OverflowError):
+        if type(value) in (int, float, str) and float(value).is_integer():
+            return int(float(value))
+    return None
 
 
 class Exercise:
@@ -52,8 +81,8 @@ class Exercise:
     answer: a table {name: number} for "numbers"; a function of two such tables for "covers".
     seconds: the time limit for each call of the function.
 
-    For example, `Exercise("numbers", {"mia": 0, "noah": 1})`. A notebook shows the result, which is in `said` as a list
-    of sentences. Raises ScheduleError for an unknown exercise.
+    For example, `Exercise("numbers", {"mia": 0, "noah": 1})`. A notebook shows the result: whether it is `solved`,
+    and the `reason`. `said` has the result as a list of sentences. Raises ScheduleError for an unknown exercise.
     """
 
     def __init__(self, name: str, answer: Callable | dict, seconds: float = 5):
@@ -61,31 +90,46 @@ class Exercise:
         mistakes = (self.mistake(name, answer, check, seconds) for check in checks)
         untouched = isinstance(answer, dict) and not any(answer.values())  # as after "Run All Cells"
         problem = [START] if untouched else next(filter(None, mistakes), [])
-        self.said = problem or ["✓ Correct."]
-        self.mark = solved(name, now=not problem)
+        self.solved = not problem
+        self.reason, *advice = problem or [SOLVED[name]]
+        self.report = Report(self.solved, self.reason, advice)
+        self.said = [f"✗ {self.reason}", *advice] if problem else ["✓ Correct."]
+        if untouched:
+            self.said = [START]
+        self.mark = solved(name, now=self.solved)
 
     def mistake(self, name: str, answer: Any, check: Check, seconds: float) -> list[str]:
         """Return what is wrong with an answer in one check, and a hint; or an empty list if it is right."""
-        if isinstance(check.given[0], str):  # a table is asked for
-            names = {one.given[0] for one in EXERCISES[name]}
-            if not isinstance(answer, dict) or {*answer} - names or {*map(type, answer.values())} - {int}:
-                return [f"✗ {short(answer)} does not have the right form. {NUMBERS}"]
-            return [] if answer.get(check.given[0], 0) == check.right else [f"✗ Not yet. {check.hint}"]
+        key = check.given[0]
+        if isinstance(key, str):  # a table is asked for
+            names = [one.given[0] for one in EXERCISES[name]]
+            table = as_table(answer, names)
+            if table is None:
+                return [f"{short(answer)} is not a version vector for {series(names)}.", NUMBERS]
+            number = table.get(key, 0)
+            return [] if number == check.right else [f"{key.title()}'s entry should not be {number}.", check.hint]
         if not callable(answer):
-            return [f"✗ Pass the function itself, as in Exercise({name!r}, {name})."]
-        call = f"✗ {name}({', '.join(map(str, check.given))})"
+            return [f"Pass the function itself, as in Exercise({name!r}, {name})."]
+        call = f"`{name}({', '.join(map(str, check.given))})`"
         result = guarded(users_call, answer, *deepcopy(check.given), seconds=seconds, quiet=True)
         if result.timed_out:
-            return [f"{call} did not end. Is there a loop that runs forever?"]
+            return [f"{call} does not finish: look for an infinite loop."]
         if result.failed:
             advice = [text for kind, text in ERROR_HINTS.items() if isinstance(result.error, kind)]
-            return [f"{call} stopped: {describe(result.error)}", *advice]
+            return [crash(describe(result.error)), f"The call was {call}.", *advice]
         got = result.value
         if got is None:
-            also = f" (It printed {short(result.printed.strip())}.)" if result.printed else ""
-            return [f"{call} returned nothing.{also}", "Is there a return for this case?"]
-        hint = check.hint if isinstance(got, bool) else "Return True or False, without quotes."
-        return [] if got == check.right else [f"{call} returned {short(got)}, not {check.right}.", hint]
+            also = f", although it printed {short(result.printed.strip())}" if result.printed else ""
+            return [f"{call} returned nothing{also}.", "Is there a return for this case?"]
+        if got == check.right:
+            return []
+        if isinstance(got, bool):
+            return [f"{call} returned {got} but should return {check.right}.", check.hint]
+        quotes = ", without quotes" if isinstance(got, str) else ""
+        return [
+            f"{call} returned {short(got)}, which is of type {type(got).__name__}.",
+            f"Return True or False{quotes}.",
+        ]
 
     def _repr_mimebundle_(self, **_: Any) -> dict[str, str]:
-        return {"text/html": paragraphs(self.said) + self.mark, "text/plain": "\n".join(self.said)}
+        return self.report.bundle(self.mark)

@@ -5,7 +5,6 @@ from __future__ import annotations
 import re
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
-from inspect import signature
 from time import monotonic
 from typing import Any, Literal
 
@@ -14,32 +13,33 @@ from markupsafe import Markup
 
 from ..base.errors import ScheduleError
 from ..base.guard import Outcome, guarded, origin_of, users_call
-from ..base.messages import combined
 from ..base.tracebacks import YOURS, describe
-from ..base.words import printed, short
+from ..base.words import capitalized, printed, short
 from ..pictures.player import Player
 from ..pictures.timeline import STEPS
 from ..records.cases import run_cases
-from ..runs.possible import latest
 from ..runs.storage import STORAGE_LAWS
 from ..runs.trace import Trace
-from ..runs.world import NO_RETURN
-from ..schedules.events import Event
-from ..schedules.writing import plot
+from ..schedules.writing import plot, sentence
 from ..search.advice import BOTH_ORDERS
 from ..search.exhaustive import Progress
 from ..search.found import Found
 from ..search.judge import Judge
 from ..search.random_runs import random_schedules
 from ..search.stopping import LOOP, Tally
-from ..search.swarm import more_replicas
 from ..types import Family, find
 from ..types.operations import Logged
-from .hints import folded, hints
+from . import reasons
+from .failed_tests import examples, introduction
+from .hints import hints
 from .panel import Result, paragraphs
+from .report import Report
 from .solved import solved
+from .stories import opening_story, replay
+from .symptoms import faults, misfit, returned, unusual
 
-DETAILS = Markup("<details><summary>{}</summary><p>{}</p></details>")
+STORY = "the story from the start of the lesson"
+STORY_SECONDS = 5
 
 
 @contextmanager
@@ -61,67 +61,6 @@ def meanwhile(said: Sequence[str], now: str) -> Iterator[Progress]:
         yield progress
     finally:
         shown.clear()
-
-
-def returned(family: Family, rule: Callable, *, base: type | None = None) -> list:
-    """Return all that a rule returns during a random schedule, until it fails or a second has passed.
-
-    base: the class that the rule belongs to, by default the data type's base class.
-    """
-    answers: list = []
-
-    def kept(*arguments: Any) -> Any:
-        answers.append(rule(*arguments))
-        return answers[-1]
-
-    version, replicas = type("yours", (base or family.base,), {family.rule: kept}), ("a", "b")
-    schedule = next(random_schedules(family, replicas, ("x", "y")))
-    guarded(Trace, family, version, schedule, replicas, seconds=1, quiet=True)
-    return answers
-
-
-KINDS = {bool: "True or False", frozenset: "a set of names", dict: "a dictionary"}
-
-
-def misfit(family: Family, rule: Callable) -> str:
-    """Return a message if a rule returns values of a type that cannot be right, or else ""."""
-    answers, fixed = returned(family, rule), vars(family.fixed)[family.rule]
-    given, right = ({*map(type, some)} for some in (answers, returned(family, fixed)))
-    nothing = type(None)
-    # some rules change their object and return nothing; and instead of False, a rule may return None
-    if nothing in given - right and (right != {bool} or given == {nothing}):
-        return f"Your function returned None. {NO_RETURN}"
-    kind = next((text for kind, text in KINDS.items() if right == {kind}), "")
-    if kind and str in given:
-        quoted = any(answer in signature(fixed).parameters for answer in answers if type(answer) is str)
-        return f"Your function returned text. {'Leave out the quotes.' if quoted else f'It must return {kind}.'}"
-    sets = [answer for answer in answers if type(answer) in (set, frozenset, list, tuple)]
-    if right == {frozenset} and any(type(name) is not str for names in sets for name in names):
-        return "Your function returned a set that contains a set. Leave out the brackets."
-    return ""
-
-
-def faults(family: Family, version: type, schedule: Sequence[Event], replicas: Sequence[str]) -> str:
-    """Return the violations in a run, as one Message with their kinds, or "" if the version cannot run the schedule."""
-
-    def violations() -> str:
-        trace = Trace(family, version, schedule, replicas)
-        texts = []
-        for step in zip(trace.schedule, trace.worlds, trace.worlds[1:]):
-            texts += [text for _, text in family.violations(version, *step)]
-        return combined(*texts, separator="; ")
-
-    return guarded(users_call, violations, seconds=1, quiet=True).value or ""
-
-
-def unusual(family: Family, found: Found, replicas: Sequence[str]) -> str:
-    """Return what a counterexample needs that those of the usual mistakes do not (see hints.toml), or ""."""
-    schedule = found.schedule or ()
-    if not {*found.replicas} <= {*replicas, *more_replicas(replicas, 5)}:
-        return "other-names"
-    if latest(schedule, family) > len(schedule):
-        return "large-times"
-    return "many-steps" if len(schedule) > 10 else ""
 
 
 def elsewhere(rule: Callable) -> bool:
@@ -147,9 +86,11 @@ class Workshop:
 
         Workshop("or_set", tag, ["ana", "ben"], ["milk", "eggs"])
 
-    A notebook shows the result: `said`, a list of sentences, and `page`, a player of the counterexample as HTML (or
+    A notebook shows the verdict with its `reason` in one sentence, then a counterexample, hints and failed tests.
+    `solved` says whether all tests and searches passed; then a lesson's exercise replays the lesson's first story.
+    `said` is a list of sentences about the tests and the search, and `page` a player of the counterexample as HTML (or
     ""), with `words`, the same as lines of text. Errors that the rule raises are part of the result. `hints` is a list
-    of hints for the mistake, from the first to the clearest. `solved` says whether all tests and searches passed.
+    of hints for the mistake, from the first to the clearest.
     """
 
     def __init__(
@@ -168,32 +109,50 @@ class Workshop:
         self.answered: tuple = ()
         self.tried = ""  # the part of `said` that lists what a search without a find has tried; a page folds it
         self.consequence = ""  # the law that a rule other than the merge violates indirectly; a page folds it too
+        self.report = Report()
         if not callable(rule):
-            self.said.append(f"Pass the function itself, as in Workshop({family!r}, {find(family).rule}).")
+            self.refuse(f"Pass the function itself, as in Workshop({family!r}, {find(family).rule}).")
             return
         self.tally = Tally()  # how far the search has come
         result = guarded(self.test, rule, replicas or ("a", "b"), elements, seconds, quiet=True)
         if result.failed:  # in the player, after the search
             self.said.append(f"It stopped: {describe(result.error)}")
+            self.report = Report(reason=reasons.crash(describe(result.error)))
         if result.printed.strip():
             self.said.append(printed(result.printed))
+            self.report.notes.append(self.said[-1])
         if elsewhere(rule):
             self.said.append(f"(This cell does not define `{rule.__name__}`: the one from another cell was tested.)")
+            self.report.remarks.append(self.said[-1])
 
     def test(self, rule: Callable, replicas: Sequence, elements: Sequence, seconds: float) -> None:
         """Judge a rule. Report it if it cannot be tested, or if the user interrupts the search."""
         try:
             if said := "" if isinstance(rule, type) else misfit(find(self.family), rule):
-                self.said.append(said)
+                self.refuse(said)
             else:
                 self.judge(self.version(rule), replicas, elements, seconds)
         except KeyboardInterrupt as interrupt:
-            why = "The search was interrupted, so nothing else is known."
+            where = ""
             if origin := origin_of(interrupt):
-                why += f" It was trying: {plot(origin.schedule)}. {LOOP}"
+                where = f"It was trying: {plot(origin.schedule)}. {LOOP}"
+            why = f"The search was interrupted, so nothing else is known. {where}".strip()
             self.said.append(str(Found(None, self.tally.done, (), why)))
+            self.report.solved, self.report.reason = False, reasons.INTERRUPTED
+            self.report.notes = [where] if where else []
         except ScheduleError as error:
-            self.said.append(str(error))
+            self.refuse(str(error))
+
+    def refuse(self, message: str) -> None:
+        """Report why the code cannot be tested."""
+        self.said.append(message)
+        reason, *advice = reasons.sentences(message)
+        self.report = Report(reason=reason, remarks=advice)
+
+    @property
+    def reason(self) -> str:
+        """Why the exercise is solved or not, in one sentence."""
+        return self.report.reason
 
     @property
     def name(self) -> str:
@@ -222,11 +181,32 @@ class Workshop:
         """Report how many cases pass, then the result of the search, with a player of the counterexample."""
         with meanwhile(self.said, "Running the tests …"):
             cases = self.run_tests(version)
-        failing = [case.case for case, result in cases if result.failed or result.value != case.expected]
-        if cases:
-            self.said.append(f"{len(cases) - len(failing)} of {len(cases)} tests pass.")
+        failing = [(case, result) for case, result in cases if result.failed or result.value != case.expected]
+        self.report_tests(len(cases), failing)
         if any(result.timed_out for _, result in cases):
             seconds = min(seconds, 3)  # it does not end there either
+        found = self.search(version, replicas, elements, seconds)
+        if found.schedule and found.outcome is Outcome.VIOLATION and cases and not failing:
+            self.said[-1] += " But tests do not try everything."
+        self.said += found.summary()
+        family = find(self.family)
+        if found.schedule is not None and family.knows(version):
+            self.hints = self.hints_for(version, found, elements, needs=unusual(family, found, replicas))
+        if found.outcome is Outcome.PASSED:
+            self.report_pass(version, found, len(cases))
+        elif found.outcome is Outcome.VIOLATION:
+            self.report_violation(version, found, replicas)
+        else:
+            self.report_stop(found)
+        errors = [result.error for _, result in failing if result.outcome is Outcome.ERROR]
+        if errors and found.outcome is not Outcome.ERROR:
+            self.report_crashed_test(describe(errors[0]))
+        self.report.hints = self.hints
+        self.solved = self.report.solved
+        self.mark = solved(self.exercise(version), now=self.solved)
+
+    def search(self, version: type, replicas: Sequence[str], elements: Sequence[str], seconds: float) -> Found:
+        """Search for a counterexample, and show how far that has come."""
         with meanwhile(self.said, "Now searching for a counterexample …") as progress:
             options: dict[str, Any] = {"seconds": seconds, "progress": progress, "omit_advice": ["intended"]}
             judge = Judge(self.family, version, "shows", replicas, elements, **options)
@@ -235,36 +215,111 @@ class Workshop:
         if found.outcome is Outcome.ERROR and not found.line:  # our code failed, because of what the rule returned
             because = [f", after your function returned {short(one)}" for one in self.answered if one is not None]
             found = found._replace(error="".join([found.error, *because]))
-        if found.schedule and found.outcome is Outcome.VIOLATION and cases and not failing:
-            self.said[-1] += " But tests do not try everything."
-        self.said += found.summary()
-        family = find(self.family)
-        self.solved = found.outcome is Outcome.PASSED and not failing
-        self.mark = solved(self.exercise(version), now=self.solved)
-        if found.schedule is not None and family.knows(version):
-            self.hints = self.hints_for(version, found, elements, needs=unusual(family, found, replicas))
-        if found.error:
-            return
+        return found
+
+    def report_tests(self, count: int, failing: list) -> None:
+        """Report the published cases, as long as the exercise does not count as solved."""
+        if count:
+            self.said.append(f"{count - len(failing)} of {count} tests pass.")
+        if failing:
+            self.report.tests, self.report.failed = introduction(count, failing), examples(failing)
+        elif count:
+            self.report.remarks.append(f"All {count} tests pass, but tests do not try everything.")
+
+    def report_crashed_test(self, error: str) -> None:
+        """Lead with an error that only a test has met. What the search has found still follows."""
+        self.report.reason = reasons.crash(error)
+        self.report.remarks.append(
+            f"This happened in the test “{self.report.failed[0].name}”, which you can open below."
+        )
+        self.hints = hints(self.name, error, str) or self.hints
+
+    def report_pass(self, version: type, found: Found, tests: int) -> None:
+        """Report a search that ran to its end and found nothing."""
+        report, passed = self.report, f"The search found no mistake. {found.note}"
+        self.tried = report.more["What was tried"] = found.note
+        if report.failed:
+            report.reason = f"Your code fails the test “{report.failed[0].name}”, which you can open below."
+            self.said[-1] = f"{passed} But it fails the test “{report.failed[0].name}”."
+        elif mistake := self.replay_story(version):
+            report.reason = mistake
+            self.said[-1] = f"{passed} But it fails {STORY}. {mistake}"
+        else:
+            all_tests = f"all {tests} tests pass, and " if tests else ""
+            report.reason = capitalized(f"{all_tests}the search found no counterexample.")
+            report.solved, report.remarks = True, []
+            self.said[-1] = f"✓ Solved. {passed}"
+
+    def replay_story(self, version: type) -> str:
+        """Show the lesson's opening story, if one fits. Return what goes wrong in it, which is usually nothing."""
+        story, report = opening_story(self.family, version), self.report
+        if not story:
+            return ""
+
+        def show() -> str:
+            player = replay(story, version)
+            report.player, report.steps = player.html(), player.words()
+            report.lead = f"Here is {STORY} again, with your code next to the broken version:"
+            trace = player.traces[-1]
+            for k in range(len(trace) + 1):
+                if trace.wrong(k):
+                    return reasons.wrong_screen(Trace(self.family, version, trace.schedule[:k], trace.replicas))
+            return ""
+
+        result = guarded(users_call, show, seconds=STORY_SECONDS)
+        if result.timed_out:
+            return f"Your code does not finish {STORY}: look for an infinite loop."
+        return reasons.crash(describe(result.error)) if result.failed else result.value
+
+    def report_stop(self, found: Found) -> None:
+        """Report a search that ended with an error, in an endless loop or at a limit."""
+        report = self.report
+        report.reason = reasons.stopped(found)
         if found.schedule is None:
-            self.tried, passed = found.note, f"The search found no mistake. {found.note}"
-            self.said[-1] = f"✓ Solved. {passed}" if self.solved else f"{passed} But it fails the test “{failing[0]}”."
+            report.notes.append(found.error)
+            report.more["What was tried"] = found.note
             return
-        if found.law in STORAGE_LAWS or len(found.schedule) > STEPS:  # a player cannot show it
+        if found.schedule:
+            report.lead = "It happens in the last of these steps:" if found.schedule[1:] else "It happens in this step:"
+            report.steps = [sentence(event) for event in found.schedule]
+        if found.note:
+            report.notes.append(found.note)
+
+    def report_violation(self, version: type, found: Found, replicas: Sequence[str]) -> None:
+        """Report a counterexample, in a player if one can show it."""
+        family, report, schedule = find(self.family), self.report, found.schedule or ()
+        report.reason = reasons.violation(found, Trace(self.family, version, *found.case))
+        if not schedule:
+            return
+        report.lead = found.summary()[0]
+        if found.law in STORAGE_LAWS or len(schedule) > STEPS:
             self.said = [line for line in self.said if line != found.result]
             self.said += ["\n".join(found.steps), found.result]
+            report.steps = [step.partition(". ")[2] for step in found.steps]  # without their numbers
+            report.notes += [note for note in (found.result, found.note) if note and note != report.reason]
             return
         if family.knows(version) and family.rule != "merge" and not unusual(family, found, replicas):
             self.consequence = found.note.replace(BOTH_ORDERS, "")
+        report.more["More about this counterexample"] = self.consequence
+        if note := found.note.replace(self.consequence, "").strip():
+            report.notes.append(note)
+        player = self.player(version, found)
+        self.page, self.words = player.html(), player.words()
+        report.player, report.steps = self.page, self.words
+        if any(family.roles(event).get("timestamp") == 0 for event in schedule):
+            self.said.append("(A phone whose clock was never set says time 0.)")
+            report.notes.append(self.said[-1])
+
+    def player(self, version: type, found: Found) -> Player:
+        """Return the player of a counterexample."""
+        family = find(self.family)
         # the fixed text has only one of the right orders
         beside = [] if family.telling or family.single is str else ["fixed"]
         name = "yours" if family.knows(version) else version.__name__
         versions = {name: version} | {other: other for other in beside}
         code: Literal["calls", False] = "calls" if family.knows(version) else False  # the fixed rule stays hidden
         scene = self.family, found.schedule, found.replicas, versions
-        player = Player(*scene, end=True, graph="offered", code=code)
-        self.page, self.words = player.html(), player.words()
-        if any(family.roles(event).get("timestamp") == 0 for event in found.schedule):
-            self.said.append("(A phone whose clock was never set says time 0.)")
+        return Player(*scene, end=True, graph="offered", code=code)
 
     def run_tests(self, version: type) -> list:
         """Return the published cases with their results. What a rule prints is left out: the search reports that."""
@@ -287,10 +342,4 @@ class Workshop:
         )
 
     def _repr_mimebundle_(self, **_: Any) -> dict[str, str]:
-        page = paragraphs([line.replace(self.tried, "") for line in self.said if line != self.consequence])
-        if self.tried:
-            page += DETAILS.format("What was tried", self.tried)
-        page += folded(self.hints) + Markup(self.page) + self.mark
-        if self.consequence:
-            page += DETAILS.format("More about this counterexample", self.consequence)
-        return {"text/html": page, "text/plain": "\n".join(self.said + self.words)}
+        return self.report.bundle(self.mark)

@@ -112,7 +112,7 @@ def empties(self, source):
 
 
 Empties = type("Empties", (LWW.base,), {"merge": empties})
-AsksNobody = type("AsksNobody", (GC.base,), {"acknowledgers": lambda self, *sets: set()})
+KeepsAll = type("KeepsAll", (GC.base,), {"acknowledgers": lambda self, *sets: set(), "purge": lambda self: None})
 CountsBack = type("CountsBack", (MV.base,), {"seen": lambda self: {} if self.siblings else {self.me: 1}})
 ForgetsItsOwn = type("ForgetsItsOwn", (MV.base,), {"seen": lambda self: self.siblings[-1][1] if self.siblings else {}})
 AbsorbsTheFirst = type("AbsorbsTheFirst", (DELTA.base,), {"absorbs": lambda self, counter, known: known is None})
@@ -151,13 +151,13 @@ AbsorbsTheFirst = type("AbsorbsTheFirst", (DELTA.base,), {"absorbs": lambda self
         ),
         (
             GC,
-            AsksNobody,
+            KeepsAll,
             "add e x\nrem e x\ndepart a\ndepart b\ndepart c\nmerge e d\nack d e\npurge e",
             ["e keeps the tombstone of x … d acknowledged"],
         ),
         (
             GC,
-            AsksNobody,
+            KeepsAll,
             "add e x\nrem e x\ndepart a\ndepart b\ndepart c\ndepart d\npurge e",
             ["e keeps the tombstone of x … nobody else"],
         ),

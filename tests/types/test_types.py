@@ -130,7 +130,7 @@ def test_a_tombstone_is_collected_as_soon_as_that_is_known_to_be_safe():
     assert trace.worlds[4]["b"].delivered == {"a": 2, "b": 1}
 
 
-def test_nobody_asked_purges_nothing():
+def test_without_any_acknowledgement_nothing_is_purged():
     cls = type("Nobody", (FAMILIES["tombstone_gc"].base,), {"acknowledgers": lambda *_: frozenset()})
     assert solve("tombstone_gc", cls, [["x", "a", 1]], {}, ["a"], []) == {"purged": [], "kept": ["x"]}
 

@@ -12,7 +12,8 @@ from crdtviz.types.family import joined
 from crdtviz.widgets.break_it import BreakIt
 from crdtviz.widgets.solved import solved
 from crdtviz.widgets.source import program
-from crdtviz.widgets.workshop import Workshop, misfit
+from crdtviz.widgets.symptoms import misfit
+from crdtviz.widgets.workshop import Workshop
 from tests import says
 
 PEOPLE = (["ana", "ben"], ["milk", "eggs"])

@@ -1,0 +1,28 @@
+"""Write what a screen shows as text, so that two different screens never read the same."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from ..base.words import series, shown, with_visible_spaces
+
+
+def items(view: list[Any]) -> str:
+    """Return what a screen shows, for use in a sentence: "eggs and milk", or "nothing"."""
+    texts = [with_visible_spaces(shown(item)) for item in view]
+    return series(texts) if view else "nothing"
+
+
+def contrast(one: list[Any], other: list[Any]) -> tuple[str, str]:
+    """Return two views as `items` does. If they differ but would read the same, each item is followed by its type."""
+    if items(one) != items(other) or one == other:
+        return items(one), items(other)
+    first, second = with_types(one), with_types(other)
+    if first == second:
+        second += ", which looks the same but is not equal"
+    return first, second
+
+
+def with_types(view: list[Any]) -> str:
+    """Return what a screen shows, with the type of each item: "1 (str)"."""
+    return items([f"{shown(item)} ({type(item).__name__})" for item in view])

@@ -1,0 +1,95 @@
+"""Describe the published cases that a learner's code fails: what each does, what it expects, and what it got."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import Any, NamedTuple
+
+from ..base.guard import Result
+from ..base.words import shown
+from ..records.cases import Fixture, as_answer
+from ..runs.views import contrast, items
+from ..schedules.writing import sentence
+
+MOST = 3  # how many failed tests are shown
+PARTS = {"vv": "vector"}  # the lessons' words for the parts of an answer
+
+
+class FailedTest(NamedTuple):
+    """A published case that was not passed, in words."""
+
+    name: str
+    steps: list[str]
+    expected: str
+    actual: str
+
+    def __str__(self) -> str:
+        return f"✗ {self.name}: {'; '.join(self.steps)}. Expected: {self.expected}. With your code: {self.actual}"
+
+
+def introduction(count: int, failing: Sequence[tuple[Fixture, Result]]) -> str:
+    """Say how many of `count` cases fail, as the line above their `examples`."""
+    if any(result.timed_out for _, result in failing):
+        return "One test did not finish, so the tests after it were not run:"
+    verb = "fails" if len(failing) == 1 else "fail"
+    example = ", for example" if len(failing) > len(examples(failing)) else ""
+    return f"{len(failing)} of {count} tests {verb}{example}:"
+
+
+def examples(failing: Sequence[tuple[Fixture, Result]]) -> list[FailedTest]:
+    """Describe the first few failing cases that have different names, beginning with those that end in an error."""
+    described: dict[str, FailedTest] = {}
+    for case, result in sorted(failing, key=lambda pair: not pair[1].failed):
+        if case.case not in described:
+            described[case.case] = FailedTest(case.case, steps_of(case), *answers(case, result))
+        if result.timed_out or len(described) == MOST:  # after a time-out, the other cases were not run
+            break
+    return list(described.values())
+
+
+def steps_of(case: Fixture) -> list[str]:
+    """Say what a case does."""
+    if case.family == "causal_context":
+        ours, theirs = map(state, case.args)
+        return [f"a replica has {ours}", f"it merges a copy that has {theirs}"]
+    if case.family == "tombstone_gc":
+        return purge(*case.args)
+    return [sentence(tuple(event)) for event in case.args[0]]
+
+
+def state(parts: dict[str, Any]) -> str:
+    """Describe a state of causal_context."""
+    notes = [f"{element} with the dot ({origin}, {number})" for element, origin, number in parts["dots"]]
+    vector = shown(parts["vv"]) if parts["vv"] else "{}"
+    cloud = items(entries(parts["cloud"]))
+    return f"{', '.join(notes) or 'no elements'}, the vector {vector}, and {cloud} in its cloud"
+
+
+def purge(tombstones: list, acks: dict, members: list, departed: list) -> list[str]:
+    """Describe a case of tombstone_gc."""
+    steps = [f"the members are {items(members)}"]
+    steps += [f"{name} leaves" for name in departed]
+    steps += [f"{origin} removes {element} in its update {number}" for element, origin, number in tombstones]
+    steps += [f"{name} acknowledges {shown(vector)}" for name, vector in acks.items()]
+    return [*steps, "a purges"]
+
+
+def answers(case: Fixture, result: Result) -> tuple[str, str]:
+    """Return the expected and the actual answer to a case."""
+    if isinstance(case.expected, dict):
+        labels = {key: f"{PARTS.get(key, key)}:" for key in case.expected}
+    else:
+        labels = {place: f"{name} shows" for place, name in enumerate(case.args[1])}
+    expected, actual = [], []
+    for key, label in labels.items():
+        right = entries(case.expected[key])
+        given = right if result.failed else entries(result.value[key])
+        right_text, given_text = contrast(right, given)
+        expected.append(f"{label} {right_text}")
+        actual.append(f"{label} {given_text}")
+    return "; ".join(expected), as_answer(result) if result.failed else "; ".join(actual)
+
+
+def entries(values: list) -> list:
+    """Return a list from JSON with tuples for its inner lists, so that a dot is written as (a, 1)."""
+    return [tuple(value) if type(value) is list else value for value in values]

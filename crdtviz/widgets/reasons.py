@@ -1,0 +1,94 @@
+"""Say in one sentence why a learner's code is not right yet."""
+
+from __future__ import annotations
+
+import re
+from difflib import get_close_matches
+
+from ..base.guard import Outcome, guarded, users_call
+from ..base.words import steps
+from ..runs.merge_laws import violated_law
+from ..runs.storage import STORAGE_LAWS
+from ..runs.trace import Trace
+from ..runs.views import contrast
+from ..schedules.writing import sentence
+from ..search.found import Found
+from ..types.operations import Logged, without_log
+
+UNFINISHED = "The search could not finish, so your code may still be wrong."
+INTERRUPTED = "The search was interrupted, so your code may still be wrong."
+SHARED = "Your replicas behave differently from copies of them: they share data, or a copy leaves something out."
+
+
+def sentences(message: str) -> list[str]:
+    """Split a message into its first sentence and, if there is more, the rest."""
+    return re.split(r"(?<=\.) (?=[A-Z])", with_full_stop(message), maxsplit=1)
+
+
+def with_full_stop(text: str) -> str:
+    """Return a text that ends as a sentence does."""
+    return text if text.endswith((".", "?")) else f"{text}."
+
+
+def crash(error: str) -> str:
+    """Return the reason for an error, given as `describe` words it."""
+    error = re.sub(r"\b([Ii]n line \d+[^:]*: )(.+)$", r"\1`\2`", error)
+    return with_full_stop(f"Your code stopped with {error}")
+
+
+def stopped(found: Found) -> str:
+    """Return the reason for a search that ended with an error, in an endless loop or at a limit."""
+    if found.outcome is Outcome.UNFINISHED:
+        return UNFINISHED
+    if found.outcome is Outcome.ENDLESS_LOOP:
+        when = f"when {sentence(found.schedule[-1])}" if found.schedule else "before the first step"
+        return f"Your code does not finish {when}: look for an infinite loop."
+    return crash(found.error.removeprefix("It stopped: "))
+
+
+def violation(found: Found, trace: Trace) -> str:
+    """Return the reason for a counterexample, given its run."""
+    if found.law == "isolated":
+        return SHARED
+    if found.law in STORAGE_LAWS:
+        return found.result
+    if trace.wrong(len(trace)):
+        return wrong_screen(trace)
+    return f"The screens are right, but in step {len(trace)} {found.result}"
+
+
+def wrong_screen(trace: Trace) -> str:
+    """Return the reason for a run that ends with a wrong screen, with a likely cause if no player will name it."""
+    name = trace.wrong(len(trace))[0]
+    seen, right = contrast(*trace.screens[-1][name])
+    when = f"After {steps(trace.schedule)}" if len(trace) else "Before the first step"
+    mistake = f"{when}, {name} shows {seen} but should show {right}"
+    if cause := misspelled(trace):
+        return f"{mistake}; {cause}"
+    if cause := broken_law(trace):
+        return f"{mistake}; {cause}."
+    return f"{mistake}."
+
+
+def misspelled(trace: Trace) -> str:
+    """Ask about an attribute that a replica did not have at first, if it has another one with a similar name."""
+    for name in trace.replicas:
+        first, last = (attributes(world[name]) for world in (trace.worlds[0], trace.worlds[-1]))
+        for new in sorted(last - first):
+            if similar := get_close_matches(new, sorted(first), 1):
+                return f"your code creates a new attribute `self.{new}`: did you mean `self.{similar[0]}`?"
+    return ""
+
+
+def attributes(replica: object) -> set[str]:
+    """Return the names of what a replica stores."""
+    return set(getattr(without_log(replica), "__dict__", ()))
+
+
+def broken_law(trace: Trace) -> str:
+    """Name the law of merging that a whole class violates, without the evidence; or return ""."""
+    if trace.family.knows(trace.version) or issubclass(trace.version, Logged):
+        return ""
+    evidence = guarded(users_call, violated_law, trace, seconds=2).value or ""  # it tries merges of its own
+    law, _, _ = evidence.partition(": ")
+    return law[:1].lower() + law[1:]

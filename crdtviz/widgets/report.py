@@ -1,0 +1,60 @@
+"""The result of an exercise as a page: a card with the verdict, then the counterexample, the hints and the tests."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass, field
+from pathlib import Path
+
+from jinja2 import FileSystemLoader
+from markupsafe import Markup
+
+from ..base.words import isolate
+from ..pictures.player.pages import PAGES, css, marked_up
+from .failed_tests import FailedTest
+from .hints import folded
+
+
+def prose(text: str) -> Markup:
+    """Return text as HTML, with its `code` and its line breaks."""
+    return marked_up(isolate(str(text))).replace("\n", Markup("<br>"))
+
+
+TEMPLATES = PAGES.overlay(loader=FileSystemLoader(Path(__file__).with_name("templates")))
+
+
+@dataclass
+class Report:
+    """All that a learner is told about an answer, in the order of the page. Empty parts are left out."""
+
+    solved: bool = False
+    reason: str = ""  # one sentence
+    remarks: list[str] = field(default_factory=list)  # also on the card
+    lead: str = ""  # introduces the steps
+    player: str = ""  # as HTML
+    steps: Sequence[str] = ()  # the same as text; a page lists them if there is no player
+    notes: list[str] = field(default_factory=list)
+    hints: Sequence[str] = ()
+    tests: str = ""  # how many fail
+    failed: Sequence[FailedTest] = ()
+    more: dict[str, str] = field(default_factory=dict)  # folded texts, by their titles
+
+    @property
+    def title(self) -> str:
+        """The verdict."""
+        return "✓ Solved" if self.solved else "✗ Not yet"
+
+    def __str__(self) -> str:
+        steps = [f"{k}. {step}" for k, step in enumerate(self.steps, 1)]
+        lines = [f"{self.title}. {self.reason}", *self.remarks, self.lead, *steps, *self.notes, self.tests]
+        lines += [*map(str, self.failed), *self.more.values()]
+        return "\n".join(filter(None, lines))
+
+    def html(self) -> Markup:
+        """Return the report as HTML, with its style."""
+        template = TEMPLATES.get_template("report.html")
+        return Markup(template.render(report=self, hints=folded(list(self.hints)), style=css("page"), prose=prose))
+
+    def bundle(self, mark: Markup) -> dict[str, str]:
+        """Return what a notebook shows, given the mark of the exercise."""
+        return {"text/html": self.html() + mark, "text/plain": str(self)}
