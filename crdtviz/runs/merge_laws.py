@@ -15,7 +15,7 @@ from ..base.copies import Freezer
 from ..base.guard import guarded, users_call
 from .states import state_of
 from .trace import Trace
-from .views import contrast
+from .wording import contrast
 from .world import view_of
 
 LAST_STEPS, MOST_PARTS = 15, 5  # how many steps are examined, and how many replicas and deltas are combined in each

@@ -13,7 +13,7 @@ from ..base.guard import guarded
 from ..base.tracebacks import describe
 from ..schedules.events import Event
 from .run import Run, UsersCode
-from .views import contrast
+from .wording import contrast
 
 if TYPE_CHECKING:
     from .trace import Trace

@@ -10,8 +10,8 @@ from typing import Any, NamedTuple
 from ..base.words import series
 from .clocks import told
 from .trace import LONG, Trace
-from .views import contrast
-from .views import items as items
+from .wording import contrast
+from .wording import items as items
 
 EFFORT = 15_000  # for all causes in a long run; see `Trace.effort`
 

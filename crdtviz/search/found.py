@@ -10,7 +10,7 @@ from ..runs.clocks import wrong_clock
 from ..runs.storage import STORAGE_LAWS
 from ..runs.trace import Trace
 from ..runs.verdicts import shown_steps, wrong_screens
-from ..runs.views import contrast, items
+from ..runs.wording import contrast, items
 from ..schedules.events import Event
 from ..schedules.writing import plot, sentence
 from .regression import name_of_type, name_of_version, regression_test

@@ -8,7 +8,7 @@ from typing import Any, NamedTuple
 from ..base.guard import Result
 from ..base.words import shown
 from ..records.cases import Fixture, as_answer
-from ..runs.views import contrast, items
+from ..runs.wording import contrast, items
 from ..schedules.writing import sentence
 
 MOST = 3  # how many failed tests are shown

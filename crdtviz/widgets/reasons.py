@@ -10,7 +10,7 @@ from ..base.words import steps
 from ..runs.merge_laws import violated_law
 from ..runs.storage import STORAGE_LAWS
 from ..runs.trace import Trace
-from ..runs.views import contrast
+from ..runs.wording import contrast
 from ..schedules.writing import sentence
 from ..search.found import Found
 from ..types.operations import Logged, without_log
@@ -61,7 +61,7 @@ def wrong_screen(trace: Trace) -> str:
     """Return the reason for a run that ends with a wrong screen, with a likely cause if no player will name it."""
     name = trace.wrong(len(trace))[0]
     seen, right = contrast(*trace.screens[-1][name])
-    when = f"After {steps(trace.schedule)}" if len(trace) else "Before the first step"
+    when = f"After {steps(trace.schedule)}" if len(trace) else "Even before the first step"
     mistake = f"{when}, {name} shows {seen} but should show {right}"
     if cause := misspelled(trace):
         return f"{mistake}; {cause}"

@@ -4,10 +4,17 @@ from __future__ import annotations
 
 from typing import Any
 
+from ..base.guard import guarded, users_call
+from ..base.tracebacks import describe
 from ..pictures.player import Player
 from ..pictures.player.quiz import questions
+from ..runs.trace import Trace
 from ..types import Family, find
+from . import reasons
+from .report import Report
 
+STORY = "the story from the start of the lesson"
+SECONDS = 5
 WHOLE_CLASSES = {"counter"}  # the data types whose own lesson asks for a whole class
 
 
@@ -23,8 +30,26 @@ def opening_story(family: str | Family, version: type) -> dict[str, Any] | None:
     return None
 
 
-def replay(story: dict[str, Any], version: type) -> Player:
-    """Return a player of a story. Its last trace is that of `version`."""
-    scene = story["family"], story["schedule"], story["replicas"]
+def replay_story(report: Report, family: str | Family, version: type) -> str:
+    """Add the opening story to a report, if one fits. Return what goes wrong in it, which is usually nothing."""
+    story = opening_story(family, version)
+    if not story:
+        return ""
+    result = guarded(users_call, play, report, story, version, seconds=SECONDS)
+    if result.timed_out:
+        return f"Your code does not finish {STORY}: look for an infinite loop."
+    return reasons.crash(describe(result.error)) if result.failed else result.value
+
+
+def play(report: Report, story: dict[str, Any], version: type) -> str:
+    """Add a player of a story to a report. Return the reason if a screen of `version` is ever wrong, or else ""."""
+    family, replicas = story["family"], story["replicas"]
     versions: dict[str, str | type] = {"broken": "broken", "yours": version}
-    return Player(*scene, versions, end=True, explain="faults", clocks=story.get("clocks"))
+    player = Player(family, story["schedule"], replicas, versions, end=True, explain="faults")
+    report.player, report.steps = player.html(), player.words()
+    report.lead = f"Here is {STORY} again, with your code next to the broken version:"
+    yours = player.traces[-1]
+    for k in range(len(yours) + 1):
+        if yours.wrong(k):
+            return reasons.wrong_screen(Trace(family, version, yours.schedule[:k], replicas))
+    return ""

@@ -6,7 +6,7 @@ import re
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 from time import monotonic
-from typing import Any, Literal
+from typing import Any
 
 import ipywidgets as w
 from markupsafe import Markup
@@ -15,12 +15,11 @@ from ..base.errors import ScheduleError
 from ..base.guard import Outcome, guarded, origin_of, users_call
 from ..base.tracebacks import YOURS, describe
 from ..base.words import capitalized, printed, short
-from ..pictures.player import Player
 from ..pictures.timeline import STEPS
 from ..records.cases import run_cases
 from ..runs.storage import STORAGE_LAWS
 from ..runs.trace import Trace
-from ..schedules.writing import plot, sentence
+from ..schedules.writing import plot
 from ..search.advice import BOTH_ORDERS
 from ..search.exhaustive import Progress
 from ..search.found import Found
@@ -30,16 +29,14 @@ from ..search.stopping import LOOP, Tally
 from ..types import Family, find
 from ..types.operations import Logged
 from . import reasons
+from .counterexamples import player_of, report_stop
 from .failed_tests import examples, introduction
 from .hints import hints
 from .panel import Result, paragraphs
 from .report import Report
 from .solved import solved
-from .stories import opening_story, replay
+from .stories import STORY, replay_story
 from .symptoms import faults, misfit, returned, unusual
-
-STORY = "the story from the start of the lesson"
-STORY_SECONDS = 5
 
 
 @contextmanager
@@ -197,7 +194,7 @@ class Workshop:
         elif found.outcome is Outcome.VIOLATION:
             self.report_violation(version, found, replicas)
         else:
-            self.report_stop(found)
+            report_stop(self.report, found)
         errors = [result.error for _, result in failing if result.outcome is Outcome.ERROR]
         if errors and found.outcome is not Outcome.ERROR:
             self.report_crashed_test(describe(errors[0]))
@@ -241,7 +238,7 @@ class Workshop:
         if report.failed:
             report.reason = f"Your code fails the test “{report.failed[0].name}”, which you can open below."
             self.said[-1] = f"{passed} But it fails the test “{report.failed[0].name}”."
-        elif mistake := self.replay_story(version):
+        elif mistake := replay_story(report, self.family, version):
             report.reason = mistake
             self.said[-1] = f"{passed} But it fails {STORY}. {mistake}"
         else:
@@ -250,48 +247,11 @@ class Workshop:
             report.solved, report.remarks = True, []
             self.said[-1] = f"✓ Solved. {passed}"
 
-    def replay_story(self, version: type) -> str:
-        """Show the lesson's opening story, if one fits. Return what goes wrong in it, which is usually nothing."""
-        story, report = opening_story(self.family, version), self.report
-        if not story:
-            return ""
-
-        def show() -> str:
-            player = replay(story, version)
-            report.player, report.steps = player.html(), player.words()
-            report.lead = f"Here is {STORY} again, with your code next to the broken version:"
-            trace = player.traces[-1]
-            for k in range(len(trace) + 1):
-                if trace.wrong(k):
-                    return reasons.wrong_screen(Trace(self.family, version, trace.schedule[:k], trace.replicas))
-            return ""
-
-        result = guarded(users_call, show, seconds=STORY_SECONDS)
-        if result.timed_out:
-            return f"Your code does not finish {STORY}: look for an infinite loop."
-        return reasons.crash(describe(result.error)) if result.failed else result.value
-
-    def report_stop(self, found: Found) -> None:
-        """Report a search that ended with an error, in an endless loop or at a limit."""
-        report = self.report
-        report.reason = reasons.stopped(found)
-        if found.schedule is None:
-            report.notes.append(found.error)
-            report.more["What was tried"] = found.note
-            return
-        if found.schedule:
-            report.lead = "It happens in the last of these steps:" if found.schedule[1:] else "It happens in this step:"
-            report.steps = [sentence(event) for event in found.schedule]
-        if found.note:
-            report.notes.append(found.note)
-
     def report_violation(self, version: type, found: Found, replicas: Sequence[str]) -> None:
         """Report a counterexample, in a player if one can show it."""
         family, report, schedule = find(self.family), self.report, found.schedule or ()
         report.reason = reasons.violation(found, Trace(self.family, version, *found.case))
-        if not schedule:
-            return
-        report.lead = found.summary()[0]
+        report.lead = found.summary()[0] if schedule else ""
         if found.law in STORAGE_LAWS or len(schedule) > STEPS:
             self.said = [line for line in self.said if line != found.result]
             self.said += ["\n".join(found.steps), found.result]
@@ -303,23 +263,12 @@ class Workshop:
         report.more["More about this counterexample"] = self.consequence
         if note := found.note.replace(self.consequence, "").strip():
             report.notes.append(note)
-        player = self.player(version, found)
+        player = player_of(self.family, version, found)
         self.page, self.words = player.html(), player.words()
         report.player, report.steps = self.page, self.words
         if any(family.roles(event).get("timestamp") == 0 for event in schedule):
             self.said.append("(A phone whose clock was never set says time 0.)")
             report.notes.append(self.said[-1])
-
-    def player(self, version: type, found: Found) -> Player:
-        """Return the player of a counterexample."""
-        family = find(self.family)
-        # the fixed text has only one of the right orders
-        beside = [] if family.telling or family.single is str else ["fixed"]
-        name = "yours" if family.knows(version) else version.__name__
-        versions = {name: version} | {other: other for other in beside}
-        code: Literal["calls", False] = "calls" if family.knows(version) else False  # the fixed rule stays hidden
-        scene = self.family, found.schedule, found.replicas, versions
-        return Player(*scene, end=True, graph="offered", code=code)
 
     def run_tests(self, version: type) -> list:
         """Return the published cases with their results. What a rule prints is left out: the search reports that."""

@@ -119,7 +119,7 @@ def test_a_learner_does_a_lesson(window, served, request):
     learner.see("The shortest counterexample")
     learner.tap("Merge graph", f"{EXERCISE} .views label")
     learner.see("only the replica that merges may change")
-    for rule, answer in (("while True: pass", "look for an infinite loop"), (RIGHT, "✓ Solved.")):
+    for rule, answer in (("while True: pass", "look for an infinite loop"), (RIGHT, "✓ Solved")):
         learner.wait(PUT % (EXERCISE, json.dumps(RULE % rule)))
         learner.tap("▶", f"{EXERCISE} button")
         learner.see(answer)
@@ -149,7 +149,7 @@ def test_a_learner_does_a_lesson(window, served, request):
     learner.see("Correct.")
     learner.tap("All lessons")
     learner.tap("Continue: 1 of 2 solved")
-    learner.see("✓ Solved.")
+    learner.see("✓ Solved")
 
 
 # Replaces the code of the cell with an id, and presses its ▶.

@@ -1,0 +1,38 @@
+"""Show what a search has found: in a player or, if the code has stopped, as a list of steps."""
+
+from __future__ import annotations
+
+from typing import Literal
+
+from ..pictures.player import Player
+from ..schedules.writing import sentence
+from ..search.found import Found
+from ..types import Family, find
+from . import reasons
+from .report import Report
+
+
+def player_of(data_type: str | Family, version: type, found: Found) -> Player:
+    """Return the player of a counterexample."""
+    family = find(data_type)
+    # the fixed text has only one of the right orders
+    beside = [] if family.telling or family.single is str else ["fixed"]
+    name = "yours" if family.knows(version) else version.__name__
+    versions = {name: version} | {other: other for other in beside}
+    code: Literal["calls", False] = "calls" if family.knows(version) else False  # the fixed rule stays hidden
+    scene = data_type, found.schedule, found.replicas, versions
+    return Player(*scene, end=True, graph="offered", code=code)
+
+
+def report_stop(report: Report, found: Found) -> None:
+    """Report a search that ended with an error, in an endless loop or at a limit."""
+    report.reason = reasons.stopped(found)
+    if found.schedule is None:
+        report.notes.append(found.error)
+        report.more["What was tried"] = found.note
+        return
+    if found.schedule:
+        report.lead = "It happens in the last of these steps:" if found.schedule[1:] else "It happens in this step:"
+        report.steps = [sentence(event) for event in found.schedule]
+    if found.note:
+        report.notes.append(found.note)

@@ -1,0 +1,209 @@
+"""The result of an exercise begins with its verdict and one reason, whatever the code does."""
+
+import re
+from dataclasses import replace
+from functools import cache
+
+import pytest
+from markupsafe import Markup
+
+from crdtviz import FAMILIES, Exercise, Trace, Workshop, hunt
+from crdtviz.runs.merge_laws import violated_law
+from crdtviz.runs.wording import contrast
+from crdtviz.types.family import joined
+from crdtviz.widgets import stories
+from crdtviz.widgets.failed_tests import MOST
+from tests import says
+from tests.widgets.test_widgets import PEOPLE, both_ways, loops, raises, right
+
+LWW = "lww_element_set"
+judged = cache(Workshop)
+
+
+def page(result):
+    """The HTML of a result, without styles and scripts."""
+    html = str(result._repr_mimebundle_()["text/html"])
+    return re.sub(r"<(style|script)>.*?</\1>", "", html, flags=re.S)
+
+
+def card(result):
+    """The text of the card, which has to be the first on the page, and the first of the plain text."""
+    before, inside = re.match(r'(.*?)<div class="crdtviz-verdict.*?>(.*?)</div>', page(result), flags=re.S).groups()
+    title = "✓ Solved" if result.solved else "✗ Not yet"
+    text = Markup(inside).striptags()
+    assert Markup(before).striptags() == "" and text.startswith(title)
+    assert result._repr_mimebundle_()["text/plain"].startswith(f"{title}. {result.reason}")
+    assert result.reason and not re.search(r"\. [A-Z]", result.reason), "the reason is one sentence"
+    return text
+
+
+def typo(self, source):
+    self.adds = joined(self.adds, source.adds)
+    self.remove = joined(self.removes, source.removes)
+
+
+def interrupted(self, source):
+    if "milk" in self.adds:
+        raise KeyboardInterrupt
+    right(self, source)
+
+
+def fails_a_test(self, source):
+    if "v" not in source.removes:
+        right(self, source)
+
+
+def crashes_in_a_test(self, source):
+    both_ways(self, source)
+    assert "v" not in source.removes
+
+
+class Maximum:
+    def __init__(self, me, members):
+        self.me, self.counts = me, dict.fromkeys(members, 0)
+
+    def increment(self):
+        self.counts[self.me] += 1
+
+    def decrement(self):
+        self.counts[self.me] -= 1
+
+    def merge(self, source):
+        self.counts = joined(self.counts, source.counts)
+
+    def view(self):
+        return sum(self.counts.values())
+
+
+class Operations:
+    def __init__(self, me, members):
+        self.total = 0
+
+    def increment(self):
+        return self.apply(1)
+
+    def decrement(self):
+        return self.apply(-1)
+
+    def apply(self, operation):
+        self.total += operation
+        return operation
+
+    def view(self):
+        return self.total
+
+
+@pytest.mark.parametrize(
+    ("family", "rule", "reason"),
+    [
+        (LWW, both_ways, "b shows nothing … x … All 45 tests pass, but"),
+        (LWW, typo, "self.remove … self.removes"),
+        (LWW, raises, "TypeError … line … self.adds + source.adds"),
+        (LWW, crashes_in_a_test, "AssertionError … line … test"),
+        (LWW, fails_a_test, "fails the test"),
+        (LWW, "merge", "Pass the function"),
+        ("or_set", lambda *_: None, "None … return"),
+        ("or_set", Maximum, "lacks … add"),
+        ("causal_context", lambda self, counter, known: counter == known + 1, "TypeError … line"),
+        ("tombstone_gc", lambda self, devices, reporters, departed: devices | reporters, "keeps the tombstone"),
+        ("counter", Maximum, "shows 0 … -1 … older copy undoes"),
+        (replace(FAMILIES["counter"], title="Mine"), lambda self, change: None, "shows 0 … 1"),
+    ],
+)
+def test_a_wrong_answer_gets_the_card(family, rule, reason):
+    assert says(card(judged(family, rule)), f"✗ Not yet … {reason}")
+
+
+def test_code_or_a_search_that_does_not_finish_is_not_solved(short_limits):
+    assert says(card(Workshop(LWW, loops, seconds=1)), "✗ Not yet … infinite loop")
+    assert says(card(Workshop(LWW, interrupted, *PEOPLE)), "✗ Not yet … interrupted")
+    assert card(Workshop(LWW, right, seconds=0.001)).startswith("✗ Not yet")
+
+
+def test_the_steps_follow_their_introduction_and_then_come_hints_and_tests():
+    html = page(judged(LWW, typo))
+    _, _, after = html.partition("steps:</p>")
+    assert Markup(after.partition("data-trusted>")[0] + ">").striptags() == ""
+    assert says(after, 'class="crdtviz  … Hint … tests fail')
+
+
+@pytest.mark.parametrize("family", [LWW, "or_set", "mv_register", "causal_context", "tombstone_gc"])
+def test_a_few_failing_tests_can_be_opened(family):
+    workshop = Workshop(family, FAMILIES[family].versions["broken"])
+    assert 0 < len(workshop.report.failed) <= MOST
+    for test in workshop.report.failed:
+        assert test.steps and test.expected != test.actual
+        assert says(Markup(page(workshop)).unescape(), f"<summary> … {test.name} … {test.expected} … {test.actual}")
+
+
+@pytest.mark.parametrize("family", [LWW, "or_set", "mv_register", "causal_context", "tombstone_gc", "counter", "text"])
+def test_each_lesson_has_a_story_in_which_the_broken_version_is_wrong(family):
+    story = stories.opening_story(family, FAMILIES[family].fixed)
+    scene = story["schedule"], story["replicas"]
+    assert Trace(family, "broken", *scene).fails() and not Trace(family, "fixed", *scene).fails()
+
+
+@pytest.mark.parametrize(("family", "rule", "story"), [(LWW, right, "milk"), ("counter", Operations, "north")])
+def test_a_solved_exercise_replays_the_opening_story(family, rule, story):
+    workshop = judged(family, rule)
+    assert card(workshop).startswith("✓ Solved") and "but" not in card(workshop)
+    assert says(workshop.report.player, f"{story} … broken … yours") and 'class="crdtviz ' in page(workshop)
+
+
+def test_a_whole_set_and_a_family_of_your_own_get_no_story():
+    counter = FAMILIES["counter"]
+    assert stories.opening_story("or_set", Maximum) is None
+    assert stories.opening_story(replace(counter, title="Mine"), counter.fixed) is None
+
+
+@pytest.mark.parametrize(("mistake", "reason"), [(raises, "TypeError"), (loops, "loop"), (typo, "ana shows milk")])
+def test_code_that_fails_only_in_the_story_is_not_solved(mistake, reason, monkeypatch):
+    def merge(self, source):
+        (mistake if "milk" in source.removes else right)(self, source)
+
+    monkeypatch.setattr(stories, "SECONDS", 1)
+    monkeypatch.setattr(Workshop, "search", lambda *_: hunt(LWW, "fixed", max_events=1))
+    assert says(card(Workshop(LWW, merge)), f"✗ Not yet … {reason}")
+
+
+def test_a_device_need_not_wait_for_itself():
+    assert Workshop("tombstone_gc", lambda self, devices, reporters, departed: devices - {self.me}).solved
+
+
+def test_a_law_names_the_attribute_in_which_two_states_differ():
+    version = type("Typo", (FAMILIES[LWW].base,), {"merge": typo})
+    assert "self.remove`" in violated_law(Trace(LWW, version, "add a x 1", ["a", "b"]))
+
+
+@pytest.mark.parametrize(
+    ("one", "other"), [([1], ["1"]), (["nothing"], []), (["a and b"], ["a", "b"]), ([object()], [object()])]
+)
+def test_different_views_never_read_the_same(one, other):
+    first, second = contrast(one, other)
+    assert first != second
+
+
+@pytest.mark.parametrize(
+    "answer", [{"Mia": 1, "Noah": 2}, {"M": 1, "N": 2}, {"noah ": 2.0, "MIA": 1}, {"mia": "1", "noah": "2"}]
+)
+def test_harmless_spellings_of_a_vector_are_accepted(answer):
+    assert card(Exercise("numbers", answer)).startswith("✓ Solved")
+
+
+@pytest.mark.parametrize(
+    ("name", "answer"),
+    [
+        ("numbers", {"mia": 0, "noah": 0}),
+        ("numbers", {"mia": 0, "Mia": 1, "noah": 2}),
+        ("numbers", {"mia": True, "noah": 2}),
+        ("numbers", {"mia": 1.5, "noah": 2}),
+        ("numbers", {"mia": 1, "noah": 2, "<b>": 1}),
+        ("numbers", [1, 2]),
+        ("covers", lambda a, b: "<b>"),
+        ("covers", lambda a, b: a["<b>"]),
+        ("covers", lambda a, b: None),
+    ],
+)
+def test_a_wrong_answer_to_a_small_exercise_gets_the_card(name, answer):
+    exercise = Exercise(name, answer)
+    assert card(exercise).startswith("✗ Not yet") and page(exercise).count("<b>") == 1
