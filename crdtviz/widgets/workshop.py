@@ -36,6 +36,7 @@ from .panel import Result, paragraphs
 from .report import Report
 from .solved import solved
 from .stories import STORY, replay_story
+from .symptoms import KINDS as KINDS  # it was released with this module
 from .symptoms import faults, misfit, returned, unusual
 
 
