@@ -6,6 +6,7 @@ import re
 from difflib import get_close_matches
 
 from ..base.guard import Outcome, guarded, users_call
+from ..base.messages import kinds
 from ..base.words import steps
 from ..runs.merge_laws import violated_law
 from ..runs.storage import STORAGE_LAWS
@@ -62,6 +63,8 @@ def wrong_screen(trace: Trace) -> str:
     name = trace.wrong(len(trace))[0]
     seen, right = contrast(*trace.screens[-1][name])
     when = f"After {steps(trace.schedule)}" if len(trace) else "Even before the first step"
+    if trace.text_judge and "both-orders" in kinds(order := trace.text_mistakes[-1][name].cause):
+        return f"{when}, {order}."  # either order would be right
     mistake = f"{when}, {name} shows {seen} but should show {right}"
     if cause := misspelled(trace):
         return f"{mistake}; {cause}"
