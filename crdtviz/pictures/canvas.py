@@ -11,6 +11,7 @@ from matplotlib import rc_context
 from matplotlib.axes import Axes
 from matplotlib.figure import Figure
 from matplotlib.font_manager import FontProperties
+from matplotlib.patches import Rectangle
 from matplotlib.textpath import text_to_path
 
 from ..base.words import short
@@ -32,6 +33,8 @@ def canvas(ax: Axes | None, right: float, bottom: float, per_inch: int) -> tuple
         size = {"width": round(96 * right / per_inch)}
         vars(figure)["_repr_png_"] = vars(ax)["_repr_png_"] = lambda: (image(figure), size)
     ax.axis("off")
+    # the inks are dark, and matplotlib's settings can make a figure dark or transparent
+    ax.add_artist(Rectangle((0, 0), right, bottom, facecolor="white", linewidth=0, zorder=-1))
     ax.set(xlim=(0, right), ylim=(bottom, 0), aspect="equal")
     ax.apply_aspect()
     return ax, ax.get_window_extent().height / ax.figure.dpi * 72 / bottom

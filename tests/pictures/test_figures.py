@@ -7,8 +7,9 @@ from dataclasses import replace
 from itertools import combinations, cycle
 
 import pytest
-from matplotlib import rc_context
+from matplotlib import rc_context, style
 from matplotlib.figure import Figure
+from PIL import Image
 
 from crdtviz.base.errors import ScheduleError
 from crdtviz.pictures.canvas import MissingCharacters
@@ -134,3 +135,17 @@ def test_files_are_the_same_in_every_run_and_a_notebook_shows_a_figure(tmp_path)
     assert timeline(MILK).figure._repr_png_()[0] == here[2].read_bytes()
     with pytest.raises(ScheduleError, match="milk.gif.*.svg, .pdf or .png"):
         save(timeline(MILK), "milk.gif")
+
+
+@pytest.mark.parametrize("draw", [timeline, draw_merge_graph])
+@pytest.mark.parametrize("settings", ["dark_background", {"savefig.transparent": True}])
+def test_a_picture_is_on_white_even_in_a_dark_or_transparent_figure(draw, settings, tmp_path):
+    with style.context(settings):
+        for given in (None, Figure().subplots()):
+            ax = draw(MILK, given)
+            save(ax, tmp_path / "milk.png")
+            pixels = Image.open(tmp_path / "milk.png").convert("RGBA")
+            left, bottom, right, top = ax.get_position().extents
+            inside = left * pixels.width, (1 - top) * pixels.height, right * pixels.width, (1 - bottom) * pixels.height
+            _, most_common = max(pixels.crop(inside).getcolors(2**24))
+            assert most_common == (255, 255, 255, 255)
