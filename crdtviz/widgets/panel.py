@@ -10,7 +10,7 @@ from uuid import uuid4
 import ipywidgets as w
 from markupsafe import Markup
 
-from ..pictures.player.pages import marked_up
+from ..pictures.player.pages import marked_up, shrink
 
 
 def paragraphs(lines: Sequence[str]) -> str:
@@ -41,12 +41,36 @@ class Result:
             self.shell.display_pub.clear_output(wait=True)
 
 
-# A saved notebook has no widgets, only their results. JupyterLab shows "Loading widget..." there.
-AGAIN = Markup(
-    "<style>.jp-OutputArea:has(.widget-box) .crdtviz-again,:not(.jp-OutputArea *).crdtviz-again,"
-    ".jp-OutputArea:has(.crdtviz-again):not(:has(.widget-box)) .lm-Panel.jp-OutputArea-output{display:none}</style>"
-    "<p class=crdtviz-again>To use this, run the cell (▶).</p>"
-)
+WITHOUT_KERNEL = """
+/* A saved notebook has no widgets, only their results. JupyterLab shows "Loading widget..." there. */
+.jp-OutputArea:has(.widget-box) .crdtviz-again,
+:not(.jp-OutputArea *).crdtviz-again,
+.jp-OutputArea:has(.crdtviz-again):not(:has(.widget-box)) .lm-Panel.jp-OutputArea-output {
+  display: none;
+}
+/* After a restart, it puts an icon on each widget. The panel stays in view, because it can hold text that was typed. */
+.crdtviz-panel .jupyter-widgets-disconnected::before {
+  content: none;
+}
+.crdtviz-panel.jupyter-widgets-disconnected::before {
+  content: "The kernel was restarted or stopped. To use this, run the cell again (▶).";
+  margin-bottom: 0.5em;
+  padding: 0.5em 0.8em;
+  border-left: 4px solid var(--jp-warn-color0, #c98a00);
+  background: var(--jp-layout-color2, #f1f3f4);
+  color: var(--jp-ui-font-color1, #1b1b1b);
+  font: 600 16px/1.4 var(--jp-ui-font-family, system-ui, sans-serif);
+  align-self: stretch;
+}
+.crdtviz-panel.jupyter-widgets-disconnected > * {
+  opacity: 0.5;
+}
+.crdtviz-panel.jupyter-widgets-disconnected button {
+  pointer-events: none;
+}
+"""
+STYLE = shrink(WITHOUT_KERNEL).replace("\n", "")
+AGAIN = Markup(f"<style>{STYLE}</style><p class=crdtviz-again>To use this, run the cell (▶).</p>")
 
 
 class Panel(w.VBox):
@@ -64,6 +88,7 @@ class Panel(w.VBox):
 
     def __init__(self, children: Sequence[w.Widget]):
         super().__init__(children)
+        self.add_class("crdtviz-panel")
         shell = w.get_ipython()  # it has the request that runs this cell; in a browser, its kernel has it
         request = getattr(shell, "parent_header", None) or getattr(getattr(shell, "kernel", None), "_parent_header", {})
         if cell := request.get("metadata", {}).get("cellId"):

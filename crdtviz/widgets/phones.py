@@ -79,7 +79,10 @@ class Phones(w.Box):
 
     def phone(self, name: str) -> w.VBox:
         """Return an empty phone, with room below it for what the replica stores."""
-        parts = [w.VBox().add_class(part) for part in ("things", "adds", "merges", "rare")]
+        rows = ["things", "adds", "merges", "rare"]
+        if self.family and self.family.single is str:  # as the letters wrap, they would push down the other buttons
+            rows = ["things", "merges", "rare", "adds"]
+        parts = [w.VBox().add_class(row) for row in rows]
         screen = w.VBox([w.Label(isolate(name)).add_class("who"), *parts]).add_class("phone")
         return w.VBox([screen, w.HTML().add_class("stores")]).add_class("column")
 
