@@ -76,13 +76,12 @@ class Phones(w.Box):
         sheet = w.HTML(f"<style>{style}</style>", layout={"display": "none"})
         super().__init__([sheet, w.HBox([*self.phones.values()]).add_class("row"), self.between])
         self.add_class("arena").add_class(f"for-{min(len(names), 4)}")
+        if family and family.single is str:
+            self.add_class("letters")
 
     def phone(self, name: str) -> w.VBox:
         """Return an empty phone, with room below it for what the replica stores."""
-        rows = ["things", "adds", "merges", "rare"]
-        if self.family and self.family.single is str:  # as the letters wrap, they would push down the other buttons
-            rows = ["things", "merges", "rare", "adds"]
-        parts = [w.VBox().add_class(row) for row in rows]
+        parts = [w.VBox().add_class(part) for part in ("things", "adds", "merges", "rare")]
         screen = w.VBox([w.Label(isolate(name)).add_class("who"), *parts]).add_class("phone")
         return w.VBox([screen, w.HTML().add_class("stores")]).add_class("column")
 
