@@ -8,6 +8,7 @@ from markupsafe import Markup
 
 EXERCISES = {  # -> the heading of its part in a lesson
     "converge": "Try-it",
+    "vectors": "Watch-the-vectors",
     "numbers": "What-did-the-writer-see?",
     "rule": "Your-turn",
     "game": "Break-it",

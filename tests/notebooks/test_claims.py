@@ -2,14 +2,14 @@
 
 import re
 from copy import deepcopy
-from itertools import islice, permutations
+from itertools import islice, permutations, product
 from random import Random
 
 import nbformat
 import pytest
 
 from binder.shared.lessons import run
-from crdtviz import FAMILIES, Player, Quiz, Trace
+from crdtviz import FAMILIES, Dots, Player, Quiz, Trace
 from crdtviz.hunt import stories
 from crdtviz.pictures.player.quiz import questions
 from crdtviz.types.causal_context import DeltaBroken, DeltaFixed
@@ -77,6 +77,16 @@ def test_00_only_a_state_that_remembers_the_remove_ignores_an_old_copy():
     schedule = "add ana milk; ana -> cleo; rem ana milk; cleo -> ana; cleo -> ben"
     trace = Trace("or_set", "fixed", schedule, ["ana", "ben", "cleo"])
     assert trace.views(3)[:2] == [[], []] and trace.views(5)[:2] == [[], ["milk"]]
+
+
+def test_00_a_sum_breaks_only_one_merge_law():
+    triples = list(product(range(4), repeat=3))
+    holds = {
+        "commutative": all(a + b == b + a for a, b, _ in triples),
+        "associative": all((a + b) + c == a + (b + c) for a, b, c in triples),
+        "idempotent": all(a + a == a for a, _, _ in triples),
+    }
+    assert Quiz.right(questions()["law-of-a-sum"]) == [law for law in holds if not holds[law]]
 
 
 # 01
@@ -278,6 +288,30 @@ def test_04_a_dot_beyond_a_gap_waits_in_the_cloud():
     ben = Trace("causal_context", "fixed", asked("where-are-the-pills"), ["ana", "ben"]).worlds[3]["ben"]
     (right,) = Quiz.right(questions()["context-after-food"])
     assert ben.vector == {} and ben.cloud == {("ana", 2)} and says(right, "empty vector … cloud … (ana, 2)")
+
+
+@pytest.mark.parametrize(
+    ("name", "order"), [("context-after-3-1-4", (3, 1, 4)), ("context-after-a-gap-closes", (1, 2, 4, 5, 7, 3))]
+)
+def test_04_the_context_after_a_new_order_of_deltas(name, order):
+    ben = DeltaFixed("ben")
+    for number in order:
+        ben.merge(DeltaFixed("ana", cloud=[("ana", number)]))
+    (right,) = Quiz.right(questions()[name])
+    entry, *cloud = map(int, re.findall(r"\d+", right))
+    assert ben.vector == {"ana": entry} and ben.cloud == {("ana", number) for number in cloud}
+
+
+def test_04_ben_shows_the_notes_in_his_cloud_and_the_broken_version_ignores_a_late_one():
+    fixed, broken = (Dots(version).start.later[2] for version in ("fixed", "broken"))
+    assert fixed.receiver.cloud and fixed.receiver.view() == ["food"]
+    assert broken.receiver.claims("ana", 1) and broken.later[1].receiver.view() == ["food"]
+
+
+def test_04_in_her_test_every_dot_stays_in_the_cloud():
+    world = Trace("causal_context", "attempt", told("04", "test"), ["ana", "ben"]).worlds[-1]
+    for name in ("ana", "ben"):
+        assert world[name].vector == {} and world[name].cloud == {("ana", 1), ("ben", 1)}
 
 
 def test_04_what_the_cat_gets():

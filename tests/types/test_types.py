@@ -130,9 +130,11 @@ def test_a_tombstone_is_collected_as_soon_as_that_is_known_to_be_safe():
     assert trace.worlds[4]["b"].delivered == {"a": 2, "b": 1}
 
 
-def test_without_any_acknowledgement_nothing_is_purged():
+def test_nobody_asked_purges_nothing():
     cls = type("Nobody", (FAMILIES["tombstone_gc"].base,), {"acknowledgers": lambda *_: frozenset()})
     assert solve("tombstone_gc", cls, [["x", "a", 1]], {}, ["a"], []) == {"purged": [], "kept": ["x"]}
+    acks = {"a": {"a": 1}, "b": {"a": 1}}
+    assert solve("tombstone_gc", cls, [["x", "a", 1]], acks, ["a", "b"], []) == {"purged": [], "kept": ["x"]}
 
 
 def test_a_merge_keeps_timestamp_zero():

@@ -441,7 +441,7 @@ def test_the_notebook_describes_events_as_the_pictures_do():
         for kind, roles in FAMILIES[family].events.items()
     }
     assert [sentence(tuple(parse_text(event, grammar)[0])) for event, _ in rows] == [words for _, words in rows]
-    assert {event.split()[0] for event, _ in rows} == {*grammar, "reset", "deliver"} - {"observe"}
+    assert {parse_text(event, grammar)[0][0] for event, _ in rows} == {*grammar, "reset", "deliver"} - {"observe"}
 
 
 def test_a_late_state_keeps_its_step_through_every_edit():

@@ -104,7 +104,7 @@ def test_an_interrupted_search_reports_how_far_it_came():
         ("or_set", lambda self, *parts: list(parts), "your function … ['ana', 'milk', 1]"),
         ("mv_register", lambda self: 7, "not iterable … your function … 7"),
         ("tombstone_gc", lambda self, devices, *_: devices.clear(), "'frozenset' … 'clear'"),
-        ("tombstone_gc", lambda self, *_: set(), "30 of 45 … after 5 steps"),
+        ("tombstone_gc", lambda self, *_: set(), "15 of 45 … after 5 steps"),
     ],
 )
 def test_a_return_value_that_makes_no_sense(family, rule, expected):
