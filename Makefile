@@ -72,7 +72,7 @@ site: $(SITE) ## Write the whole course as a web site into build/site; needs npm
 handouts: $(STAMP) ## Write only its pages, into build/handouts
 	@$(BIN) -m binder.site.handouts build/handouts
 
-slides: $(STAMP) ## Write slides and notes for two classes; ARGS='https://…' is where students open the lessons
+slides: $(STAMP) ## Write slides and notes for three classes; ARGS='https://…' is where students open the lessons
 	@$(BIN) -m binder.slides.build build/slides $(call quoted,$(ARGS))
 
 worksheets: $(STAMP) ## Write a sheet to print for each lesson, and the answers; ARGS=letter for US paper

@@ -22,7 +22,7 @@ from pathlib import Path
 from types import ModuleType
 from typing import Any
 
-DOCS = ["README.md", "CONTRIBUTING.md", "crdtviz/README.md", "notebooks/TEACHING.md"]
+DOCS = ["README.md", "CONTRIBUTING.md", "crdtviz/README.md", "binder/TEACHING.md"]
 
 
 def arguments(held: Any) -> str:

@@ -17,7 +17,7 @@ from tests import README, REPOSITORY
 from tests.tools import pictures
 
 PAGES = ["README.md", "crdtviz/README.md", "binder/README.md", "tests/README.md", "CONTRIBUTING.md", "CHANGELOG.md"]
-PAGES += ["notebooks/TEACHING.md"]
+PAGES += ["binder/TEACHING.md"]
 BLOCK = re.compile(r"^```(python|console)\n(.*?)^```$", re.DOTALL | re.MULTILINE)
 
 
@@ -46,7 +46,7 @@ def run(command: str, capsys: pytest.CaptureFixture) -> str:
     return capsys.readouterr().out
 
 
-@pytest.mark.parametrize("page", ["README.md", "crdtviz/README.md", "notebooks/TEACHING.md"])
+@pytest.mark.parametrize("page", ["README.md", "crdtviz/README.md", "binder/TEACHING.md"])
 def test_examples_do_what_the_page_says(page, reader, capsys):
     names, blocks = {}, BLOCK.findall((REPOSITORY / page).read_text(encoding="utf-8"))
     for language, code in blocks:

@@ -101,7 +101,7 @@ def test_the_starter_file_has_the_rule_of_the_year_and_runs(number):
 
 
 def test_the_guide_lists_the_rules_and_what_each_part_is_worth():
-    guide = (REPOSITORY / "notebooks" / "TEACHING.md").read_text(encoding="utf-8")
+    guide = (REPOSITORY / "binder" / "TEACHING.md").read_text(encoding="utf-8")
     for number, rule in enumerate(RULES, 1):
         needed = {1: "somebody wants it", 2: "at least two guests want it"}[rule.needed]
         first = rule.__doc__.split(".")[0].removeprefix("A removal ")
