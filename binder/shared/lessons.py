@@ -33,8 +33,8 @@ SPOILER = re.compile(r'<span class="spoiler">(.*?)</span> ?', re.DOTALL)
 class Piece(NamedTuple):
     """A part of a section.
 
-    kind: "text" (Markdown), "question" (with a schedule, as for a Player), "quiz", "exercise" (a cell to change) or
-        "result" (a cell to read, and what it shows).
+    kind: "text" (Markdown), "question" (with a schedule, as for a Player), "quiz", "exercise" (a cell to change),
+        "picture" (a page to click: Laws or Dots) or "result" (a cell to read, and what it shows).
     text: the Markdown text, the name of the question, or the code.
     code: the code of the cell, or "". A cell can ask several questions.
     html: what the cell shows, as stored in the notebook: a page, a figure, or "".
@@ -97,21 +97,29 @@ def pieces(cell: Any) -> list[Piece]:
     asked = [name for name in re.findall(r'"([^"\n]+)"', code) if name in questions()]
     if asked:
         return [Piece("question" if "schedule" in questions()[name] else "quiz", name, code, html) for name in asked]
+    if re.search(r"\b(Laws|Dots)\(", code):
+        return [Piece("picture", code, code, html)]
     return [Piece("exercise" if EXERCISES in cell.metadata.get("tags", []) else "result", code, code, html)]
 
 
-def run(code: str) -> Any:
-    """Run the code of a cell, and return the value of its last line, such as a Player."""
+def execute(code: str) -> Any:
+    """Run the code of a cell, and return the value of its last line."""
     *before, last = ast.parse(code).body
     names: dict[str, Any] = {}
     exec(compile(ast.Module(before, []), "lesson", "exec"), names)
     return eval(compile(ast.Expression(last.value), "lesson", "eval"), names) if isinstance(last, ast.Expr) else None
 
 
+def run(code: str) -> Any:
+    """Run the code of a cell without printing, and return the value of its last line, such as a Player."""
+    with redirect_stdout(StringIO()):
+        return execute(code)
+
+
 def printed(code: str) -> str:
     """Run the code of a cell, and return what it prints."""
     with redirect_stdout(StringIO()) as out:
-        run(code)
+        execute(code)
     return out.getvalue().strip()
 
 

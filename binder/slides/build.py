@@ -10,12 +10,13 @@ import sys
 import tomllib
 from collections.abc import Iterator
 from pathlib import Path
+from textwrap import dedent
 from typing import Any
 
 from markupsafe import Markup
 from nbconvert.filters import markdown2html
 
-from crdtviz import Player
+from crdtviz import Dots, Laws, Player
 from crdtviz.base.errors import ScheduleError, pick
 from crdtviz.pictures.player import pages
 from crdtviz.pictures.player.graph import graph_view
@@ -28,7 +29,8 @@ from .parts import CODE, Part, asked_in, in_section, named
 
 HERE = Path(__file__).parent
 PAGES = pages.environment(HERE, pages.HERE)
-KINDS = ("vote", "after", "scene", "graph", "test", "turn", "fix", "remember")
+KINDS = ("vote", "after", "scene", "picture", "graph", "test", "turn", "fix", "remember")
+METHOD = re.compile(r"^    def (\w+).*\n(?:        .*\n)+", re.MULTILINE)
 
 
 def html(text: str) -> Markup:
@@ -41,6 +43,11 @@ def bare(player: Player) -> Markup:
     """Return a player without its style, which each page has once."""
     page = alone(player.html())
     return Markup(page.replace(pages.css("page", "steps", "graph"), "").replace(pages.css("page", "steps"), ""))
+
+
+def without_style(picture: Laws | Dots) -> Markup:
+    """Return a picture to click without its style, which each page has once."""
+    return Markup(alone(picture.html()).partition("</style>")[2])
 
 
 def as_on_screen(style: str) -> Markup:
@@ -79,9 +86,18 @@ def content(entry: dict[str, Any]) -> dict[str, Any]:
     text = shows.pop("prose")
     if "text" in entry:  # it replaces the lesson's prose, but not its last program
         text = "\n\n".join([entry["text"], *CODE.findall(text)[-1:]])
+    if "methods" in entry:
+        text = CODE.sub(lambda program: excerpt(program[0], entry["methods"]), text)
     if "title" in entry:
         shows["heading"] = entry["title"]
     return shows | {"text": html(text), "folded": [asked for asked, _ in FOLDED.findall(text)]}
+
+
+def excerpt(program: str, names: list[str]) -> str:
+    """Return some methods of the class in a program, as Markdown."""
+    methods = {found[1]: dedent(found[0]) for found in METHOD.finditer(program)}
+    chosen = [methods[pick(name, methods, "method")] for name in names]
+    return "```python\n" + "\n".join(chosen) + "```"
 
 
 def from_lesson(entry: dict[str, Any], kind: str) -> dict[str, Any]:
@@ -103,6 +119,9 @@ def from_lesson(entry: dict[str, Any], kind: str) -> dict[str, Any]:
         return shows | {"prose": part.before(), "limit": entry["minutes"]}
     if kind == "scene":
         return shows | scene(part)
+    if kind == "picture":
+        picture = run(part.pieces[part.place].code)
+        return shows | {"prose": part.before(), "player": without_style(picture)}
     if kind == "graph":
         return shows | {"figure": graph(part, entry["version"])}
     return shows | {"prose": part.after()}
@@ -178,7 +197,7 @@ def main(folder: Path, address: str = "") -> None:
     folder.mkdir(parents=True, exist_ok=True)
     sheets = PAGE_STYLE, HERE / "slides.css"
     css = {file.stem: Markup(pages.read_sheet(file)) for file in sheets}
-    css["player"] = pages.css("page", "steps", "graph")
+    css["player"] = pages.css("page", "steps", "graph", "laws", "dots")
     classes = plan()
     for name, about in classes.items():
         shown = about | {"name": name, "address": address, "slides": slides(name, about["slides"]), "css": css}

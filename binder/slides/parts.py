@@ -75,11 +75,11 @@ def named(number: str) -> Lesson:
 
 
 def in_section(entry: dict[str, Any], kind: str) -> Part:
-    """Return the start of a section, or its exercise or test, as this kind of slide needs."""
+    """Return the start of a section, or its exercise, test or picture, as this kind of slide needs."""
     found = named(entry.get("lesson", ""))
     sections = dict(found.sections)
     heading = pick(RENAMED.get(entry[kind], entry[kind]), sections, f"section of lesson {entry['lesson']}")
-    cell = {"turn": "exercise", "fix": "exercise", "test": "result"}.get(kind)
+    cell = {"turn": "exercise", "fix": "exercise", "test": "result", "picture": "picture"}.get(kind)
     places = [place for place, piece in enumerate(sections[heading]) if piece.kind == cell]
     if cell and not places:
         raise ScheduleError(f"the section {heading!r} of lesson {entry['lesson']} has no {cell}: choose another one")

@@ -1,13 +1,15 @@
-const slides = [...document.querySelectorAll("section")];
+const slides = [...document.querySelectorAll("main > section")];
 const steps = slide => [...slide.querySelectorAll("[name=step]")];
-const last = slide => Math.max(steps(slide).length - 1, 0);
+// A picture to click has no steps of its own, and counts as one.
+const last = slide => slide.querySelector(".play") ? Math.max(steps(slide).length - 1, 1) : 0;
+const chosen = slide => steps(slide).length ? steps(slide).findIndex(step => step.checked) : 1;
 let at = 0;
 
 // Show a slide after k steps of its player, or its text for 0; with the answer or without it.
 function show(slide, k, answered) {
   slide.classList.toggle("plays", k > 0);
   slide.classList.toggle("answered", answered);
-  if (k) steps(slide)[k].checked = true;
+  if (k && steps(slide)[k]) steps(slide)[k].checked = true;
   const reveal = slide.querySelector(".reveal input");
   if (reveal) reveal.checked = answered;
 }
@@ -43,7 +45,7 @@ function open(number, atEnd = false) {
 // One press: a step, then the answer, then the next slide. Going back after the answer, the steps stay explained.
 function move(way) {
   const slide = slides[at], answered = slide.matches(".answered");
-  const k = slide.matches(".plays") ? steps(slide).findIndex(step => step.checked) : 0;
+  const k = slide.matches(".plays") ? chosen(slide) : 0;
   if (way > 0 ? k < last(slide) : k > 0) show(slide, k + way, answered);
   else if (way > 0 && slide.matches(".asks") && !answered) show(slide, k, true);
   else open(at + way, way < 0);

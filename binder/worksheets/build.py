@@ -30,8 +30,10 @@ from .pdfs import write_pdfs
 HERE = Path(__file__).parent
 PAGES = environment(HERE)
 PAGES.filters["markdown"] = lambda text: Markup(markdown2html(text))
-TAUGHT = [name for name in LESSONS if "01" <= name[:2] <= "05"]  # the five ways to fail
+TAUGHT = [name for name in LESSONS if name[:2] not in ("00", "06")]  # those with a rule to fix
 PAPERS = {"a4": "A4", "letter": "Letter"}
+ASKED = ("vote", "quiz", "why", "table", "deliveries", "rule", "scene")  # the kinds of parts that have a number
+ARRIVALS = (2, 4, 1, 3)  # the order in which the deltas arrive on paper
 
 ON_SCREEN = re.compile(r"▶|\b(?:click|press|tap|watch|run the cell)\b", re.IGNORECASE)
 Part = dict[str, Any]  # a part of a worksheet: its kind, and what the templates show of it
@@ -52,7 +54,8 @@ def paragraph(text: str) -> str:
     """Return a paragraph up to where it tells what to press."""
     if text.startswith(("**To do:**", "Next: ")):
         return ""
-    sentences = re.split(r"(?<=[.?!)]) +", re.sub(r"^\*Lesson \d+ of \d+, \d+ minutes\. It", "*This sheet", text))
+    text = re.sub(r"^\*Lesson \d+ of \d+, [^.]*\. It", "*This sheet", text)
+    sentences = re.split(r"(?<=[.?!)]) +", text)
     end = next((place for place, one in enumerate(sentences) if ON_SCREEN.search(one)), len(sentences))
     return " ".join(sentences[:end])
 
@@ -82,6 +85,8 @@ def screen(trace: Trace, k: int, name: str) -> Part:
 def vote(piece: Piece, earlier: list[Any]) -> Part:
     """Return a question about a run. Its steps are covered from the first one that shows a mistake, or that answers one
     of the `earlier` questions, which are given by their schedules.
+
+    A question on what should happen has only the events: the screens of a wrong version would be a second question.
     """
     player = run(piece.code)
     trace = player.traces[0]
@@ -91,6 +96,7 @@ def vote(piece: Piece, earlier: list[Any]) -> Part:
         "kind": "vote",
         "question": player.ask["question"],
         "options": options(player.ask),
+        "should": "should" in player.ask["question"].lower(),
         "version": player.versions[0],
         "names": trace.replicas,
         "steps": steps(player, trace, min([*answers, len(trace)])),
@@ -113,15 +119,38 @@ def scene(piece: Piece) -> Part:
     }
 
 
+def engineers_test(piece: Piece) -> Part:
+    """Return a test: what it prints and, if it ends in a player, all its steps."""
+    part: Part = {"kind": "printed", "text": printed(piece.code)}
+    if piece.html:
+        player = run(piece.code)
+        (trace,) = player.traces
+        part |= {"version": player.versions[0], "names": trace.replicas}
+        part["steps"] = steps(player, trace, covered=len(trace) + 1)
+    return part
+
+
+def deliveries(piece: Piece) -> Part:
+    """Return the picture of the dots as a table: deltas arrive out of order, and each changes vector and cloud."""
+    dots = run(piece.code)
+    moment, rows = dots.start, []
+    for number in ARRIVALS:
+        moment = moment.later[number]
+        rows.append(moment.context | {"delta": number, "caption": moment.caption})
+    return {"kind": "deliveries", "version": dots.version, "rows": rows}
+
+
 def exercise(piece: Piece) -> Part:
-    """Return an exercise: a rule to write, with the starter code, or a table to complete."""
+    """Return an exercise: a rule or a class to write, with the starter code, or a table to complete."""
     if found := re.search(r'Exercise\("(\w+)"', piece.code):
         right = {check.given[0]: check.right for check in EXERCISES[found[1]]}
         return {"kind": "table", "answer": shown(right)}
-    tried = next(node for node in ast.parse(piece.code).body if isinstance(node, ast.FunctionDef))
+    definitions = (ast.FunctionDef, ast.ClassDef)
+    tried = next(node for node in ast.parse(piece.code).body if isinstance(node, definitions))
     code = ast.get_source_segment(piece.code, tried) or ""
     return {
         "kind": "rule",
+        "what": "class" if isinstance(tried, ast.ClassDef) else "rule",
         "first": code.partition("\n")[0],
         "tried": code,
         "lines": max(2, code.count("\n") + 1),
@@ -170,16 +199,20 @@ def worksheet(lesson: Lesson) -> list[Part]:
                 parts.append(asked | {"kind": "quiz", "options": options(asked)})
             elif piece.kind == "exercise":
                 parts.append(exercise(piece))
+            elif piece.kind == "picture":
+                parts.append(deliveries(piece))
             elif piece.html.startswith("<img"):
                 parts.append({"kind": "figure", "image": Markup(piece.html)})
+            elif "print(" in piece.code:
+                parts.append(engineers_test(piece))
             else:
-                parts.append(scene(piece) if piece.html else {"kind": "printed", "text": printed(piece.code)})
+                parts.append(scene(piece))
     for rule, solution in zip(parts, parts[1:]):
         if (rule["kind"], solution["kind"]) == ("rule", "solution") and {*fixed(solution)} <= {
             *rule["tried"].splitlines()
         }:
             rule["tried"] = ""  # it contains the whole fix
-    numbered = [part for part in parts if part["kind"] in ("vote", "quiz", "why", "table", "rule", "scene")]
+    numbered = [part for part in parts if part["kind"] in ASKED]
     for number, part in enumerate(numbered, 1):
         part["number"] = number
     return parts

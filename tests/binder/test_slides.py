@@ -10,6 +10,7 @@ from crdtviz.pictures.player.quiz import questions
 from tests import says
 
 MINUTES = 90
+DATA_TYPES = {"01", "02", "03", "04", "05", "07", "08"}  # by their lessons
 
 
 @pytest.fixture(scope="module")
@@ -20,7 +21,7 @@ def classes():
 
 def test_every_vote_of_these_lessons_is_in_the_plan(classes):
     planned = {slide["name"] for slides in classes.values() for slide in slides if "name" in slide}
-    lessons = [build.named(number) for number in ("01", "02", "04", "05")]
+    lessons = [build.named(number) for number in ("01", "02", "04", "05", "07", "08")]
     pieces = [piece for lesson in lessons for section in lesson.sections for piece in section.pieces]
     votes = {piece.text for piece in pieces if piece.kind == "question"}
     assert len(votes) >= 8 and votes <= planned
@@ -37,7 +38,7 @@ def test_there_is_something_to_ask_everybody_whatever_they_chose():
 
 def test_a_class_fits_and_can_make_up_for_a_delay(classes):
     for slides in classes.values():
-        assert sum(slide["minutes"] for slide in slides) < MINUTES
+        assert sum(slide["minutes"] for slide in slides) <= MINUTES - 5
         assert sum(slide["minutes"] for slide in slides if not slide.get("spare")) <= MINUTES - 15
         begins = [60 * int(hours) + int(minutes) for hours, minutes in (slide["clock"].split(":") for slide in slides)]
         assert begins[0] == 0 and [*map(int.__sub__, begins[1:], begins)] == [s["minutes"] for s in slides[:-1]]
@@ -58,7 +59,27 @@ def test_each_slide_has_its_own_headline_and_few_words():
 def test_every_data_type_has_its_three_versions_with_merge_graphs_and_one_of_them_enlarged(classes):
     every = [slide for slides in classes.values() for slide in slides]
     for shown in ("graphs", "figure"):
-        assert {slide["lesson"].name[:2] for slide in every if slide.get(shown)} >= {"01", "02", "03", "04", "05"}
+        assert {slide["lesson"].name[:2] for slide in every if slide.get(shown)} >= DATA_TYPES
+
+
+def test_each_comparison_has_the_code_of_all_three_versions_and_is_not_optional(classes):
+    every = [slide for slides in classes.values() for slide in slides]
+    comparisons = [slide for slide in every if slide.get("scene") == "Broken, attempt, fixed"]
+    assert {slide["lesson"].name[:2] for slide in comparisons} == DATA_TYPES
+    for slide in comparisons:
+        assert slide["graphs"] and 'class="listing"' in slide["player"] and not slide.get("spare")
+
+
+def test_each_picture_comes_with_a_question(classes):
+    for slide in [slide for slides in classes.values() for slide in slides]:
+        if "player" in slide:
+            assert slide.get("question") or slide.get("watch"), slide["heading"]
+
+
+def test_each_of_three_classes_has_an_exercise_that_is_not_optional(classes):
+    assert len(classes) == 3
+    for slides in classes.values():
+        assert [slide for slide in slides if "turn" in slide and not slide.get("spare")]
 
 
 @pytest.mark.parametrize(
@@ -79,7 +100,7 @@ def test_an_entry_of_an_earlier_plan_gets_its_heading_and_text_from_the_lesson(e
 
 def test_the_fix_is_not_on_the_slide_of_its_exercise(classes):
     for slides in classes.values():
-        turns = [place for place, slide in enumerate(slides) if slide.get("turn") == "Your turn"]
+        turns = [place for place, slide in enumerate(slides) if "turn" in slide]
         assert turns
         for place in turns:
             assert "<pre" not in slides[place]["text"] and "<pre" in slides[place + 1]["text"]
@@ -95,6 +116,8 @@ def test_the_fix_is_not_on_the_slide_of_its_exercise(classes):
         ({"lesson": "01", "turn": "The program"}, "class-1, slide 1 … The program … exercise"),
         ({"lesson": "01", "graph": "The program", "version": "fixed"}, "class-1, slide 1 … The program … player"),
         ({"lesson": "01", "graph": "Broken, attempt, fixed", "version": "fix"}, "class-1, slide 1 … version … fixed"),
+        ({"lesson": "01", "picture": "The program"}, "class-1, slide 1 … The program … picture"),
+        ({"lesson": "07", "fix": "Build a counter", "methods": ["merg"]}, "class-1, slide 1 … method … merg … merge"),
         ({"text": "Hello"}, "class-1, slide 1 … one of … title"),
         ({"title": "Hello", "minutes": None}, "class-1, slide 1 … minutes"),
     ],

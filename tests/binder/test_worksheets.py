@@ -16,7 +16,8 @@ from crdtviz import Player
 from crdtviz.pictures.player.quiz import questions
 from tests.notebooks.execute import NOTEBOOKS
 
-LESSONS = sorted(path.stem for path in NOTEBOOKS.glob("0[1-5]_*.ipynb"))
+LESSONS = sorted(path.stem for path in NOTEBOOKS.glob("0[1-578]_*.ipynb"))
+DOTS = "04_causal_context"
 TOOL = "binder.worksheets.build"
 
 
@@ -58,6 +59,10 @@ def asked(name):
     return {key: value for key, value in questions().items() if f'"{key}"' in code}
 
 
+def asks_what_should_happen(question):
+    return "should" in question["question"]
+
+
 def lines_of_code(page):
     code = "\n".join(re.findall("<(?:pre|code).*?</(?:pre|code)>", page, re.DOTALL))
     return {line.strip() for line in unescape(re.sub("<[^>]+>", "", code)).splitlines()}
@@ -83,11 +88,29 @@ def test_a_sheet_asks_every_question_and_replies_to_none(pages, name):
 def test_no_screen_shows_what_a_question_is_about(pages, name):
     rows = [words(re.sub("<", " <", row)) for row in re.findall("<tr>.*?</tr>", pages[name], re.DOTALL)]
     for key, question in asked(name).items():
-        if "schedule" in question:
+        if "schedule" in question and not asks_what_should_happen(question):
             player = Player(ask=key)
             (trace,) = player.traces[:1]
             for k in {len(trace), *(k for k in range(len(trace)) if trace.wrong(k))}:
                 assert words(f"{k} {player.timeline.title(k)}") in rows
+
+
+@pytest.mark.parametrize("name", LESSONS)
+def test_a_question_on_what_should_happen_has_its_steps_but_no_screens(pages, name):
+    sections = re.findall("<section.*?</section>", pages[name], re.DOTALL)
+    runs = [question for question in asked(name).values() if "schedule" in question]
+    first = [question for question in runs if asks_what_should_happen(question)]
+    assert first
+    for question in first:
+        (section,) = [section for section in sections if words(question["question"]) in words(section)]
+        assert section.count("<li>") == len(question["schedule"].splitlines())
+        assert "screen" not in section and "broken" not in section
+
+
+def test_the_picture_of_the_dots_becomes_a_table_to_fill_in(pages):
+    sheet, answers = (re.findall('deliveries">.*?</table>', pages[name], re.DOTALL)[0] for name in (DOTS, "answers"))
+    assert sheet.count("screen empty") == 8 and "ana" not in sheet
+    assert "{ana: 2}" in answers and "(ana, 4)" in answers
 
 
 @pytest.mark.parametrize("name", LESSONS)
@@ -105,9 +128,11 @@ def test_what_a_lesson_folds_or_marks_as_a_spoiler_is_only_in_the_answers(pages,
 def test_the_fix_is_only_in_the_answers(pages, name):
     """Some of its lines are in other versions too."""
     text, _ = main_path(name)
-    (fix,) = re.findall("<summary>The fix</summary>.*?```python\n(.*?)```", text, re.DOTALL)
-    code = {line.strip() for line in fix.splitlines()}
-    assert code <= lines_of_code(pages["answers"]) and not code <= lines_of_code(pages[name])
+    fixes = re.findall("<summary>The fix</summary>.*?```python\n(.*?)```", text, re.DOTALL)
+    assert fixes
+    for fix in fixes:
+        code = {line.strip() for line in fix.splitlines()}
+        assert code <= lines_of_code(pages["answers"]) and not code <= lines_of_code(pages[name])
 
 
 def test_each_question_about_starter_code_has_a_counterexample_in_the_answers(pages):

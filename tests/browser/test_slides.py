@@ -8,11 +8,11 @@ import pytest
 from playwright.sync_api import expect
 
 pytestmark = pytest.mark.slow
-CLASSES = ("class-1", "class-2")
+CLASSES = ("class-1", "class-2", "class-3")
 LEGIBLE = 1 / 29  # of the screen's height: the smallest text that is to be read
 
 # Parts of the current slide that are cut off
-CUT = """() => [...document.querySelectorAll(".now :is(.view, .play)")]
+CUT = """() => [...document.querySelectorAll(".now :is(header, .view, .play)")]
   .filter(part => part.scrollHeight > part.clientHeight || part.scrollWidth > part.clientWidth)
   .map(part => part.innerText)"""
 # The smallest text of the current slide, in pixels of the screen
@@ -30,6 +30,9 @@ STATE = f"""() => {{
     cut: ({CUT})(),
     smallest: ({SMALLEST})(),
     height: document.documentElement.scrollHeight,
+    headline: all("section.now h2").some(seen),
+    stepping: all("section.now.plays").length > 0,
+    question: all("section.now :is(.question, .watch)").some(seen),
     vote: all(".now .vote").length > 0,
     answer: all(".now .why").some(seen),
     spoiler: all(".now :is(.told, .step:last-child .is)").some(seen),
@@ -71,6 +74,7 @@ def test_a_clicker_leads_through_a_class(projector, folder, name, width, height)
         while now["visible"] == [number]:
             assert now["current"] == 1 and now["cut"] == [], number + 1
             assert now["smallest"] >= LEGIBLE * height and now["height"] <= height, number + 1
+            assert now["headline"] and (now["question"] or not now["stepping"]), number + 1
             if covered and now["answer"]:
                 answers, covered = answers + 1, False
             assert not (covered and now["spoiler"]), number + 1
@@ -115,6 +119,23 @@ def test_one_press_is_one_step_wherever_somebody_clicked(projector, folder):
     assert page.url.endswith(f"#{last}")
     page.goto(f"{address}#12")
     assert page.locator("main > section").nth(11).is_visible()
+
+
+@pytest.mark.parametrize(("name", "picture"), [("class-1", ".designs"), ("class-2", ".deltas")])
+def test_a_picture_can_be_clicked_and_the_clicker_still_leads_on(projector, folder, name, picture):
+    projector.goto((folder / f"{name}.html").as_uri())
+    number = int(projector.locator(f"main > section:has({picture})").first.get_attribute("data-name"))
+    projector.goto(f"{projector.url.partition('#')[0]}#{number}")
+    expect(projector.locator("section.now")).to_have_attribute("data-name", str(number))
+    projector.keyboard.press("PageDown")
+    shown = projector.locator("section.now .play")
+    choices = shown.locator("label:not(:has(:checked))").filter(visible=True)
+    for _ in range(4):
+        before = shown.inner_text()
+        choices.last.click()
+        assert shown.inner_text() != before and projector.evaluate(CUT) == []
+    projector.keyboard.press("PageDown")
+    assert projector.locator("main > section").nth(number).is_visible()
 
 
 @pytest.mark.parametrize("name", CLASSES)
