@@ -15,6 +15,7 @@ from ..shared.links import LESSONS
 
 CODE = re.compile(r"```python\n.*?```", re.DOTALL)
 RENAMED = {"An engineer fixes it": "An attempted fix"}  # headings in plans that teachers have edited
+REPLACED = {"who-sees-milk-next-week": "who-sees-flour"}  # questions in such plans, and what the lessons ask instead
 
 
 class Part(NamedTuple):
@@ -60,12 +61,21 @@ def is_text(piece: Piece) -> bool:
 def asked_in(name: str) -> Part:
     """Return the place of a question in the lessons."""
     pick(name, questions(), "question")
+    if name in REPLACED:
+        return in_place_of(asked_in(REPLACED[name]), name)
     for found in map(lesson, LESSONS):
         for heading, pieces in [*found.sections, found.further]:
             for place, piece in enumerate(pieces):
                 if piece.text == name:
                     return Part(found, heading, pieces, place)
     raise ScheduleError(f"the question {name} is in no lesson: ask it in one, or choose another")
+
+
+def in_place_of(part: Part, name: str) -> Part:
+    """Return a place with another question about the same program, without the story that led to the first."""
+    question = Piece("question", name, f"from crdtviz import Player\nPlayer(ask={name!r})")
+    pieces = [Piece("text", part.program()), question, *part.pieces[part.place + 1 :]]
+    return part._replace(pieces=pieces, place=1)
 
 
 def named(number: str) -> Lesson:

@@ -32,10 +32,14 @@ PAGES = environment(HERE)
 PAGES.filters["markdown"] = lambda text: Markup(markdown2html(text))
 TAUGHT = [name for name in LESSONS if name[:2] not in ("00", "06")]  # those with a rule to fix
 PAPERS = {"a4": "A4", "letter": "Letter"}
-ASKED = ("vote", "quiz", "why", "table", "deliveries", "rule", "scene")  # the kinds of parts that have a number
+ASKED = ("vote", "quiz", "why", "vector", "deliveries", "rule", "scene")  # the kinds of parts that have a number
 ARRIVALS = (2, 4, 1, 3)  # the order in which the deltas arrive on paper
 
-ON_SCREEN = re.compile(r"▶|\b(?:click|press|tap|watch|run the cell)\b", re.IGNORECASE)
+# Words by which a sentence speaks to somebody at a screen
+ON_SCREEN = re.compile(
+    r"▶|^Deliver |\b(?:click|press|tap|watch|step through|cells?|the picture|the player|above each graph)\b",
+    re.IGNORECASE,
+)
 Part = dict[str, Any]  # a part of a worksheet: its kind, and what the templates show of it
 
 
@@ -131,20 +135,24 @@ def engineers_test(piece: Piece) -> Part:
 
 
 def deliveries(piece: Piece) -> Part:
-    """Return the picture of the dots as a table: deltas arrive out of order, and each changes vector and cloud."""
+    """Return the picture of the dots as a table of Ben's vector and cloud after each delta.
+
+    That of the fixed version introduces the cloud, so it is a worked example. Any other is to be filled in.
+    """
     dots = run(piece.code)
     moment, rows = dots.start, []
     for number in ARRIVALS:
         moment = moment.later[number]
         rows.append(moment.context | {"delta": number, "caption": moment.caption})
-    return {"kind": "deliveries", "version": dots.version, "rows": rows}
+    kind = "example" if dots.version == "fixed" else "deliveries"
+    return {"kind": kind, "version": dots.version, "rows": rows}
 
 
 def exercise(piece: Piece) -> Part:
-    """Return an exercise: a rule or a class to write, with the starter code, or a table to complete."""
+    """Return an exercise: a rule or a class to write, with the starter code, or the numbers of a vector."""
     if found := re.search(r'Exercise\("(\w+)"', piece.code):
         right = {check.given[0]: check.right for check in EXERCISES[found[1]]}
-        return {"kind": "table", "answer": shown(right)}
+        return {"kind": "vector", "names": [*right], "answer": shown(right)}
     definitions = (ast.FunctionDef, ast.ClassDef)
     tried = next(node for node in ast.parse(piece.code).body if isinstance(node, definitions))
     code = ast.get_source_segment(piece.code, tried) or ""
@@ -197,6 +205,8 @@ def worksheet(lesson: Lesson) -> list[Part]:
             elif piece.kind == "quiz":
                 asked = questions()[piece.text]
                 parts.append(asked | {"kind": "quiz", "options": options(asked)})
+            elif "Vectors(" in piece.code:  # it is played too, but the text around it is needed
+                continue
             elif piece.kind == "exercise":
                 parts.append(exercise(piece))
             elif piece.kind == "picture":

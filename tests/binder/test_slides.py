@@ -89,6 +89,7 @@ def test_each_of_three_classes_has_an_exercise_that_is_not_optional(classes):
         {"lesson": "02", "test": "An engineer fixes it"},
         {"lesson": "00", "scene": ""},
         {"after": "who-sees-milk-next-week"},
+        {"vote": "who-sees-milk-next-week", "ask": {"both": "Does any line take away Ben's own remove?"}},
         {"vote": "who-can-get-in"},
         {"remember": "03"},
     ],

@@ -17,7 +17,6 @@ from crdtviz.pictures.player.quiz import questions
 from tests.notebooks.execute import NOTEBOOKS
 
 LESSONS = sorted(path.stem for path in NOTEBOOKS.glob("0[1-578]_*.ipynb"))
-DOTS = "04_causal_context"
 TOOL = "binder.worksheets.build"
 
 
@@ -107,10 +106,13 @@ def test_a_question_on_what_should_happen_has_its_steps_but_no_screens(pages, na
         assert "screen" not in section and "broken" not in section
 
 
-def test_the_picture_of_the_dots_becomes_a_table_to_fill_in(pages):
-    sheet, answers = (re.findall('deliveries">.*?</table>', pages[name], re.DOTALL)[0] for name in (DOTS, "answers"))
-    assert sheet.count("screen empty") == 8 and "ana" not in sheet
-    assert "{ana: 2}" in answers and "(ana, 4)" in answers
+def test_the_pictures_of_the_dots_become_an_example_and_a_table_to_fill_in(pages):
+    table = re.compile('deliveries">.*?</table>', re.DOTALL)
+    example, task = table.findall(pages["04_causal_context"])
+    (answer,) = table.findall(pages["answers"])
+    assert "{ana: 2}" in example and "(ana, 4)" in example and "screen empty" not in example
+    assert task.count("screen empty") == 8 and "ana" not in task
+    assert "{ana: 4}" in answer and "screen empty" not in answer
 
 
 @pytest.mark.parametrize("name", LESSONS)
@@ -142,7 +144,7 @@ def test_each_question_about_starter_code_has_a_counterexample_in_the_answers(pa
 
 def test_nothing_on_a_sheet_needs_a_screen(pages):
     for name in LESSONS:
-        assert not re.search(r"▶|Ctrl|\b(click|tap|press)\b|<a ", pages[name], re.IGNORECASE)
+        assert not re.search(r"▶|Ctrl|\b(click|tap|press|cell|player)\b|<a ", pages[name], re.IGNORECASE)
     assert not re.search(r"▶|Ctrl|\bclick\b|<a ", pages["answers"], re.IGNORECASE)
 
 
