@@ -37,7 +37,7 @@ ARRIVALS = (2, 4, 1, 3)  # the order in which the deltas arrive on paper
 
 # Words by which a sentence speaks to somebody at a screen
 ON_SCREEN = re.compile(
-    r"▶|^Deliver |\b(?:click|press|tap|watch|step through|cells?|the picture|the player|above each graph)\b",
+    r"▶|^Deliver |\b(?:click|press|tap|watch|step through|cells?|the picture|the player|(?:a|each) box)\b",
     re.IGNORECASE,
 )
 Part = dict[str, Any]  # a part of a worksheet: its kind, and what the templates show of it
@@ -158,10 +158,10 @@ def exercise(piece: Piece) -> Part:
     code = ast.get_source_segment(piece.code, tried) or ""
     return {
         "kind": "rule",
-        "what": "class" if isinstance(tried, ast.ClassDef) else "rule",
+        "whole_class": isinstance(tried, ast.ClassDef),
         "first": code.partition("\n")[0],
         "tried": code,
-        "lines": max(2, code.count("\n") + 1),
+        "lines": max(2, len([line for line in code.splitlines() if line])),
         "counterexample": [step.replace("yours: ", "") for step in run(piece.code).words],
     }
 
@@ -175,6 +175,7 @@ def text_parts(text: str, before: str) -> list[Part]:
     """Return a text of a lesson, and each folded answer in it as a question to answer in writing.
 
     before: the kind of part that comes before it. After a rule to write or a scene, what is folded is its solution.
+    Hints are for the teacher to give.
     """
     shut = FOLDED.findall(text)
     told = spoilers(text)
@@ -183,7 +184,9 @@ def text_parts(text: str, before: str) -> list[Part]:
     if text or told:
         parts.append({"kind": "text", "text": text, "told": told})
     kind = "solution" if before in ("rule", "scene") else "why"
-    return parts + [{"kind": kind, "question": asked, "answer": said} for asked, said in shut]
+    for asked, said in shut:
+        parts.append({"kind": "hint" if asked.startswith("Hint") else kind, "question": asked, "answer": said})
+    return parts
 
 
 def worksheet(lesson: Lesson) -> list[Part]:
