@@ -23,7 +23,8 @@ def test_each_sheet_is_short(folder):
     pages = {name: len(re.findall(rb"/Type\s*/Page\b", (folder / f"{name}.pdf").read_bytes())) for name in LESSONS}
     assert pages[LESSONS[0]] <= 3, "one sheet with questions on both sides, and the explanation"
     assert pages[LESSONS[1]] <= 3, "no page for the title alone"
-    assert 1 <= min(pages.values()) and max(pages.values()) <= 4, pages
+    for name, count in pages.items():
+        assert 1 <= count <= (4 if name < "07" else 6), pages  # the lessons of the second part are longer
 
 
 def test_a_sheet_can_be_read_on_a_phone(chromium, folder):
