@@ -16,6 +16,13 @@ function show(slide, k, answered) {
 
 // Make the text of a slide, and its player, as large as there is room.
 const fits = part => part.scrollHeight <= part.clientHeight && part.scrollWidth <= part.clientWidth;
+function alwaysFits(play) {
+  const designs = [...play.querySelectorAll("[name=design]")];  // in the picture of the laws, they differ in height
+  if (!designs.length) return fits(play);
+  const all = designs.every(design => { design.checked = true; return fits(play) });
+  designs[0].checked = true;
+  return all;
+}
 const fitted = new Set();
 function fit(slide) {
   if (!slide || fitted.has(slide)) return;
@@ -26,7 +33,7 @@ function fit(slide) {
   view.classList.toggle("wraps", !fits(view));
   if (play) {
     show(slide, last(slide), true);
-    enlarge(play.querySelector(".crdtviz"), 190, 100, () => fits(play));
+    enlarge(play.querySelector(".crdtviz"), 190, 100, () => alwaysFits(play));
     show(slide, 0, false);
   }
   slide.classList.toggle("now", shown);

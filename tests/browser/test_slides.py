@@ -121,18 +121,23 @@ def test_one_press_is_one_step_wherever_somebody_clicked(projector, folder):
     assert page.locator("main > section").nth(11).is_visible()
 
 
-@pytest.mark.parametrize(("name", "picture"), [("class-1", ".designs"), ("class-2", ".deltas")])
-def test_a_picture_can_be_clicked_and_the_clicker_still_leads_on(projector, folder, name, picture):
+@pytest.mark.parametrize(
+    ("name", "picture", "choices"),
+    [
+        ("class-1", ".designs", ["replace", "keep the longer", "append", "forget removes", "combine"]),
+        ("class-2", ".deltas", ["A2", "A4", "A1", "A3"]),
+    ],
+)
+def test_a_picture_can_be_clicked_and_the_clicker_still_leads_on(projector, folder, name, picture, choices):
     projector.goto((folder / f"{name}.html").as_uri())
     number = int(projector.locator(f"main > section:has({picture})").first.get_attribute("data-name"))
     projector.goto(f"{projector.url.partition('#')[0]}#{number}")
     expect(projector.locator("section.now")).to_have_attribute("data-name", str(number))
     projector.keyboard.press("PageDown")
     shown = projector.locator("section.now .play")
-    choices = shown.locator("label:not(:has(:checked))").filter(visible=True)
-    for _ in range(4):
+    for choice in choices:
         before = shown.inner_text()
-        choices.last.click()
+        shown.locator("label", has_text=choice).filter(visible=True).last.click()
         assert shown.inner_text() != before and projector.evaluate(CUT) == []
     projector.keyboard.press("PageDown")
     assert projector.locator("main > section").nth(number).is_visible()
