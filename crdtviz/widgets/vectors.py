@@ -100,7 +100,7 @@ class Vectors(BreakIt):
     def guide(self, trace: Trace) -> str:
         """Return what to do next."""
         if self.converged(trace):
-            return "✓ One write covers two concurrent ones, so it replaces both."
+            return "✓ Your write has replaced two concurrent titles, because its vector covers both of theirs."
         if not self.elements:
             return "All titles have been used. Undo some steps, or start again."
         if not has_conflict(writes_in(trace)):

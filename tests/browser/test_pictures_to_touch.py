@@ -65,7 +65,7 @@ def test_everybody_can_use_them_on_a_phone(chromium, scheme):
         page = profile.new_page()
         page.set_content(f'<html lang="en"><main style="{THEMES[scheme]}">{document([Dots("broken"), Laws()], 252)}')
         deliver(page, 3)
-        page.get_by_text("append", exact=True).click()
+        page.get_by_text("keep duplicates", exact=True).click()
         found = Axe().run(page, context=".crdtviz").response["violations"]
         grave = [one for one in found if one["impact"] in ("serious", "critical")]
         assert [node["html"] for one in grave for node in one["nodes"]] == []

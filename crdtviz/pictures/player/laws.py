@@ -18,9 +18,9 @@ REMOVED_MILK = [item("milk", removed=True)]
 
 def union(mine: State, theirs: State) -> State:
     """Keep every item once. If either side knows that it was removed, it stays removed."""
-    both = mine + theirs
-    removed = {field.text for field in both if field.has("removed")}
-    return sorted({item(field.text, removed=field.text in removed) for field in both})
+    fields = mine + theirs
+    removed = {field.text for field in fields if field.has("removed")}
+    return sorted({item(field.text, removed=field.text in removed) for field in fields})
 
 
 def replace(mine: State, theirs: State) -> State:
@@ -35,8 +35,8 @@ def longer(mine: State, theirs: State) -> State:
     return max(mine, theirs, key=len)
 
 
-def append(mine: State, theirs: State) -> State:
-    """Keep all entries of both lists."""
+def both(mine: State, theirs: State) -> State:
+    """Keep all entries of both lists, in alphabetical order."""
     return sorted(mine + theirs)
 
 
@@ -53,7 +53,7 @@ DESIGNS = [
     Design("combine", "A merge keeps every item once. A removed item is remembered, and stays removed.", union),
     Design("replace", "A merge replaces the list with the other one.", replace),
     Design("keep the longer", "A merge keeps the longer list, and combines two lists of the same length.", longer),
-    Design("append", "A merge keeps all entries of both lists, even if they repeat.", append),
+    Design("keep duplicates", "A merge keeps all entries of both lists, even if they repeat, and sorts them.", both),
     Design("forget removes", "A merge keeps every item once. A removed item leaves no trace.", union, []),
 ]
 
