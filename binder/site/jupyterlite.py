@@ -66,8 +66,6 @@ def add_lessons(folder: Path) -> dict[str, str]:
             cell.metadata.editable = cell.cell_type == "code"
             if cell.cell_type == "code":
                 cell.metadata.trusted = True  # shows saved players before Python is there
-                if "remove-input" in cell.metadata.get("tags", []):
-                    cell.metadata.jupyter = {"source_hidden": True}
         editions[name] = sha256("\n".join(texts).encode()).hexdigest()[:12]
         notebook.metadata = KERNEL_METADATA | {"lesson": editions[name]}
         (folder / f"{name}.ipynb").write_text(json.dumps(notebook, ensure_ascii=False), encoding="utf-8")

@@ -11,9 +11,9 @@ from tests import README
 from tests.notebooks.execute import NOTEBOOKS
 
 EVERY = sorted(NOTEBOOKS.glob("*.ipynb"))
-PAGES = [NOTEBOOKS / "TEACHING.md", README]
+PAGES = [README.parent / "binder" / "TEACHING.md", README]
 LONGEST = 30  # words in a sentence
-LIMIT = 500_000  # bytes of a notebook, with its stored figure
+LIMIT = 550_000  # bytes of a notebook; lesson 04 stores two pictures of the dots besides its players and its figure
 # About 1,200 words are the aim. A lesson that teaches more, as 07 and 08 do, states more minutes: sentences that are
 # shortened to meet a number lose their sense.
 MAIN_PATH = 1500
