@@ -15,7 +15,7 @@ def describe(error: BaseException) -> str:
     """Describe an error on one line, with the line of the user's code that caused it, if there is one."""
     text = str(TracebackException.from_exception(error))  # works even if str(error) fails
     said = " ".join(f"{type(error).__name__}: {text}".removesuffix(": ").split())
-    said = said.replace(f"'{YOURS}' object", "self")  # learners write no class
+    said = said.replace(f"'{YOURS}' object", "a replica")  # learners write no class
     line = users_line(error)
     if isinstance(error, NotImplementedError):  # as in an adapter: the line only repeats the message
         line = line.partition(": raise ")[0]

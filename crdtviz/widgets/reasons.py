@@ -7,11 +7,11 @@ from difflib import get_close_matches
 
 from ..base.guard import Outcome, guarded, users_call
 from ..base.messages import kinds
-from ..base.words import steps
+from ..base.words import series, short, steps
 from ..runs.merge_laws import violated_law
 from ..runs.storage import STORAGE_LAWS
 from ..runs.trace import Trace
-from ..runs.wording import contrast
+from ..runs.wording import contrast, items
 from ..schedules.writing import sentence
 from ..search.found import Found
 from ..types.operations import Logged, without_log
@@ -59,7 +59,7 @@ def violation(found: Found, trace: Trace) -> str:
 
 
 def wrong_screen(trace: Trace) -> str:
-    """Return the reason for a run that ends with a wrong screen, with a likely cause if no player will name it."""
+    """Return the reason for a run that ends with a wrong screen, with a likely typing error if there is one."""
     name = trace.wrong(len(trace))[0]
     seen, right = contrast(*trace.screens[-1][name])
     when = f"After {steps(trace.schedule)}" if len(trace) else "Even before the first step"
@@ -68,8 +68,6 @@ def wrong_screen(trace: Trace) -> str:
     mistake = f"{when}, {name} shows {seen} but should show {right}"
     if cause := misspelled(trace):
         return f"{mistake}; {cause}"
-    if cause := broken_law(trace):
-        return f"{mistake}; {cause}."
     return f"{mistake}."
 
 
@@ -88,10 +86,27 @@ def attributes(replica: object) -> set[str]:
     return set(getattr(without_log(replica), "__dict__", ()))
 
 
-def broken_law(trace: Trace) -> str:
-    """Name the law of merging that a whole class violates, without the evidence; or return ""."""
-    if trace.family.knows(trace.version) or issubclass(trace.version, Logged):
+def clue(trace: Trace) -> str:
+    """Return where to look for the mistake of a whole class, whose player cannot name a cause; or return ""."""
+    if trace.family.knows(trace.version):
         return ""
-    evidence = guarded(users_call, violated_law, trace, seconds=2).value or ""  # it tries merges of its own
+    if issubclass(trace.version, Logged):
+        return guarded(users_call, last_operation, trace, seconds=2).value or ""
+    evidence = guarded(users_call, violated_law, trace, seconds=2).value  # it tries merges of its own
+    if not evidence:
+        return ""
     law, _, _ = evidence.partition(": ")
-    return law[:1].lower() + law[1:]
+    return f"A separate experiment, which is described below the steps, found that {law[0].lower()}{law[1:]}."
+
+
+def last_operation(trace: Trace) -> str:
+    """Say what the last step has passed to `apply`, and what the replica showed before; or return ""."""
+    if not trace.schedule:
+        return ""
+    source, at = trace.family.parties(trace.schedule[-1])
+    before, after = trace.worlds[-2][at], trace.worlds[-1][at]
+    arrived = [after.freezer.thaw(stored) for key, stored in after.log.items() if key not in before.log]
+    if not source or not arrived:
+        return ""
+    calls = series([f"`apply({short(operation)})`" for operation in arrived])
+    return f"{at} showed {items(trace.view(len(trace) - 1, at))} before the last step, which calls {calls}."

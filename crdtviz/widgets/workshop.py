@@ -251,7 +251,10 @@ class Workshop:
     def report_violation(self, version: type, found: Found, replicas: Sequence[str]) -> None:
         """Report a counterexample, in a player if one can show it."""
         family, report, schedule = find(self.family), self.report, found.schedule or ()
-        report.reason = reasons.violation(found, Trace(self.family, version, *found.case))
+        trace = Trace(self.family, version, *found.case)
+        report.reason = reasons.violation(found, trace)
+        if found.law not in STORAGE_LAWS and (clue := reasons.clue(trace)):
+            report.remarks.append(clue)
         report.lead = found.summary()[0] if schedule else ""
         if found.law in STORAGE_LAWS or len(schedule) > STEPS:
             self.said = [line for line in self.said if line != found.result]

@@ -9,7 +9,9 @@ import pytest
 from binder.shared.lessons import lesson
 from crdtviz import Trace, draw_merge_graph, merge_graph
 from crdtviz.pictures.graphs.captions import captions
+from crdtviz.pictures.graphs.column import Column
 from crdtviz.pictures.graphs.model import StateGraph
+from crdtviz.types.notation import item
 from tests.notebooks.execute import NOTEBOOKS
 from tests.notebooks.test_lessons import LESSONS, WITH_VERSIONS
 from tests.pictures.graphs.test_model import taken
@@ -63,6 +65,14 @@ def test_00_a_remove_goes_up_to_a_new_box_with_an_earlier_screen():
     graph = merge_graph(trace, nodes="states")
     (_, lower, _), (_, upper, direction) = taken(graph, 2)["ben"], taken(graph, 5)["ana"]
     assert direction == "up" and lower != upper and trace.view(2, "ben") == trace.view(5, "ana")
+
+
+def test_00_only_the_upper_box_has_the_milk_struck_through():
+    (trace,) = player_of(NOTEBOOKS / "00_start_here.ipynb").traces
+    graph = StateGraph(trace)
+    column = Column(graph, graph, explain=False)
+    assert column.rows(graph.places[2]["ben"]) == ((item("eggs"),),)
+    assert column.rows(graph.places[5]["ana"]) == ((item("eggs"), item("milk", removed=True)),)
 
 
 def test_01_the_diamond_does_not_close():

@@ -114,6 +114,34 @@ def test_a_wrong_answer_gets_the_card(family, rule, reason):
     assert says(card(judged(family, rule)), f"✗ Not yet … {reason}")
 
 
+def test_an_error_does_not_blame_self_for_a_name_that_source_lacks():
+    reason = judged(LWW, lambda self, source: source.remove).reason
+    assert says(reason, "no attribute 'remove' … source.remove") and "self has" not in reason
+
+
+class SendsTotal:
+    def __init__(self, me, members):
+        self.total = 0
+
+    def increment(self):
+        self.total += 1
+        return self.total
+
+    def decrement(self):
+        self.total -= 1
+        return self.total
+
+    def apply(self, operation):
+        self.total = operation
+
+    def view(self):
+        return self.total
+
+
+def test_the_card_of_an_operation_based_class_says_which_operation_arrived():
+    assert says(card(judged("counter", SendsTotal)), "✗ Not yet … showed 1 before … apply(1)")
+
+
 def test_code_or_a_search_that_does_not_finish_is_not_solved(short_limits):
     assert says(card(Workshop(LWW, loops, seconds=1)), "✗ Not yet … infinite loop")
     assert says(card(Workshop(LWW, interrupted, *PEOPLE)), "✗ Not yet … interrupted")

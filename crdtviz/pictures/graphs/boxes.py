@@ -27,6 +27,18 @@ def shown_rows(graph: StateGraph, number: int) -> list[Row]:
     return [[item(shown(one)) for one in shows]]
 
 
+def plain_rows(graph: StateGraph, number: int) -> list[Row]:
+    """Return what a state shows. In the fixed version, which remembers removes, removed items are struck through."""
+    state, trace = graph.states[number], graph.trace
+    if trace.version is not trace.family.fixed or trace.family.purging:
+        return shown_rows(graph, number)
+    updates = [trace.schedule[k - 1] for k in trace.received_steps(state.step, state.replica)]
+    removed = {event[2] for event in updates if event[0] == "rem"}
+    removed -= {trace.family.element(one) for one in state.shows}
+    (row,) = shown_rows(graph, number)
+    return [row + [item(name, removed=True) for name in sorted(removed)]]
+
+
 def stored_rows(graph: StateGraph, number: int) -> list[Row]:
     """Return a state in the notation of its data type. Without one, return what it shows and its lines of text."""
     state = graph.states[number]

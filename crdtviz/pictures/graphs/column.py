@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
 from ...types.notation import ZONES, Notation, Position, detail, differing
-from .boxes import FrozenRows, shown_rows, stored_rows
+from .boxes import FrozenRows, plain_rows, shown_rows, stored_rows
 from .captions import Caption, captions, step_caption
 from .focus import Focus
 from .grid import Grid, Node, alike, comparable
@@ -83,7 +83,7 @@ class Column:
 
     def rows(self, state: int) -> FrozenRows:
         """Return the rows in the box of a state."""
-        rows = stored_rows if self.explain else shown_rows
+        rows = stored_rows if self.explain else plain_rows
         return tuple(map(tuple, rows(self.graph, state)))
 
     def missed_rows(self, right: Node) -> FrozenRows:

@@ -58,7 +58,7 @@ def transfer(trace: Trace, k: int, source: str, at: str) -> dict[str, list[str]]
         return {"came": [confirmation(trace, k, source, at)]}
     if trace.family.single:  # a number or a text is not sent, but computed from the updates
         new = trace.received[k][at] - trace.received[k - 1][at]
-        return {"came": [amount(len(new), "update") if new else "nothing new"]}
+        return {"came": [amount(len(new), "update") if new else "no new update"]}
     (was, _), (now, right) = trace.screens[k - 1][at], trace.screens[k][at]
     element = trace.family.element
     if not {*map(element, [*was, *now, *right])} <= {part for event in trace.schedule for part in event[1:]}:  # a sum?

@@ -336,6 +336,9 @@ def test_who_is_waited_for_is_seen_beside_who_is_forgotten():
     assert says(str(rows), "tombstone … ben has left, but")
     (rows,) = boxes("tombstone_gc", reported, "ben", versions="attempt")
     assert rows == [("", "lamp"), ("", "A1", "B0"), ("", "does not know that lamp was removed")]
+    returns = "add ana lamp\nmerge ana ben\nrem ana lamp\npurge ana\nmerge ben ana"
+    (rows,) = boxes("tombstone_gc", returns, "ana", versions="broken")
+    assert says(str(rows), "has forgotten … lamp")
 
 
 def test_removals_are_named_where_their_acknowledgements_differ():
