@@ -124,7 +124,7 @@ def test_one_press_is_one_step_wherever_somebody_clicked(projector, folder):
 @pytest.mark.parametrize(
     ("name", "picture", "choices"),
     [
-        ("class-1", ".designs", ["replace", "keep the longer", "append", "forget removes", "combine"]),
+        ("class-1", ".designs", ["replace", "keep the longer", "keep duplicates", "forget removes", "combine"]),
         ("class-2", ".deltas", ["A2", "A4", "A1", "A3"]),
     ],
 )
