@@ -15,7 +15,6 @@ from ..shared.links import LESSONS
 
 CODE = re.compile(r"```python\n.*?```", re.DOTALL)
 RENAMED = {"An engineer fixes it": "An attempted fix"}  # headings in plans that teachers have edited
-REPLACED = {"who-sees-milk-next-week": "who-sees-flour"}  # questions in such plans, and what the lessons ask instead
 
 
 class Part(NamedTuple):
@@ -61,8 +60,8 @@ def is_text(piece: Piece) -> bool:
 def asked_in(name: str) -> Part:
     """Return the place of a question in the lessons."""
     pick(name, questions(), "question")
-    if name in REPLACED:
-        return in_place_of(asked_in(REPLACED[name]), name)
+    if successor := questions()[name].get("replaced_by"):
+        return in_place_of(asked_in(successor), name)
     for found in map(lesson, LESSONS):
         for heading, pieces in [*found.sections, found.further]:
             for place, piece in enumerate(pieces):
@@ -73,7 +72,10 @@ def asked_in(name: str) -> Part:
 
 def in_place_of(part: Part, name: str) -> Part:
     """Return a place with another question about the same program, without the story that led to the first."""
-    question = Piece("question", name, f"from crdtviz import Player\nPlayer(ask={name!r})")
+    if "schedule" in questions()[name]:
+        question = Piece("question", name, f"from crdtviz import Player\nPlayer(ask={name!r})")
+    else:
+        question = Piece("quiz", name, f"from crdtviz import Quiz\nQuiz({name!r})")
     pieces = [Piece("text", part.program()), question, *part.pieces[part.place + 1 :]]
     return part._replace(pieces=pieces, place=1)
 

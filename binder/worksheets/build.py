@@ -37,7 +37,7 @@ ARRIVALS = (2, 4, 1, 3)  # the order in which the deltas arrive on paper
 
 # Words by which a sentence speaks to somebody at a screen
 ON_SCREEN = re.compile(
-    r"▶|^Deliver |\b(?:click|press|tap|watch|step through|cells?|the picture|the player|(?:a|each) box)\b",
+    r"▶|^Deliver |\b(?:click|press|tap|watch|step through|cells?|squares?|the picture|the player|(?:a|each) box)\b",
     re.IGNORECASE,
 )
 Part = dict[str, Any]  # a part of a worksheet: its kind, and what the templates show of it

@@ -50,7 +50,8 @@ def violated_law(trace: Trace) -> str:
 
 def unequal_attribute(one: dict[str, str], other: dict[str, str]) -> list[str]:
     """Say what each of two different states has in the first attribute in which they differ."""
-    name = min(name for name in one | other if one.get(name) != other.get(name))
+    names = sorted(one | other)
+    name = next(name for name in names if one.get(name) != other.get(name))
     texts = []
     for state in (one, other):
         texts.append(f"has {state[name]} in `self.{name}`" if name in state else f"has no attribute `self.{name}`")
@@ -147,7 +148,8 @@ class Experiments:
         if self.known or kind not in self.trace.family.updates or not others:
             return
         worlds = self.trace.worlds
-        older = self.merged(worlds[0][others[0]], worlds[k - 1][me])
+        empty = worlds[0][others[0]]
+        older = self.merged(empty, worlds[k - 1][me])
         updated = f"after that step, {me}", worlds[k][me]
         undone = "after merging a copy from before that step, it", self.merged(worlds[k][me], older)
         yield Claim(f"Merging an older copy undoes the update in step {k}", updated, undone)

@@ -41,7 +41,8 @@ def examples(failing: Sequence[tuple[Fixture, Result]]) -> list[FailedTest]:
     described: dict[str, FailedTest] = {}
     for case, result in sorted(failing, key=lambda pair: not pair[1].failed):
         if case.case not in described:
-            described[case.case] = FailedTest(case.case, steps_of(case), *answers(case, result))
+            expected, actual = answers(case, result)
+            described[case.case] = FailedTest(case.case, steps_of(case), expected, actual)
         if result.timed_out or len(described) == MOST:  # after a time-out, the other cases were not run
             break
     return list(described.values())

@@ -74,7 +74,8 @@ def wrong_screen(trace: Trace) -> str:
 def misspelled(trace: Trace) -> str:
     """Ask about an attribute that a replica did not have at first, if it has another one with a similar name."""
     for name in trace.replicas:
-        first, last = (attributes(world[name]) for world in (trace.worlds[0], trace.worlds[-1]))
+        first = attributes(trace.worlds[0][name])
+        last = attributes(trace.worlds[-1][name])
         for new in sorted(last - first):
             if similar := get_close_matches(new, sorted(first), 1):
                 return f"your code creates a new attribute `self.{new}`: did you mean `self.{similar[0]}`?"
@@ -91,12 +92,25 @@ def clue(trace: Trace) -> str:
     if trace.family.knows(trace.version):
         return ""
     if issubclass(trace.version, Logged):
-        return guarded(users_call, last_operation, trace, seconds=2).value or ""
+        return unsent_update(trace) or guarded(users_call, last_operation, trace, seconds=2).value or ""
+    if not trace.schedule or trace.schedule[-1][0] in trace.family.updates:  # the fault is not in a merge
+        return ""
     evidence = guarded(users_call, violated_law, trace, seconds=2).value  # it tries merges of its own
     if not evidence:
         return ""
     law, _, _ = evidence.partition(": ")
-    return f"A separate experiment, which is described below the steps, found that {law[0].lower()}{law[1:]}."
+    return f"The likely cause, found by trying other merges too: {law[0].lower()}{law[1:]}."
+
+
+def unsent_update(trace: Trace) -> str:
+    """Name the first update that changed a screen but returned no operation, or return ""."""
+    for k, (kind, name, *_) in enumerate(trace.schedule, 1):
+        if kind not in trace.family.updates:
+            continue
+        before, after = trace.worlds[k - 1][name], trace.worlds[k][name]
+        if before.log == after.log and trace.view(k - 1, name) != trace.view(k, name):
+            return f"In step {k}, `{kind}` returned None, so no operation was sent. Is a return missing?"
+    return ""
 
 
 def last_operation(trace: Trace) -> str:
@@ -105,7 +119,8 @@ def last_operation(trace: Trace) -> str:
         return ""
     source, at = trace.family.parties(trace.schedule[-1])
     before, after = trace.worlds[-2][at], trace.worlds[-1][at]
-    arrived = [after.freezer.thaw(stored) for key, stored in after.log.items() if key not in before.log]
+    new = sorted(after.log.keys() - before.log.keys())
+    arrived = [after.freezer.thaw(after.log[key]) for key in new]
     if not source or not arrived:
         return ""
     calls = series([f"`apply({short(operation)})`" for operation in arrived])

@@ -53,7 +53,8 @@ class Report:
     def html(self) -> Markup:
         """Return the report as HTML, with its style."""
         template = TEMPLATES.get_template("report.html")
-        return Markup(template.render(report=self, hints=folded(list(self.hints)), style=css("page"), prose=prose))
+        hints = folded(list(self.hints))
+        return Markup(template.render(report=self, hints=hints, style=css("page"), prose=prose))
 
     def bundle(self, mark: Markup) -> dict[str, str]:
         """Return what a notebook shows, given the mark of the exercise."""

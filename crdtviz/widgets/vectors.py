@@ -38,9 +38,10 @@ class Write(NamedTuple):
 def writes_in(trace: Trace) -> list[Write]:
     """Return all writes of a run, in their order."""
     writes = []
-    for (kind, writer, _), after in zip(trace.schedule, trace.worlds[1:]):
+    for k, (kind, writer, _) in enumerate(trace.schedule, 1):
         if kind == "write":
-            writes.append(Write(*after[writer].siblings[0]))
+            ((value, vector),) = trace.worlds[k][writer].siblings
+            writes.append(Write(value, vector))
     return writes
 
 
@@ -51,7 +52,8 @@ def has_conflict(writes: Sequence[Write]) -> bool:
 
 def table(trace: Trace) -> str:
     """Return what each replica knows at the end of a run, and the vector of each write, as HTML."""
-    known = {name: trace.worlds[-1][name].seen() for name in trace.replicas}
+    world = trace.worlds[-1]
+    known = {name: world[name].seen() for name in trace.replicas}
     most = {name: vector.get(name, 0) for name, vector in known.items()}  # each replica knows all its own writes
     active = trace.family.parties(trace.schedule[-1])[1] if trace.schedule else None
     return PAGES.get_template("vectors.html").render(

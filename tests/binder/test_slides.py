@@ -99,6 +99,12 @@ def test_an_entry_of_an_earlier_plan_gets_its_heading_and_text_from_the_lesson(e
     assert shown["heading"] and shown["text"].striptags()
 
 
+@pytest.mark.parametrize("name", [name for name, asked in questions().items() if "replaced_by" in asked])
+def test_a_plan_can_still_ask_a_question_that_the_lessons_have_replaced(name):
+    assert build.content({"vote": name})["question"] == questions()[name]["question"]
+    assert build.content({"after": name})["heading"]
+
+
 def test_the_fix_is_not_on_the_slide_of_its_exercise(classes):
     for slides in classes.values():
         turns = [place for place, slide in enumerate(slides) if "turn" in slide]

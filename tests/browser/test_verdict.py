@@ -3,6 +3,7 @@
 import pytest
 from playwright.sync_api import expect
 
+from crdtviz import Workshop
 from tests.browser.lab import PATIENCE
 
 
@@ -23,3 +24,11 @@ def test_the_verdict_comes_into_view_also_below_a_cell_at_the_bottom_of_the_wind
         expect(card).to_contain_text("Not yet", timeout=PATIENCE)
         expect(card).to_be_in_viewport(ratio=1)
     assert page.findings(".crdtviz-verdict") == [] and page.errors == []
+
+
+def test_the_phones_agree_with_the_card_at_once(chromium):
+    workshop = Workshop("or_set", lambda self, replica, element, counter: counter)
+    with chromium.new_context(reduced_motion="no-preference") as profile:
+        page = profile.new_page()
+        page.set_content(workshop.report.html())
+        assert page.evaluate("document.getAnimations().length") == 0

@@ -142,6 +142,22 @@ def test_the_card_of_an_operation_based_class_says_which_operation_arrived():
     assert says(card(judged("counter", SendsTotal)), "✗ Not yet … showed 1 before … apply(1)")
 
 
+def test_an_update_that_returns_no_operation_is_named():
+    class Silent(SendsTotal):
+        def decrement(self):
+            self.total -= 1
+
+    assert says(card(judged("counter", Silent)), "✗ Not yet … decrement … returned None")
+
+
+def test_a_wrong_update_is_not_blamed_on_the_merge():
+    class WrongSign(Maximum):
+        def view(self):
+            return -super().view()
+
+    assert "merg" not in card(judged("counter", WrongSign))
+
+
 def test_code_or_a_search_that_does_not_finish_is_not_solved(short_limits):
     assert says(card(Workshop(LWW, loops, seconds=1)), "✗ Not yet … infinite loop")
     assert says(card(Workshop(LWW, interrupted, *PEOPLE)), "✗ Not yet … interrupted")

@@ -32,7 +32,8 @@ def plain_rows(graph: StateGraph, number: int) -> list[Row]:
     state, trace = graph.states[number], graph.trace
     if trace.version is not trace.family.fixed or trace.family.purging:
         return shown_rows(graph, number)
-    updates = [trace.schedule[k - 1] for k in trace.received_steps(state.step, state.replica)]
+    steps = trace.received_steps(state.step, state.replica)
+    updates = [trace.schedule[k - 1] for k in steps]
     removed = {event[2] for event in updates if event[0] == "rem"}
     removed -= {trace.family.element(one) for one in state.shows}
     (row,) = shown_rows(graph, number)

@@ -133,9 +133,9 @@ class Column:
     def fault_links(self, fault: Fault, grid: Grid) -> Iterator[Link]:
         """Yield the arrow that a replica should have taken, and that of the fault."""
         faulty = self.track(fault.move, grid)
-        other_moves = set(self.graph.moves) - {fault.move}
         drawn = set(self.states)
-        others = {self.track(move, grid) for move in other_moves if {move.start, move.end} <= drawn}
+        moves = {move for move in self.graph.moves if {move.start, move.end} <= drawn}
+        others = {self.track(move, grid) for move in moves - {fault.move}}
         if fault.missed and fault.right:
             start, end, _ = self.track(fault.missed, grid)
             right = Track(start, grid.place(*fault.right))

@@ -68,7 +68,8 @@ class Dots:
             if number not in order:
                 after = deepcopy(receiver)
                 after.merge(delta)
-                later[number] = self.moment((*order, number), after, what_happened(number, receiver, after))
+                change = what_happened(number, receiver, after)
+                later[number] = self.moment((*order, number), after, change)
         return Moment(order, receiver, caption, later)
 
     def _repr_mimebundle_(self, **_: Any) -> dict[str, str]:

@@ -100,7 +100,7 @@ def laws(design: Design) -> list[Law]:
 
     ana_gets_tea = merges("Ana", ana_gets_eggs.result, TEA)
     ben_gets_tea = merges("Ben", EGGS, TEA)
-    ana_gets_both = Step("Ana, who has milk, merges it", None, design.merge(MILK, ben_gets_tea.result))
+    ana_gets_both = Step("Ana merges Ben's list into her", MILK, design.merge(MILK, ben_gets_tea.result))
     associative = Route("Ana", MILK, [ana_gets_eggs, ana_gets_tea]), Route("Ben", EGGS, [ben_gets_tea, ana_gets_both])
 
     ana_waits = Step("Ana does nothing", None, MILK)
