@@ -251,7 +251,7 @@ class Playground(Panel):
             return "Tap what happens first." if self.simple else "Tap a phone, or write the first step."
         result = judged(player.traces)
         phones = "the fixed version" if player.traces[-1].fails() else "how it should be"
-        right = f" The phones show {phones}." if result.wrong and not own else ""
+        right = f" The phones that you tap show {phones}." if result.wrong and not own else ""
         return f"✗ {trouble}." if trouble else f"{result}{right}"
 
     def search(self) -> Found:
