@@ -200,13 +200,13 @@ AbsorbsTheFirst = type("AbsorbsTheFirst", (DELTA.base,), {"absorbs": lambda self
             ["z … b saw y, which never reached b"],
         ),
         (DELTA, "broken", "add a x\nadd a y\ndelta a b 2", ["b counts a's x as seen, without having received"]),
-        (DELTA, "attempt", "add a x", ["a's vector omits … x … same number"]),
-        (DELTA, AbsorbsTheFirst, "add a x\nadd a y", ["a's vector omits … y … same number"]),
+        (DELTA, "attempt", "add a x", ["a leaves … x … cloud … reuse"]),
+        (DELTA, AbsorbsTheFirst, "add a x\nadd a y", ["a leaves … y … cloud … reuse"]),
         (
             DELTA,
             "attempt",
             "add d x\nadd b x\nadd a x\nadd c x\nmerge d b\nmerge b a\nmerge a c\nmerge c e",
-            [f"e's vector omits … {name}'s x … nothing before it" for name in "abcd"],
+            [f"e leaves … {name}'s x … no gap" for name in "abcd"],
         ),
     ],
 )
@@ -227,7 +227,7 @@ def test_what_is_right_has_no_cause_and_the_first_event_may_be_one():
     story = "add a x 1\nadd a y 1\nmerge a b\nrem b x 2\nmerge b a\nadd b z 3"
     assert Trace(LWW, "broken", story, ["a", "b"]).why(6) == {5: "a's merge ignores that x was removed"}
     trace = Trace(DELTA, "attempt", "add a x\nadd a y\nmerge a b\nrem b x\nmerge b a", ["a", "b"])
-    assert [*trace.why(5)] == [1] and says(trace.why(5)[1], "a's vector omits … x")
+    assert [*trace.why(5)] == [1] and says(trace.why(5)[1], "a leaves … x … cloud")
 
 
 def test_what_no_law_explains_is_blamed_on_its_event():

@@ -218,7 +218,7 @@ def test_who_has_confirmed_a_removal_is_stored_where_it_can_be_purged():
     assert acknowledged(*alone, "b", 5) == [{"a": "off"}]
     lost = "tombstone_gc", "broken", "add a x\nmerge a b\nrem a x\npurge a\nmerge b a"
     assert [acknowledged(*lost, "a", k) for k in (3, 4, 5)] == [off, off, []]
-    assert "does not know" in str(stored(*lost, "a", 5))
+    assert "has forgotten" in str(stored(*lost, "a", 5))
 
 
 def test_a_shared_number_is_marked_only_where_it_arrived():
