@@ -197,7 +197,7 @@ def main(folder: Path, address: str = "") -> None:
     folder.mkdir(parents=True, exist_ok=True)
     sheets = PAGE_STYLE, HERE / "slides.css"
     css = {file.stem: Markup(pages.read_sheet(file)) for file in sheets}
-    css["player"] = pages.css("page", "steps", "graph", "laws", "dots")
+    css["player"] = pages.css("page", "steps", "graph", "choices", "laws", "dots")
     classes = plan()
     for name, about in classes.items():
         shown = about | {"name": name, "address": address, "slides": slides(name, about["slides"]), "css": css}

@@ -34,7 +34,9 @@ def canvas(ax: Axes | None, right: float, bottom: float, per_inch: int) -> tuple
         vars(figure)["_repr_png_"] = vars(ax)["_repr_png_"] = lambda: (image(figure), size)
     ax.axis("off")
     # the inks are dark, and matplotlib's settings can make a figure dark or transparent
-    ax.add_artist(Rectangle((0, 0), right, bottom, facecolor="white", linewidth=0, zorder=-1))
+    paper = Rectangle((0, 0), right, bottom, facecolor="white", linewidth=0)
+    paper.set_zorder(-1)
+    ax.add_artist(paper)
     ax.set(xlim=(0, right), ylim=(bottom, 0), aspect="equal")
     ax.apply_aspect()
     return ax, ax.get_window_extent().height / ax.figure.dpi * 72 / bottom

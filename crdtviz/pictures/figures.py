@@ -43,7 +43,12 @@ def timeline(traces: Trace | list[Trace], ax: Axes | None = None) -> Axes:
     return draw(one_schedule(traces), (), ax)
 
 
-def draw_merge_graph(trace: Trace | list[Trace], ax: Axes | None = None, *, step: int | None = None) -> Axes:
+def draw_merge_graph(
+    trace: Trace | list[Trace],
+    ax: Axes | None = None,
+    *,
+    step: int | None = None,
+) -> Axes:
     """Draw a merge graph: a box for each different state, above those that it includes, and arrows between them.
 
     >>> trace = Trace("or_set", "fixed", [("add", "ana", "milk"), ("merge", "ana", "ben")], ["ana", "ben"])

@@ -48,7 +48,10 @@ def violated_law(trace: Trace) -> str:
     return ""
 
 
-def unequal_attribute(one: dict[str, str], other: dict[str, str]) -> list[str]:
+def unequal_attribute(
+    one: dict[str, str],
+    other: dict[str, str],
+) -> list[str]:
     """Say what each of two different states has in the first attribute in which they differ."""
     names = sorted(one | other)
     name = next(name for name in names if one.get(name) != other.get(name))

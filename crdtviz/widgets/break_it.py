@@ -114,7 +114,7 @@ class BreakIt(Panel):
         self.back.on_click(lambda _: self.go(self.past[:-1]))
         self.again.on_click(lambda _: self.go([]))
         self.says, self.page = w.HTML().add_class("verdict"), w.HTML()
-        self.phones = Phones(replicas, lambda event: self.go([*self.past, event]), data_type)
+        self.phones = Phones(replicas, self.append, data_type)
         beside = w.VBox([self.says, w.HBox([self.back, self.again]).add_class("bar")]).add_class("beside")
         super().__init__([w.HBox([self.phones, beside]).add_class("floor"), self.page])
         self.add_class("crdtviz").add_class(SCOPE).add_class("touch")
@@ -125,6 +125,10 @@ class BreakIt(Panel):
         super()._ipython_display_()
         if self.below and (mark := solved(self.exercise, now=False)):
             self.below.publish(AGAIN + mark)
+
+    def append(self, event: Event) -> None:
+        """Add the event that was tapped to the schedule, and show it."""
+        self.go([*self.past, event])
 
     def go(self, past: list[Event]) -> None:
         """Replace the schedule so far, and show it."""

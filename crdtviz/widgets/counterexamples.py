@@ -9,7 +9,7 @@ from ..schedules.writing import sentence
 from ..search.found import Found
 from ..types import Family, find
 from . import reasons
-from .report import Report
+from .report import TRIED, Report
 
 
 def player_of(data_type: str | Family, version: type, found: Found) -> Player:
@@ -29,7 +29,7 @@ def report_stop(report: Report, found: Found) -> None:
     report.reason = reasons.stopped(found)
     if found.schedule is None:
         report.notes.append(found.error)
-        report.more["What was tried"] = found.note
+        report.more[TRIED] = found.note
         return
     if found.schedule:
         report.lead = "It happens in the last of these steps:" if found.schedule[1:] else "It happens in this step:"

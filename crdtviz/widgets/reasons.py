@@ -108,7 +108,8 @@ def unsent_update(trace: Trace) -> str:
         if kind not in trace.family.updates:
             continue
         before, after = trace.worlds[k - 1][name], trace.worlds[k][name]
-        if before.log == after.log and trace.view(k - 1, name) != trace.view(k, name):
+        changed = trace.view(k - 1, name) != trace.view(k, name)
+        if changed and before.log == after.log:
             return f"In step {k}, `{kind}` returned None, so no operation was sent. Is a return missing?"
     return ""
 

@@ -14,6 +14,10 @@ from ..pictures.player.pages import PAGES, css, marked_up
 from .failed_tests import FailedTest
 from .hints import folded
 
+# The titles of the folded texts
+TRIED = "What was tried"
+CONSEQUENCE = "More about this counterexample"
+
 
 def prose(text: str) -> Markup:
     """Return text as HTML, with its `code` and its line breaks."""
@@ -54,7 +58,8 @@ class Report:
         """Return the report as HTML, with its style."""
         template = TEMPLATES.get_template("report.html")
         hints = folded(list(self.hints))
-        return Markup(template.render(report=self, hints=hints, style=css("page"), prose=prose))
+        page = template.render(report=self, hints=hints, style=css("page"), prose=prose)
+        return Markup(page)
 
     def bundle(self, mark: Markup) -> dict[str, str]:
         """Return what a notebook shows, given the mark of the exercise."""

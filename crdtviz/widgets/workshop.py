@@ -33,7 +33,7 @@ from .counterexamples import player_of, report_stop
 from .failed_tests import examples, introduction
 from .hints import hints
 from .panel import Result, paragraphs
-from .report import Report
+from .report import CONSEQUENCE, TRIED, Report
 from .solved import solved
 from .stories import STORY, replay_story
 from .symptoms import KINDS as KINDS  # it was released with this module
@@ -100,13 +100,10 @@ class Workshop:
         seconds: float = 20,
     ):
         self.family, self.page, self.mark = family, "", Markup("")
-        self.solved = False
         self.said: list[str] = []
         self.words: list[str] = []
         self.hints: list[str] = []
         self.answered: tuple = ()
-        self.tried = ""  # the part of `said` that lists what a search without a find has tried; a page folds it
-        self.consequence = ""  # the law that a rule other than the merge violates indirectly; a page folds it too
         self.report = Report()
         if not callable(rule):
             self.refuse(f"Pass the function itself, as in Workshop({family!r}, {find(family).rule}).")
@@ -148,9 +145,24 @@ class Workshop:
         self.report = Report(reason=reason, remarks=advice)
 
     @property
+    def solved(self) -> bool:
+        """Whether all tests and searches passed."""
+        return self.report.solved
+
+    @property
     def reason(self) -> str:
         """Why the exercise is solved or not, in one sentence."""
         return self.report.reason
+
+    @property
+    def tried(self) -> str:
+        """What the search has tried, if it found no counterexample."""
+        return self.report.more.get(TRIED, "")
+
+    @property
+    def consequence(self) -> str:
+        """The law that a rule other than the merge violates indirectly, or ""."""
+        return self.report.more.get(CONSEQUENCE, "")
 
     @property
     def name(self) -> str:
@@ -179,7 +191,10 @@ class Workshop:
         """Report how many cases pass, then the result of the search, with a player of the counterexample."""
         with meanwhile(self.said, "Running the tests …"):
             cases = self.run_tests(version)
-        failing = [(case, result) for case, result in cases if result.failed or result.value != case.expected]
+        failing = []
+        for case, result in cases:
+            if result.failed or result.value != case.expected:
+                failing.append((case, result))
         self.report_tests(len(cases), failing)
         if any(result.timed_out for _, result in cases):
             seconds = min(seconds, 3)  # it does not end there either
@@ -200,10 +215,15 @@ class Workshop:
         if errors and found.outcome is not Outcome.ERROR:
             self.report_crashed_test(describe(errors[0]))
         self.report.hints = self.hints
-        self.solved = self.report.solved
         self.mark = solved(self.exercise(version), now=self.solved)
 
-    def search(self, version: type, replicas: Sequence[str], elements: Sequence[str], seconds: float) -> Found:
+    def search(
+        self,
+        version: type,
+        replicas: Sequence[str],
+        elements: Sequence[str],
+        seconds: float,
+    ) -> Found:
         """Search for a counterexample, and show how far that has come."""
         with meanwhile(self.said, "Now searching for a counterexample …") as progress:
             options: dict[str, Any] = {"seconds": seconds, "progress": progress, "omit_advice": ["intended"]}
@@ -216,7 +236,7 @@ class Workshop:
         return found
 
     def report_tests(self, count: int, failing: list) -> None:
-        """Report the published cases, as long as the exercise does not count as solved."""
+        """Report how many published cases pass. `report_pass` removes the remark if the exercise is solved."""
         if count:
             self.said.append(f"{count - len(failing)} of {count} tests pass.")
         if failing:
@@ -225,7 +245,7 @@ class Workshop:
             self.report.remarks.append(f"All {count} tests pass, but tests do not try everything.")
 
     def report_crashed_test(self, error: str) -> None:
-        """Lead with an error that only a test has met. What the search has found still follows."""
+        """Make an error the reason if it occurred only in a test. The result of the search is still shown below."""
         self.report.reason = reasons.crash(error)
         self.report.remarks.append(
             f"This happened in the test “{self.report.failed[0].name}”, which you can open below."
@@ -235,7 +255,7 @@ class Workshop:
     def report_pass(self, version: type, found: Found, tests: int) -> None:
         """Report a search that ran to its end and found nothing."""
         report, passed = self.report, f"The search found no mistake. {found.note}"
-        self.tried = report.more["What was tried"] = found.note
+        report.more[TRIED] = found.note
         if report.failed:
             report.reason = f"Your code fails the test “{report.failed[0].name}”, which you can open below."
             self.said[-1] = f"{passed} But it fails the test “{report.failed[0].name}”."
@@ -260,12 +280,15 @@ class Workshop:
             self.said = [line for line in self.said if line != found.result]
             self.said += ["\n".join(found.steps), found.result]
             report.steps = [step.partition(". ")[2] for step in found.steps]  # without their numbers
-            report.notes += [note for note in (found.result, found.note) if note and note != report.reason]
+            for note in (found.result, found.note):
+                if note and note != report.reason:
+                    report.notes.append(note)
             return
+        consequence = ""
         if family.knows(version) and family.rule != "merge" and not unusual(family, found, replicas):
-            self.consequence = found.note.replace(BOTH_ORDERS, "")
-        report.more["More about this counterexample"] = self.consequence
-        if note := found.note.replace(self.consequence, "").strip():
+            consequence = found.note.replace(BOTH_ORDERS, "")
+        report.more[CONSEQUENCE] = consequence
+        if note := found.note.replace(consequence, "").strip():
             report.notes.append(note)
         player = player_of(self.family, version, found)
         self.page, self.words = player.html(), player.words()

@@ -251,3 +251,9 @@ def test_harmless_spellings_of_a_vector_are_accepted(answer):
 def test_a_wrong_answer_to_a_small_exercise_gets_the_card(name, answer):
     exercise = Exercise(name, answer)
     assert card(exercise).startswith("✗ Not yet") and page(exercise).count("<b>") == 1
+
+
+def test_the_folded_texts_are_still_attributes_of_a_workshop():
+    passed, failed = judged(LWW, right), judged("mv_register", lambda self: {})
+    assert passed.tried and passed.tried in passed.said[-1] and not passed.consequence
+    assert failed.consequence and failed.consequence in failed.said and not failed.tried

@@ -55,7 +55,13 @@ class Column:
     focus: the only step to show. After all other steps, the graph is empty.
     """
 
-    def __init__(self, graph: StateGraph, fixed: StateGraph | None, explain: bool, focus: Focus | None = None):
+    def __init__(
+        self,
+        graph: StateGraph,
+        fixed: StateGraph | None,
+        explain: bool,
+        focus: Focus | None = None,
+    ):
         self.graph, self.explain, self.focus = graph, explain, focus
         if focus:
             self.states = focus.states(graph)  # all that are ever drawn

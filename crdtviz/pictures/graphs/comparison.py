@@ -30,7 +30,13 @@ class Comparison:
     step: the only step to draw, with the states that it involves. It is then the last step of each drawing.
     """
 
-    def __init__(self, graphs: Sequence[StateGraph], explain: bool = True, *, step: int | None = None):
+    def __init__(
+        self,
+        graphs: Sequence[StateGraph],
+        explain: bool = True,
+        *,
+        step: int | None = None,
+    ):
         focus = focus_on(graphs, step) if step else None
         self.legend = legend(graphs, explain)
         by_version = {graph.trace.version: graph for graph in graphs}

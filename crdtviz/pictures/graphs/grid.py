@@ -39,7 +39,12 @@ class Grid:
     focus: if it is given, only its states and the missed ones get a place.
     """
 
-    def __init__(self, graphs: Sequence[StateGraph], missed: dict[StateGraph, list[Node]], focus: Focus | None = None):
+    def __init__(
+        self,
+        graphs: Sequence[StateGraph],
+        missed: dict[StateGraph, list[Node]],
+        focus: Focus | None = None,
+    ):
         extra = [node for nodes in missed.values() for node in nodes]
         fixed = [node.graph for node in extra]
         self.graphs = list(dict.fromkeys([*fixed, *graphs]))

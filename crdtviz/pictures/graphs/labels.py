@@ -76,12 +76,13 @@ def directions_by_step(drawing: Drawing, fault: Fault, steps: list[int], space: 
 
 def current_labels(drawing: Drawing, k: int) -> Iterator[Shape]:
     """Yield the labels of step k, unless it is the fault. If it has no arrow, only evidence gets one, near its box."""
+    at_fault = drawing.captions[k].step == k
     links = [link for link in drawing.links[k] if link.style == "now"]
     if links:
         space = free_space(drawing, [k])
         for link in links:
             yield from arrow_label(drawing, link, space)
-    elif drawing.captions[k].step != k and drawing.reached(k) and evidence_of(drawing, k):
+    elif drawing.reached(k) and not at_fault and evidence_of(drawing, k):
         move = drawing.graph.moves_in(k)[0]
         words = forms(drawing, move, f"{k}:\xa0no change", "own")
         anchors = beside(drawing.frame(move.end))

@@ -85,7 +85,7 @@ class Dots:
     def html(self) -> str:
         """Return the picture as HTML, with its style, for use in any page."""
         template = PAGES.get_template("dots.html")
-        return template.render(dots=self, notes=NOTES, style=css("page", "dots"))
+        return template.render(dots=self, notes=NOTES, style=css("page", "choices", "dots"))
 
 
 def what_happened(number: int, before: Any, after: Any) -> str:

@@ -139,4 +139,4 @@ class Laws:
 
     def html(self) -> str:
         """Return the picture as HTML, with its style, for use in any page."""
-        return PAGES.get_template("laws.html").render(designs=self.designs, style=css("page", "laws"))
+        return PAGES.get_template("laws.html").render(designs=self.designs, style=css("page", "choices", "laws"))

@@ -64,4 +64,4 @@ class Quiz:
 
     def html(self) -> str:
         """Return the questions as HTML, with their style, for use in any page."""
-        return PAGES.get_template("quiz.html").render(questions=self.questions, style=css("page", "quiz"))
+        return PAGES.get_template("quiz.html").render(questions=self.questions, style=css("page", "choices", "quiz"))

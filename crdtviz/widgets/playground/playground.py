@@ -153,7 +153,8 @@ class Playground(Panel):
 
     def stage(self, beside: Sequence[w.Widget]) -> w.VBox:
         """Return the phones, with some widgets next to them."""
-        self.floor = w.HBox([self.phones, w.VBox(beside).add_class("beside")]).add_class("floor")
+        column = w.VBox(beside).add_class("beside")
+        self.floor = w.HBox([self.phones, column]).add_class("floor")
         return w.VBox([self.floor]).add_class("crdtviz").add_class(SCOPE).add_class("touch")
 
     def full_form(self) -> list[w.Widget]:
@@ -161,8 +162,10 @@ class Playground(Panel):
         offer, *others = self.buttons.values()
         self.story.layout.width, self.report.layout.width = "auto", "32em"
         self.new_item.children += (offer,)
-        beside = [self.new_item, self.story, w.HBox(others, layout=WRAP), self.graph, self.says]
-        return [w.HBox(self.controls[:3], layout=WRAP), self.stage(beside), self.page]
+        bar = w.HBox(others, layout=WRAP)
+        beside = [self.new_item, self.story, bar, self.graph, self.says]
+        settings = w.HBox(self.controls[:3], layout=WRAP)
+        return [settings, self.stage(beside), self.page]
 
     def simple_form(self) -> list[w.Widget]:
         """Return the parts of a simple playground. The controls that it does not show still hold its schedule."""
@@ -349,8 +352,11 @@ class Playground(Panel):
     def write_down(self, event: Event) -> None:
         """Write an event below the others, as text or JSON like them. Comments in text stay."""
         text = self.text.rstrip()
-        as_text = f"{text}\n{show_event(event)}".lstrip()
-        self.text = as_json([*self.told()[0], event]) if is_json(text) else as_text
+        if is_json(text):
+            schedule, _ = self.told()
+            self.text = as_json([*schedule, event])
+        else:
+            self.text = f"{text}\n{show_event(event)}".lstrip()
 
     def tell(self, events: Sequence[Event], other: bool = False) -> None:
         """Replace the schedule. It keeps its form, text or JSON, or gets the `other` one."""
@@ -396,7 +402,8 @@ class Playground(Panel):
 
     def compare(self) -> Markup:
         """Say for each other data type whether the schedule can happen there, and which versions go wrong."""
-        here, found = find(self.kind.value).base, zip(FAMILIES.values(), fits(self.text, self.people()))
+        here = find(self.kind.value).base
+        found = zip(FAMILIES.values(), fits(self.text, self.people()))
         return Markup("<br>").join(str(fit) for family, fit in found if family.base is not here)
 
     def save(self) -> str:
