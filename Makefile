@@ -13,8 +13,12 @@ ARGS ?=
 PIP := pip==26.3.1
 VENV := .venv
 BIN := $(VENV)/bin/python
-STAMP := $(VENV)/.installed
-# what only the web site needs, and all tests
+# Where the newest version of an indirect dependency has no wheel, as on Intel Macs, take an older one that has.
+INSTALL := $(BIN) -m pip install --quiet --disable-pip-version-check --prefer-binary
+# The environment is set up in four stages, each of which adds to the one before and leaves a stamp file.
+LESSONS := $(VENV)/.installed
+NBVAL := $(VENV)/.installed-nbval
+TESTS := $(VENV)/.installed-tests
 SITE := $(VENV)/site/.installed
 # The tests of a file stay in one process, so that they share its set-up.
 PYTEST := $(BIN) -m pytest -n 2 --dist loadfile --no-loadscope-reorder
@@ -54,75 +58,85 @@ help: ## Show this list
 	@echo
 	@echo "Arguments pass through: make lab ARGS=--no-browser, or make lab -- --no-browser"
 
-lab: $(STAMP) ## Open the notebooks in JupyterLab
+lab: $(LESSONS) ## Open the notebooks in JupyterLab
 	@$(BIN) -m crdtviz lab notebooks $(ARGS_ALL)
 
-test: $(STAMP) ## Run the tests: unit, records, notebooks, browser
+test: $(TESTS) ## Run the tests: unit, records, notebooks, browser
 	@$(PYTEST) -m "not slow" $(ARGS_ALL)
 
 test-all: $(SITE) ## Run the slow tests too, as CI does: Binder, clients, a wheel
 	@$(PYTEST) $(ARGS_ALL)
 
-nbval: $(STAMP) ## Run every notebook again, and compare its outputs with the stored ones
+nbval: $(NBVAL) ## Run every notebook again, and compare its outputs with the stored ones
 	@$(BIN) -m pytest --nbval notebooks $(ARGS_ALL)
 
-fuzz: $(STAMP) ## Test with random input and classes for some minutes
+fuzz: $(TESTS) ## Test with random input and classes for some minutes
 	@$(BIN) -m pytest -n 2 tests/test_fuzz.py --hypothesis-profile=fuzz $(ARGS_ALL)
 
 site: $(SITE) ## Write the whole course as a web site into build/site; needs npm
 	@$(BIN) -m binder.site.build build/site
 
-handouts: $(STAMP) ## Write only its pages, into build/handouts
+handouts: $(TESTS) ## Write only its pages, into build/handouts
 	@$(BIN) -m binder.site.handouts build/handouts
 
-slides: $(STAMP) ## Write slides and notes for three classes; ARGS='https://…' is where students open the lessons
+slides: $(TESTS) ## Write slides and notes for three classes; ARGS='https://…' is where students open the lessons
 	@$(BIN) -m binder.slides.build build/slides $(call quoted,$(ARGS))
 
-worksheets: $(STAMP) ## Write a sheet to print for each lesson, and the answers; ARGS=letter for US paper
+worksheets: $(TESTS) ## Write a sheet to print for each lesson, and the answers; ARGS=letter for US paper
 	@$(BIN) -m binder.worksheets.build build/worksheets $(call quoted,$(ARGS))
 
 links: ## Print the links that open the lessons on Binder; with ARGS=https://…, on that JupyterHub too
 	@$(PYTHON) -m binder.shared.links $(call quoted,$(ARGS_ALL))
 
-notebooks: $(STAMP) ## Execute every notebook again, in place
+notebooks: $(TESTS) ## Execute every notebook again, in place
 	@$(BIN) -m tests.notebooks.execute $(ARGS_ALL)
 
-pictures: $(STAMP) ## Record the animation of the README again; needs Chromium
+pictures: $(TESTS) ## Record the animation of the README again; needs Chromium
 	@$(BIN) -m tests.tools.pictures
 
-bench: $(STAMP) ## Compare costs, and write them into tests/README.md
+bench: $(TESTS) ## Compare costs, and write them into tests/README.md
 	@$(BIN) -m tests.tools.benchmark $(ARGS_ALL)
 
-mutants: $(STAMP) ## Mutation testing: print small faults that no test notices
+mutants: $(TESTS) ## Mutation testing: print small faults that no test notices
 	@PYTHONHASHSEED=1 $(BIN) -m tests.tools.mutants $(ARGS_ALL)
 
-check: $(STAMP) ## Check every version against the published cases
+check: $(LESSONS) ## Check every version against the published cases
 	@$(BIN) -m crdtviz check $(ARGS_ALL)
 
 clean: ## Remove the environment and all caches
 	rm -rf $(VENV) build dist test-results .pytest_cache .ruff_cache .mypy_cache .hypothesis notebooks/.ipynb_checkpoints
 	find . -name __pycache__ -type d -not -path './$(VENV)/*' -prune -exec rm -rf {} +
 
-# The stamp holds the folder that the environment was built for. An environment whose interpreter is
+# The first stamp holds the folder that the environment was built for. An environment whose interpreter is
 # gone, or that was moved or copied with its folder, would fail later with unclear errors: build it again.
-ifneq (yes,$(shell $(BIN) -c '' 2>/dev/null && { [ ! -e $(STAMP) ] || [ "$$(cat $(STAMP))" = "$$PWD" ]; } && echo yes))
-$(STAMP): stale
+ifneq (yes,$(shell $(BIN) -c '' 2>/dev/null && { [ ! -e $(LESSONS) ] || [ "$$(cat $(LESSONS))" = "$$PWD" ]; } && echo yes))
+$(LESSONS): stale
 stale:
 	@rm -rf $(VENV)
 endif
 
-$(STAMP): pyproject.toml
+$(LESSONS): pyproject.toml
 	@$(CHECK_PYTHON)
-	@echo "Setting up $(VENV) with the pinned packages (once; about a minute) ..."
+	@echo "Setting up $(VENV) with the packages for the lessons (once; about a minute) ..."
 	@[ -e $(BIN) ] || $(PYTHON) -m venv $(VENV)
-	@$(BIN) -m pip install --quiet --disable-pip-version-check $(PIP)
-	@$(BIN) -m pip install --quiet --disable-pip-version-check -e '.[pinned,test]'
-	@$(BIN) -m pip install --quiet --disable-pip-version-check --no-deps --upgrade --target $(VENV)/published \
-		$$(sed -n '/^published/,/^]/s/ *"\(.*\)",/\1/p' pyproject.toml)
+	@$(INSTALL) $(PIP)
+	@$(INSTALL) -e '.[pinned]'
 	@pwd > $@
 
-$(SITE): $(STAMP)
+$(NBVAL): $(LESSONS)
+	@echo "Adding nbval to $(VENV) (once) ..."
+	@$(INSTALL) -e '.[pinned,nbval]'
+	@touch $@
+
+$(TESTS): $(NBVAL)
+	@echo "Adding the tools for tests and teaching material to $(VENV) (once) ..."
+	@$(INSTALL) -e '.[pinned,test]'
+	@$(INSTALL) --no-deps --upgrade --target $(VENV)/published \
+		$$(sed -n '/^published/,/^]/s/ *"\(.*\)",/\1/p' pyproject.toml)
+	@touch $@
+
+$(SITE): $(TESTS)
 	@rm -rf $(@D)
-	@$(BIN) -m pip install --quiet --disable-pip-version-check --no-deps --target $(@D) \
+	@$(INSTALL) --no-deps --target $(@D) \
 		$$(sed -n '/^site = /,/^]/s/ *"\(.*\)",/\1/p' pyproject.toml)
 	@touch $@

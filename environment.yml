@@ -31,6 +31,7 @@ dependencies:
       - nbconvert==7.17.2
       - nbval==0.11.0
       - notebook==7.6.5
+      - packaging==26.4
       - pillow==13.0.0
       - playwright==1.65.2
       - pytest==9.2.0

@@ -14,5 +14,6 @@ dependencies:
       - matplotlib==3.11.2
       - nbformat==5.11.1
       - networkx==3.6.1
+      - notebook==7.6.5  # Binder comes with an older one, which does not accept this JupyterLab
       - pycrdt==0.14.13
       - PyYAML==6.0.4

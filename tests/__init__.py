@@ -1,10 +1,13 @@
 """Tests, and tools for those who change the code. Here is what they share."""
 
 import re
+import tomllib
 from pathlib import Path
 
 REPOSITORY = Path(__file__).resolve().parents[1]
 README, FIGURES = REPOSITORY / "README.md", REPOSITORY / "tests" / "README.md"
+PROJECT = tomllib.loads((REPOSITORY / "pyproject.toml").read_text(encoding="utf-8"))["project"]
+GROUPS = PROJECT["optional-dependencies"]
 
 
 def says(text: str, parts: str) -> bool:

@@ -1,9 +1,12 @@
-"""Mark some cases of a parametrized test as slow: `make test` leaves them out, and `make test-all` runs them."""
+"""Mark tests and their cases: slow ones run only in `make test-all`, and some need a library that has a wheel."""
 
 from collections.abc import Iterable
 from typing import Any
 
 import pytest
+from packaging.requirements import Requirement
+
+from tests import GROUPS
 
 
 def slow(*arguments: Any) -> Any:
@@ -16,3 +19,14 @@ def slow_except(values: Iterable, *quick: Any) -> list:
     values = [*values]
     assert all(value in values for value in quick), f"{quick} are not all among the cases"
     return [value if value in quick else slow(value) for value in values]
+
+
+def left_out(**environment: str) -> set[str]:
+    """The libraries that `make test` does not install here, or on another Python: `left_out(python_version="3.15")`."""
+    conditional = [one for one in map(Requirement, GROUPS["test"]) if one.marker]
+    return {one.name for one in conditional if not one.marker.evaluate(environment)}
+
+
+def needs(library: str) -> pytest.MarkDecorator:
+    """Skip a test where a library is left out. If it is missing for another reason, the test fails."""
+    return pytest.mark.skipif(library in left_out(), reason=f"{library} has no wheel for this version of Python")

@@ -9,7 +9,6 @@ import re
 import shutil
 import subprocess
 import sys
-import tomllib
 from pathlib import Path
 from urllib.parse import parse_qs, urlsplit
 
@@ -21,12 +20,12 @@ from nbformat.sign import NotebookNotary
 import crdtviz
 from binder.shared.links import on_pages, remote
 from crdtviz.cli.lab import lay_out
-from tests import FIGURES, REPOSITORY, mark
+from tests import FIGURES, GROUPS, PROJECT, REPOSITORY, mark
+from tests.cases import needs
 from tests.tools import benchmark, faults, visits
 
-PROJECT = tomllib.loads((REPOSITORY / "pyproject.toml").read_text())["project"]
-RUNTIME, TEST = (PROJECT["optional-dependencies"][extra] for extra in ("pinned", "test"))
-SITE = PROJECT["optional-dependencies"]["site"]
+RUNTIME, SITE = GROUPS["pinned"], GROUPS["site"]
+TEST = [requirement for requirement in GROUPS["nbval"] + GROUPS["test"] if requirement != "crdtviz[nbval]"]
 OPTIONAL = {"pycrdt"}  # lessons use it where it is installed; the package never does
 PUBLISHED = {"nexus", "xotl"}  # the tests find them, where make has put them
 BROWSER = {"pyodide", "pyodide_js"}  # Python in a browser has them
@@ -46,6 +45,11 @@ def conda(path: str) -> tuple[list[str], list[str]]:
 
 def distribution(requirement: str) -> str:
     return re.split(r"[=<>!~ \[]", requirement)[0].lower().replace("_", "-")
+
+
+def pin(requirement: str) -> str:
+    """A requirement without its condition on the version of Python."""
+    return requirement.partition(";")[0]
 
 
 def imported(folder: str) -> dict[str, Path]:
@@ -70,18 +74,18 @@ def files() -> list[str]:
     return [name for name in names if (REPOSITORY / name).exists()]
 
 
-def make(*arguments: str) -> str:
+def make(*arguments: str, folder: Path = REPOSITORY) -> str:
     # Under `make test`, the outer make's flags and arguments would reach this one.
     clean = {k: v for k, v in os.environ.items() if not k.startswith("MAKE") and k not in ("MFLAGS", "ARGS")}
-    done = subprocess.run(["make", *arguments], cwd=REPOSITORY, env=clean, capture_output=True, text=True)
-    assert done.returncode == 0, done.stderr
+    done = subprocess.run(["make", *arguments], cwd=folder, env=clean, capture_output=True, text=True)
+    assert done.returncode == 0, done.stdout + done.stderr
     return done.stdout
 
 
-@pytest.mark.parametrize("requirement", RUNTIME + TEST)
+@pytest.mark.parametrize("requirement", [pytest.param(one, marks=needs(distribution(one))) for one in RUNTIME + TEST])
 def test_each_dependency_has_one_version(requirement):
-    assert re.fullmatch(r"[A-Za-z0-9._-]+==[0-9][0-9a-z.]*", requirement)
-    name, version = requirement.split("==")
+    assert re.fullmatch(r"[A-Za-z0-9._-]+==[0-9][0-9a-z.]*", pin(requirement))
+    name, version = pin(requirement).split("==")
     assert importlib.metadata.version(name) == version, "another version is installed: run make again"
 
 
@@ -99,12 +103,13 @@ def test_a_wheel_asks_for_what_is_pinned_and_not_optional():
 
 
 def test_conda_installs_the_same_versions():
-    assert sorted(conda("environment.yml")[1]) == sorted(RUNTIME + TEST)
+    assert sorted(conda("environment.yml")[1]) == sorted(map(pin, RUNTIME + TEST))
 
 
 def test_binder_installs_the_same_versions():
-    # A learner on Binder runs notebooks, not tests.
-    assert sorted(conda("binder/environment.yml")[1]) == sorted(RUNTIME)
+    # A learner on Binder runs notebooks, not tests. Binder's own Notebook has to match our JupyterLab.
+    notebook = [requirement for requirement in TEST if distribution(requirement) == "notebook"]
+    assert sorted(conda("binder/environment.yml")[1]) == sorted(RUNTIME + notebook)
 
 
 @pytest.mark.parametrize("path", ["environment.yml", "binder/environment.yml"])
@@ -120,7 +125,7 @@ def test_every_import_is_a_direct_dependency(folder, allowed):
         name: str(path)
         for name, path in imported(folder).items()
         if name not in sys.stdlib_module_names | {"binder", "crdtviz", "tests"} | PUBLISHED | BROWSER | JUPYTER
-        and not known & {distribution(provider) for provider in providers.get(name, [])}
+        and not known & {distribution(provider) for provider in providers.get(name, [name])}
     }
     assert missing == {}, f"{folder} imports what pyproject.toml does not pin"
 

@@ -1,7 +1,11 @@
 """Adapters for the text of real libraries."""
 
-import loro
+from contextlib import suppress
+
 import pycrdt
+
+with suppress(ModuleNotFoundError):  # it has no wheel for the newest Python
+    import loro
 
 
 class Yjs:

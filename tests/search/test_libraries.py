@@ -3,22 +3,24 @@
 import inspect
 
 import pytest
-from automerge.core import ROOT, Document, ObjType, ScalarType
 
 from crdtviz import Trace, verify
 from tests import says
+from tests.cases import needs
 from tests.runs.test_runs import NAMES, at_random
 from tests.search.libraries import Loro, Yjs, YjsWithOneId
 
+LIBRARIES = [Yjs, pytest.param(Loro, marks=needs("loro"))]
+
 
 @pytest.mark.slow
-@pytest.mark.parametrize("library", [Yjs, Loro])
+@pytest.mark.parametrize("library", LIBRARIES)
 def test_a_library_behind_a_short_adapter_is_accepted(library):
     assert says(verify("text", library).note, "2 replicas … 3 replicas … random")
     assert len([line for line in inspect.getsource(library).splitlines() if line]) <= 20
 
 
-@pytest.mark.parametrize("library", [Yjs, Loro])
+@pytest.mark.parametrize("library", LIBRARIES)
 def test_a_library_is_right_with_a_text_that_differs_from_ours(library):
     different = 0
     for seed in range(30):
@@ -36,6 +38,8 @@ def test_pycrdt_with_one_id_for_all_replicas_is_rejected():
 
 def automerge_views(schedule):
     """Yield what all replicas show after each event, with an Automerge list as the text."""
+    from automerge.core import ROOT, Document, ObjType, ScalarType
+
     start = Document(b"start")
     with start.transaction() as transaction:
         letters = transaction.put_object(ROOT, "text", ObjType.List)
@@ -56,6 +60,7 @@ def automerge_views(schedule):
 
 
 @pytest.mark.slow
+@needs("automerge")
 def test_our_fixed_text_is_that_of_automerge_after_every_step():
     for seed in range(300):
         schedule = [*at_random("text", 25, seed)]

@@ -1,0 +1,83 @@
+"""The commands of the README work on every Python that it promises, without a compiler."""
+
+import shutil
+import subprocess
+import sys
+from importlib.metadata import distributions
+
+import pytest
+
+from tests import GROUPS, README, says
+from tests.cases import left_out
+from tests.project.test_line_endings import committed
+from tests.project.test_setup import TEST, distribution, make
+
+PYTHONS = ["3.11", "3.12", "3.13", "3.14", "3.15"]
+PLATFORMS = ["x86_64-unknown-linux-gnu", "aarch64-unknown-linux-gnu", "x86_64-apple-darwin", "aarch64-apple-darwin"]
+WITHOUT_DEPENDENCIES = ["site", "published"]  # make installs these groups with --no-deps
+
+
+def resolve(requirements, python, platform, *flags):
+    """Let uv choose versions among those that have wheels. It reads only the package index."""
+    command = [sys.executable, "-m", "uv", "pip", "compile", "-", "--only-binary", ":all:", "--no-python-downloads"]
+    command += ["--python-version", python, "--python-platform", platform, *flags]
+    return subprocess.run(command, input="\n".join(requirements), capture_output=True, text=True)
+
+
+def requirements_of(groups):
+    """The requirements of some groups. One that refers to another group adds nothing of its own."""
+    return [one for group in groups for one in GROUPS[group] if distribution(one) != "crdtviz"]
+
+
+def installed_in(clone):
+    """The names of the packages in the environment of a clone."""
+    folders = [str(folder) for folder in clone.glob(".venv/lib/*/site-packages")]
+    return {distribution(found.name) for found in distributions(path=folders)}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("platform", PLATFORMS)
+@pytest.mark.parametrize("python", PYTHONS)
+def test_every_group_has_wheels(python, platform):
+    # if these groups have wheels together, each has them alone
+    together = [group for group in GROUPS if group not in WITHOUT_DEPENDENCIES]
+    done = resolve(requirements_of(together), python, platform)
+    assert done.returncode == 0, done.stderr
+    done = resolve(requirements_of(WITHOUT_DEPENDENCIES), python, platform, "--no-deps")
+    assert done.returncode == 0, done.stderr
+
+
+@pytest.mark.slow
+def test_a_missing_wheel_is_noticed():
+    assert resolve(["automerge==1.0.0rc1"], "3.12", PLATFORMS[0]).returncode == 0
+    assert resolve(["automerge==1.0.0rc1"], "3.13", PLATFORMS[0]).returncode != 0
+
+
+def test_these_are_the_versions_that_the_readme_names():
+    assert f"Python {PYTHONS[0]} to {PYTHONS[-1]}" in README.read_text(encoding="utf-8")
+
+
+def test_the_oldest_python_leaves_out_no_library():
+    assert left_out(python_version=PYTHONS[0]) == set()
+
+
+@pytest.mark.slow
+@pytest.mark.skipif(not shutil.which("micromamba"), reason="micromamba is missing, which installs the newest Python")
+def test_a_fresh_clone_works_on_the_newest_python_and_each_command_adds_only_what_it_needs(tmp_path, monkeypatch):
+    monkeypatch.setenv("JUPYTER_DATA_DIR", str(tmp_path / "signatures"))
+    monkeypatch.setenv("PIP_ONLY_BINARY", ":all:")  # as if there were no compiler
+    create = ["micromamba", "create", "--yes", "--quiet", "--override-channels", "--channel", "conda-forge"]
+    subprocess.run([*create, "--prefix", tmp_path / "newest", f"python={PYTHONS[-1]}"], check=True)
+    clone = committed(tmp_path / "clone")
+
+    make("lab", f"PYTHON={tmp_path / 'newest/bin/python'}", "ARGS=--version", folder=clone)
+    assert (clone / ".venv/lib" / f"python{PYTHONS[-1]}").exists()
+    assert installed_in(clone).isdisjoint({"nbval", "pytest", "playwright", "mypy"})
+
+    assert says(make("nbval", folder=clone), "01_lww_element_set … passed")
+    assert installed_in(clone).isdisjoint({"playwright", "mypy"})
+
+    report = make("test", "ARGS=tests/search/test_libraries.py", folder=clone)
+    assert "passed" in report
+    missing = {*map(distribution, TEST)} - installed_in(clone)
+    assert missing == left_out(python_version=PYTHONS[-1])
