@@ -2,10 +2,29 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
 from functools import cached_property
 
-from ..runs import world
+from ..base.limits import TooLong, at_most
+from ..runs import run, world
 from ..runs.trace import Trace
+
+
+def blame(self: Trace, error: BaseException, schedule: Sequence) -> None:
+    """Attach to an error the events that led to it, and the replicas of this run."""
+    run.blame(error, schedule, replicas=self.replicas)
+
+
+@contextmanager
+def time_limit(self: Trace) -> Iterator[None]:
+    """Raise TimeoutError if a block takes longer than `seconds`."""
+    try:
+        with at_most(self.seconds):
+            yield
+    except TooLong as error:
+        step = len(getattr(error, "schedule", ()))
+        raise TimeoutError(f"step {step} did not end in {self.seconds} seconds") from error
 
 
 def identities(self: Trace, k: int) -> list[str]:
@@ -28,11 +47,13 @@ def restore_attributes() -> None:
     all_repairs = cached_property(repaired)
     all_repairs.__set_name__(Trace, "repaired")
     former = {
+        "blame": blame,
         "breaches": property(lambda self: self.violations),
         "identities": identities,
         "look": Trace.record,
         "mended": all_repairs,
         "repaired": all_repairs,
+        "time_limit": time_limit,
     }
     for name, value in former.items():
         setattr(Trace, name, value)

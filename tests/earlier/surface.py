@@ -1,4 +1,4 @@
-"""List what a version of the package offers: its exports, their documented members, and what lessons and docs import.
+"""List what a version of the package offers: its exports, their public members, and what lessons and docs import.
 
 To record a release, run this at the top of its checkout:
 
@@ -18,12 +18,14 @@ import pkgutil
 import re
 from collections.abc import Iterator
 from enum import EnumType
+from functools import cached_property
 from importlib import import_module
 from pathlib import Path
-from types import ModuleType
+from types import FunctionType, ModuleType
 from typing import Any
 
 DOCS = ["README.md", "CONTRIBUTING.md", "crdtviz/README.md", "binder/TEACHING.md"]
+METHODS = (FunctionType, classmethod, staticmethod, property, cached_property)
 
 
 def arguments(held: Any) -> str:
@@ -54,14 +56,17 @@ def defined(module: ModuleType) -> set[str]:
     return {name for name in names if not name.startswith("_")}
 
 
-def documented(held: type, docs: str) -> Iterator[str]:
-    """Yield the members of a class that its docstring explains, or that the docs name as `x.member`."""
+def public_members(held: type, docs: str) -> Iterator[str]:
+    """Yield the public methods and properties of a class, and the attributes that its docstring or the docs name."""
     own = inspect.getdoc(held) or ""
     headings = " ".join(re.findall(r"^([\w, ]+):", own, re.MULTILINE))
     named = {*re.findall(r"\w+", headings), *re.findall(r"`(\w+)[`(]", own), *re.findall(r"[\w)\]]\.(\w+)", docs)}
     for base in held.__mro__:
-        if base.__module__.startswith("crdtviz"):
-            yield from (member for member in vars(base) if member in named and not member.startswith("_"))
+        if not base.__module__.startswith("crdtviz"):
+            continue
+        for name, member in vars(base).items():
+            if not name.startswith("_") and (name in named or isinstance(member, METHODS)):
+                yield name
 
 
 def imported(docs: str) -> Iterator[tuple[str, str]]:
@@ -90,7 +95,7 @@ def surface() -> Iterator[str]:
         held = getattr(import_module(path), name)
         yield f"{path}:{name}{arguments(held)}"
         if path == "crdtviz" and inspect.isclass(held) and held.__name__ == name:
-            for member in sorted({*documented(held, docs)}):
+            for member in sorted({*public_members(held, docs)}):
                 yield f"{path}:{name}.{member}{arguments(getattr(held, member))}"
 
 

@@ -2,16 +2,17 @@
 
 import inspect
 import re
+import time
 from pathlib import Path
 from pkgutil import resolve_name
 
 import pytest
 
 from crdtviz import FAMILIES, BreakIt, Family, Player, Playground, Trace
-from tests.earlier.surface import arguments
+from tests.earlier.surface import arguments, public_members
 
 HERE = Path(__file__).parent
-RELEASES = ["70c81d4", "c6a3b45", "09b4ad3", "0_3"]  # since the second, new arguments are keyword-only
+RELEASES = ["70c81d4", "c6a3b45", "09b4ad3", "5060066"]  # since the second, new arguments are keyword-only
 
 
 def lines(file):
@@ -76,6 +77,11 @@ def test_each_kind_of_change_is_noticed(line):
     assert problem(line, keyword_only=True)
 
 
+def test_methods_are_recorded_even_if_no_page_names_them():
+    recorded = {*public_members(Trace, docs="")}
+    assert {"branch", "play", "twin", "punctual"} <= recorded  # own, inherited, cached, and a property
+
+
 @pytest.mark.parametrize("by_position", [1, 2, 3])
 def test_a_family_takes_its_arguments_in_the_order_of_either_release(by_position):
     old = FAMILIES["lww_element_set"]
@@ -105,3 +111,19 @@ def test_methods_of_the_first_release_do_what_they_did():
     game.past = [("add", "ana", "milk")]
     game.show()
     assert "milk" in game.page.value
+
+
+def test_a_trace_still_blames_an_error_on_a_schedule():
+    trace, error = Trace("or_set", "fixed", "add a x", ["a", "b"]), KeyError("x")
+    trace.blame(error, trace.schedule)
+    assert (error.schedule, error.replicas) == ((("add", "a", "x"),), ("a", "b"))
+    assert "a adds x" in error.__notes__[0]
+
+
+def test_a_trace_still_limits_the_time_of_a_block():
+    trace = Trace("or_set", "fixed", "add a x", ["a"])
+    with trace.time_limit():  # by default, there is no limit
+        time.sleep(0.1)
+    trace.seconds = 0.05
+    with pytest.raises(TimeoutError, match="0.05 seconds"), trace.time_limit():
+        time.sleep(30)
