@@ -2,6 +2,7 @@
 
 import os
 import sys
+from importlib.util import find_spec
 from signal import SIGINT, default_int_handler, signal
 
 
@@ -12,6 +13,10 @@ def leave(*_: object) -> None:
 
 
 signal(SIGINT, leave)
+
+if not find_spec("jinja2"):  # after `pip install --no-deps`
+    print("crdtviz: all commands need Jinja2, which is missing; run `pip install jinja2`", file=sys.stderr)
+    sys.exit(2)
 
 from .cli.entry import main  # noqa: E402
 

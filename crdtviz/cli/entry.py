@@ -1,7 +1,7 @@
 """Run one command, and turn its result or its error into output and an exit status.
 
-Exit status: 0; 1 if `check` finds a mistake; 2 for invalid input, with one line on stderr, or one for each bad
-event; 130 after Ctrl+C.
+Exit status: 0; 1 if `check` finds a mistake; 2 for invalid input or a missing package, with one line on stderr, or one
+for each bad event; 130 after Ctrl+C.
 """
 
 from __future__ import annotations
@@ -20,6 +20,13 @@ from .commands import when
 from .lab import join_values, open_lab
 from .options import parser
 from .terminal import complain, drop_output
+
+# The modules that only some commands import, which an installation without dependencies lacks, and what to install.
+PACKAGES = {
+    "jupyterlab": "jupyterlab ipywidgets matplotlib networkx",  # the lessons need the other three
+    "matplotlib": "matplotlib",
+    "yaml": "PyYAML",
+}
 
 
 def print_answer(answer: str, options: argparse.Namespace) -> None:
@@ -62,6 +69,10 @@ def main(arguments: list[str] | None = None) -> int:
         return 2
     except ScheduleError as error:
         return complain(str(error))
+    except ModuleNotFoundError as error:
+        if error.name not in PACKAGES:
+            raise
+        return complain(f"this command needs {error.name}, which is missing; run `pip install {PACKAGES[error.name]}`")
     except OSError as error:
         if error.filename is None:
             drop_output()  # the output itself failed, for example on a full disk

@@ -39,11 +39,14 @@ def lay_out(folder: Path) -> None:
 
 def join_values(words: list[str]) -> list[str]:
     """Join JupyterLab's options with their values, as in `--port=8899`, so that no value is taken for the folder."""
-    from jupyterlab.labapp import LabApp
 
     def takes_value(word: str) -> bool:
         name = word.removeprefix("--")
-        if name == word or "=" in name or name in LabApp.flags:
+        if name == word or "=" in name:
+            return False
+        from jupyterlab.labapp import LabApp  # only here, so that `lab --help` works without it
+
+        if name in LabApp.flags:
             return False
         return name in LabApp.aliases or "." in name  # the long form is --ServerApp.port
 
@@ -61,15 +64,15 @@ def open_lab(folder: str, more: list[str]) -> None:
 
     `more` are further arguments for JupyterLab.
     """
-    import zmq
-    from jupyterlab.labapp import main
+    from jupyterlab.labapp import main  # first, so that it is the one that is reported as missing
+    from zmq import has as zmq_has
 
     lay_out(Path(folder))
     if any(found.version.startswith("7.") for found in distributions(name="ipywidgets")):
         complain(OLD_WIDGETS)
     root = ["--allow-root"] if getattr(os, "geteuid", lambda: 1)() == 0 else []
     # Some builds of ZeroMQ cannot encrypt what is sent to a kernel. If asked to, they start no kernel.
-    encrypt = ["--KernelManager.transport_encryption=auto"] if zmq.has("curve") else []
+    encrypt = ["--KernelManager.transport_encryption=auto"] if zmq_has("curve") else []
     # JupyterLab opens this address, and with --no-browser prints it: both lead to the first lesson.
     first = "--LabApp.default_url=/lab/tree/00_start_here.ipynb"
     # JupyterLab merges labconfig/default_setting_overrides.json of each folder on this path with the site's settings.

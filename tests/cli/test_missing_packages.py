@@ -1,0 +1,66 @@
+"""After the installation with only Jinja2, a command works, or says in one line what to install."""
+
+import subprocess
+import sys
+from importlib.util import find_spec
+from pathlib import Path
+
+import pytest
+
+from tests import says
+
+
+@pytest.fixture
+def crdtviz(tmp_path):
+    """Runs a command in a Python that finds only the standard library, crdtviz and the given packages."""
+    library = tmp_path / "library"
+    library.mkdir()
+    (tmp_path / "steps.txt").write_text("add a milk\na -> b\n", encoding="utf-8")
+    (tmp_path / "export").mkdir()
+    (tmp_path / "export/submission_metadata.yml").write_text("submission_1:\n  :submitters: []\n", encoding="utf-8")
+
+    def call(command, packages=("jinja2", "markupsafe")):
+        for name in ("crdtviz", *packages):
+            (library / name).symlink_to(Path(find_spec(name).origin).parent)
+        words = [sys.executable, "-S", "-m", "crdtviz", *command.split()]  # -S leaves out the installed packages
+        return subprocess.run(words, cwd=tmp_path, env={"PYTHONPATH": str(library)}, capture_output=True, text=True)
+
+    return call
+
+
+@pytest.mark.parametrize(
+    ("command", "package"),
+    [
+        ("lab", "jupyterlab ipywidgets"),
+        ("lab --port 8899 mine", "jupyterlab ipywidgets"),
+        ("draw or_set --schedule steps.txt --out a.svg", "matplotlib"),
+        ("draw or_set --schedule steps.txt --out a.pdf --graph", "matplotlib"),
+        ("marks or_set export", "PyYAML"),
+    ],
+)
+def test_a_missing_package_is_named_in_one_line(crdtviz, tmp_path, command, package):
+    before = sorted(tmp_path.iterdir())
+    done = crdtviz(command)
+    (line,) = done.stderr.splitlines()
+    assert done.returncode == 2 and says(line, f"pip install {package}")
+    assert sorted(tmp_path.iterdir()) == before
+
+
+def test_jinja2_itself_is_named(crdtviz):
+    done = crdtviz("hunt or_set broken", packages=())
+    (line,) = done.stderr.splitlines()
+    assert done.returncode == 2 and says(line, "pip install jinja2")
+
+
+@pytest.mark.parametrize(
+    "command",
+    [
+        "lab --help",
+        "hunt or_set broken",
+        "run or_set broken steps.txt",
+        "draw or_set --schedule steps.txt --out a.html --graph",
+    ],
+)
+def test_other_commands_need_only_jinja2(crdtviz, command):
+    done = crdtviz(command)
+    assert (done.returncode, done.stderr) == (0, "")
