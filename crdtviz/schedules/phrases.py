@@ -222,18 +222,15 @@ class Reader:
         return self.by_form(tokens, "")
 
     def with_position(self, step: Step, tokens: Sequence[Token]) -> Step:
-        """Return a step with a doubt if the time at the end of its sentence may be a position: `inserts y at 0`."""
+        """Return a step with a doubt if its event ignores a number that may be a position: `inserts y at 0`."""
         roles = self.grammar[step.event[0]]
         number = tokens[-1].text
         has_element = any(role.endswith("element") for role in roles)
         if tokens[-2].keyword != "at" or not POSITION.fullmatch(number) or not has_element:
             return step
-        if "timestamp" not in roles:
-            doubt = f'"at {number}" is ignored, because this data type has neither positions nor times; leave it out'
-        elif any("insert" in stems(token.keyword) for token in tokens[:2]):
-            doubt = f'this data type has no positions; if {number} is a time, write "at time {number}"'
-        else:
+        if "timestamp" in roles:
             return step
+        doubt = f'"at {number}" is ignored, because this data type has neither positions nor times; leave it out'
         return step._replace(doubt=step.doubt or doubt)
 
     def by_form(self, tokens: Sequence[Token], time: str, timed: bool = False) -> list[Step]:

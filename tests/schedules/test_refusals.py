@@ -153,7 +153,6 @@ def test_the_data_types_that_refusals_name_have_these_events():
     [
         ("or_set", "a inserts y at 0", "add a y … at 0 … position"),
         ("tombstone_gc", "a adds y\na deleted y at 2", "rem a y … at 2 … position"),
-        ("lww_element_set", "a inserts y at 0", "add a y 0 … position"),
         ("lww_map", 'set phone title draft 1\nphone.get("title")', 'title -> phone … "title" … element … no step'),
         ("lww_map", "set phone title draft 1\nphone.read('owner');", '"owner" … nowhere else … arrow'),
         ("or_set", 'phone adds milk\nphone.push("milk")', 'phone -> milk … "milk" … element'),
@@ -178,6 +177,11 @@ def test_a_position_or_a_read_is_not_taken_silently(family, text, said):
 def test_what_is_clear_gets_no_warning(family, text):
     events, messages = read(text, family)
     assert events and not messages
+
+
+@pytest.mark.parametrize("text", ["phone inserts milk at 4", "insert phone milk at 4", "phone inserted milk at 4"])
+def test_a_number_is_a_time_without_a_warning_where_the_event_needs_one(text):
+    assert read(text, "lww_element_set", ["phone"]) == ([["add", "phone", "milk", 4]], [])
 
 
 def test_deleted_data_comes_back_as_the_manual_says(tmp_path, capsys):
