@@ -94,9 +94,9 @@ def shown(held: Any, number: str = "") -> str:
 
 
 @recursive_repr()
-def inside(held: Any) -> str:
+def inside(self: Any) -> str:
     """Return the attributes of an object as text, with `...` in place of a reference to itself."""
-    return shown(getattr(held, "__dict__", type(held).__name__))
+    return shown(getattr(self, "__dict__", type(self).__name__))
 
 
 def isolate(text: Any) -> Any:
