@@ -82,7 +82,7 @@ class Network:
         version = type(before)
         replicas = [part for part in self.world if isinstance(part, str)]
         members = dict.fromkeys([*replicas, *self.members, *new_names])
-        self.world[name] = version(new_names[-1], list(members))
+        self.world[name] = version(new_names[-1], tuple(members))
         if family.rejoin:
             family.rejoin(self.world | self.sent, name, before)
 

@@ -32,7 +32,7 @@ HEAD = """\
 
 class {name}:
     def __init__(self, me, members):
-        # `me` is the name of this replica, and `members` lists all names, such as 'a' and ['a', 'b'].
+        # `me` is the name of this replica, and `members` is a tuple of all names, such as 'a' and ('a', 'b').
         # Client ids must differ between replicas: use `me` or, for a number, members.index(me) + 1.
         {todo}  # self.data = Package(client_id=me)
 """
@@ -69,7 +69,7 @@ wrong. The second one marks your program, and explains its mistakes.
 
 class {name}:
     def __init__(self, me, guests):
-        """`me` is the owner of this phone, such as "ana". `guests` lists everybody, in the same order on each phone."""
+        """`me` is the owner of this phone, such as "ana". `guests` is a tuple of all names, the same on each phone."""
 
     def add(self, song):
         """My owner wants a song."""

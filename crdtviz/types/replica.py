@@ -18,7 +18,7 @@ class Replica(Protocol):
     """
 
     def __init__(self, me: str, members: Sequence[str], /) -> None:
-        """Start empty. `me` is the name of this replica; `members` lists all names, in the same order everywhere."""
+        """Start empty. `me` is the name of this replica; `members` is a tuple of all names, always in one order."""
 
     def merge(self, source: Self, /) -> object:
         """Receive all that `source` has stored, and leave `source` unchanged. The return value is ignored.

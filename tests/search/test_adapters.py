@@ -1,5 +1,6 @@
 """Adapters that `crdtviz new` writes: they fit every data type, and the code that they suggest is right."""
 
+import ast
 import re
 import runpy
 from dataclasses import replace
@@ -7,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from crdtviz import ScheduleError, hunt, load
+from crdtviz import ScheduleError, Trace, hunt, load
 from crdtviz.adapters import write_adapter
 from crdtviz.cli.entry import main
 from crdtviz.schedules.events import grammar
@@ -71,6 +72,22 @@ def test_an_adapter_needs_only_its_package(family, capsys):
     theirs.__init__.__globals__["Package"] = Package
     found = hunt(family, theirs, max_events=3)
     assert found.schedule is None and found.most == 3 and not found.error
+
+
+def test_the_outline_shows_the_members_as_a_class_gets_them_also_after_a_reset():
+    given = []
+
+    class Recorder(FAMILIES["or_set"].fixed):
+        def __init__(self, me, members):
+            super().__init__(me, members)
+            given.append(members)
+
+    write_adapter("or_set", "theirs.py")
+    shown = re.search(r".'a', 'b'.", Path("theirs.py").read_text(encoding="utf-8"))[0]
+    Trace("or_set", Recorder, "add a x", ["a", "b"])
+    assert given[0] == ast.literal_eval(shown)
+    Trace("or_set", Recorder, "reset a", ["a", "b"])
+    assert {*map(type, given)} == {tuple}
 
 
 def test_a_method_that_is_not_filled_in_is_named_when_it_is_needed(capsys):
