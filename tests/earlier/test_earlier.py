@@ -39,6 +39,15 @@ def test_a_schedule_opens_from_the_command_line(file, capsys, tmp_path):
     assert main(["check", "lww_element_set", "broken", "--variant", "1", "--json"]) == 1
 
 
+@pytest.mark.parametrize("suffix", ["txt", "json"])
+@pytest.mark.parametrize("family", ["counter", "text"])
+def test_a_schedule_of_5060066_gives_the_events_and_views_that_it_gave_then(family, suffix, capsys):
+    then = json.loads((HERE / f"schedule_{family}.json").read_text(encoding="utf-8"))  # what `run --json` printed
+    assert main(["run", family, "fixed", str(HERE / f"schedule_{family}.{suffix}"), "--json"]) == 0
+    output, warnings = capsys.readouterr()
+    assert then.items() <= json.loads(output).items() and not warnings
+
+
 @pytest.mark.slow
 def test_marks_and_check_have_the_keys_of_the_first_version(capsys):
     parts = marks("or_set", "broken")
