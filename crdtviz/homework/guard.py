@@ -14,7 +14,7 @@ from contextlib import suppress
 from functools import partial, wraps
 from inspect import getattr_static
 from pathlib import Path
-from types import FunctionType
+from types import FrameType, FunctionType
 from typing import Any, NoReturn
 
 from ..base.copies import Freezer
@@ -42,6 +42,40 @@ def is_data(held: Any) -> bool:
 def refuse() -> NoReturn:
     """Take the place of `os.fork`: the copy of the process would go on with the tests."""
     raise OSError("a class cannot copy its process here")
+
+
+def count_lines(name: str, method: Callable, given: tuple, named: dict) -> Any:
+    """Call a method, and raise EndlessLoop in it after too many lines.
+
+    Imports are not counted: they can run many lines, and how many depends on the version of Python.
+    """
+    lines = 0
+    importing = False
+
+    def count(*_: Any) -> Any:
+        nonlocal lines
+        lines += 1
+        if lines > LINES:
+            raise EndlessLoop(f"{name} ran more than {LINES:,} lines")
+        return count
+
+    def follow_import(frame: FrameType, event: str, *_: Any) -> Any:
+        nonlocal importing
+        importing = event != "return"
+        return follow_import
+
+    def on_call(frame: FrameType, event: str, *_: Any) -> Any:
+        if importing:
+            return None
+        if frame.f_code.co_filename == "<frozen importlib._bootstrap>":
+            return follow_import(frame, event)
+        return count()
+
+    sys.settrace(on_call)
+    try:
+        return method(*given, **named)
+    finally:
+        sys.settrace(None)
 
 
 class Guard:
@@ -141,26 +175,14 @@ class Guard:
             if is_merge and self.copies:
                 replica, source = given
                 given = replica, self.freezer.copy(source)
-            lines = 0
-
-            def count(*_: Any) -> Any:
-                nonlocal lines
-                lines += 1
-                if lines > LINES:
-                    raise EndlessLoop(f"{name} ran more than {LINES:,} lines")
-                return count
-
-            sys.settrace(count)
             try:
-                result = method(*given, **named)
+                result = count_lines(name, method, given, named)
             except (ImportError, NameError) as error:
                 self.needed = self.needed or self.import_behind(error)
                 raise
             except MemoryError as error:  # to try this again would take long
                 self.ended[name] = f"{name} needs too much memory, in {users_line(error)}"
                 raise
-            finally:
-                sys.settrace(None)
             if source is not None:
                 self.changed = self.changed or self.view(given[1]) != self.view(source)
             return result
