@@ -20,6 +20,7 @@ from crdtviz import Dots, Laws, Player
 from crdtviz.base.errors import ScheduleError, pick
 from crdtviz.pictures.player import pages
 from crdtviz.pictures.player.graph import graph_view
+from crdtviz.pictures.player.player import GRAPH_STYLE, STYLE
 from crdtviz.pictures.player.quiz import questions
 
 from ..shared import PAGE_STYLE
@@ -41,8 +42,7 @@ def html(text: str) -> Markup:
 
 def bare(player: Player) -> Markup:
     """Return a player without its style, which each page has once."""
-    page = player.html()
-    return Markup(page.replace(pages.css("page", "steps", "graph"), "").replace(pages.css("page", "steps"), ""))
+    return Markup(player.html().replace(pages.css(*GRAPH_STYLE), "").replace(pages.css(*STYLE), ""))
 
 
 def without_style(picture: Laws | Dots) -> Markup:
@@ -197,7 +197,7 @@ def main(folder: Path, address: str = "") -> None:
     folder.mkdir(parents=True, exist_ok=True)
     sheets = PAGE_STYLE, HERE / "slides.css"
     css = {file.stem: Markup(pages.read_sheet(file)) for file in sheets}
-    css["player"] = pages.css("page", "steps", "graph", "choices", "laws", "dots")
+    css["player"] = pages.css(*STYLE, *GRAPH_STYLE, "choices", "laws", "dots")
     classes = plan()
     for name, about in classes.items():
         shown = about | {"name": name, "address": address, "slides": slides(name, about["slides"]), "css": css}

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from functools import partial
 from math import inf
 from typing import Any
@@ -16,7 +16,7 @@ from ..base.tracebacks import describe
 from ..base.words import capitalized, series, steps
 from ..pictures.player import Player
 from ..pictures.player.pages import SCOPE
-from ..pictures.timeline import check_picture
+from ..pictures.timeline import STEPS, check_picture
 from ..runs.possible import following
 from ..runs.trace import Trace
 from ..schedules.events import Event
@@ -131,7 +131,8 @@ class BreakIt(Panel):
         self.go([*self.past, event])
 
     def go(self, past: list[Event]) -> None:
-        """Replace the schedule so far, and show it."""
+        """Replace the schedule so far, and show it. Raises ScheduleError, and keeps it, if the new one is too long."""
+        check_picture(past, ())
         self.past = past
         self.show()
 
@@ -141,11 +142,16 @@ class BreakIt(Panel):
         player, problem = play(family, past, replicas, [version], explain="nothing" if self.converge else "storage")
         trace = player.traces[0]
         over = bool(problem) or trace.fails(self.law)
-        able = [] if over else following(trace.model, trace.family, self.elements, times=(len(past) + 1,))
+        is_full = len(past) == STEPS
+        able: Iterable[Event] = []
+        if not over and not is_full:
+            able = following(trace.model, trace.family, self.elements, times=(len(past) + 1,))
         self.phones.show(player, [event for event in able if event[0] != "observe"], self.elements)
         self.back.disabled = self.again.disabled = not past
         self.page.value = player.html() if past else ""
         said = [self.guide(trace)] if self.converge else self.verdict(player, over, problem)
+        if is_full and not over:
+            said.append(f"A game has room for only {STEPS} steps: press Undo or Start again.")
         self.says.value = paragraphs(said)
         won = over or (self.converge and self.converged(trace))
         self.says._dom_classes = ("verdict", "won") if won else ("verdict",)

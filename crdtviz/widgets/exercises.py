@@ -121,7 +121,9 @@ class Exercise:
         if got is None:
             also = f", although it printed {short(result.printed.strip())}" if result.printed else ""
             return [f"{call} returned nothing{also}.", "Is there a return for this case?"]
-        if got == check.right:
+        if getattr(got, "shape", None) == ():  # one value of NumPy, such as the result of `np.all`
+            got = got.item()
+        if (got == check.right) is True:  # an array gives an array
             return []
         if isinstance(got, bool):
             return [f"{call} returned {got} but should return {check.right}.", check.hint]

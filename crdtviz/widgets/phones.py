@@ -71,7 +71,7 @@ class Phones(w.Box):
         self.taps: dict[tuple, w.Button] = {}  # by (what identifies the event, number of the copy)
         self.phones = {name: self.phone(name) for name in names}
         self.between = w.HTML().add_class("between")  # what the last event sent from phone to phone
-        style = css("page", "touch")
+        style = css("page", "phones", "touch")
         for k, colour in enumerate(REPLICAS, 1):
             style += f".touch .column:nth-child({k}){{--c:{colour}}}"
         sheet = w.HTML(f"<style>{style}</style>", layout={"display": "none"})

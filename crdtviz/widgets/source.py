@@ -24,7 +24,7 @@ def program(*parts: Any, only: Sequence[str] = (), whole: type | None = None) ->
     """Return the source code of classes and functions, for a notebook to show.
 
     parts: the classes and functions.
-    only: the methods to show in full, by name; of the others, only the first line is shown. By default, all of them.
+    only: the methods to show in full, by name; of the others, only the signature is shown. By default, all of them.
     whole: a class whose source can be unfolded below, for example the one that a method belongs to.
 
     For example, `program(MvRegister, only=["write"])` or `program(MvRegister.write, whole=MvRegister)`.
@@ -42,5 +42,8 @@ def folded(source: str, only: Sequence[str]) -> str:
     lines = source.splitlines()
     for part in reversed(ast.parse(source).body[0].body):  # type: ignore[attr-defined]
         if isinstance(part, ast.FunctionDef) and part.name not in only:
-            lines[part.lineno - 1 : part.end_lineno] = [lines[part.lineno - 1] + " ..."]
+            indent = " " * part.col_offset
+            returns = f" -> {ast.unparse(part.returns)}" if part.returns else ""
+            signature = f"{indent}def {part.name}({ast.unparse(part.args)}){returns}: ..."
+            lines[part.lineno - 1 : part.end_lineno] = [signature]
     return "\n".join(lines)

@@ -120,7 +120,7 @@ def test_the_style_sheets_of_later_cells_do_not_change_a_player(plain, width, vi
     """They once made phones 35 pixels wide, and filled in the steps that are still to come."""
     workshop = Workshop("tombstone_gc", lambda self, devices, reporters, departed: devices & reporters)
     later = Player("or_set", "add a x", ["a"]).html() + Quiz("later-time").html()
-    later += f"<style>{css('page', 'touch')}</style>"
+    later += f"<style>{css('page', 'phones', 'touch')}</style>"
     for page in (workshop.page, player_of(LESSONS[3]).html(), Player(ask="who-sees-milk", graph=True).html()):
         looks = []
         for following in ("", later):

@@ -63,5 +63,19 @@ class GraphFigure:
             return {"text/plain": message}
         sheet = Sheet(self.graphs, step=self.step)
         svg = Markup("".join(map(element, sheet.shapes)))
-        page = PAGES.get_template("figure.html").render(sheet=sheet, svg=svg, style=css("page", "graph"))
+        page = PAGES.get_template("figure.html").render(sheet=sheet, svg=svg, style=css("page", "plot"))
         return {"text/html": page, "text/plain": sheet.alt}
+
+
+def draw_merge_graph(
+    trace: Trace | list[Trace],
+    ax: Any = None,
+    *,
+    step: int | None = None,
+) -> Any:
+    """Draw a merge graph as `figures.draw_merge_graph` does, but without matplotlib unless there is an `ax`."""
+    if ax is None:
+        return GraphFigure(trace, step=step)
+    from .. import figures  # if the browser has not loaded matplotlib, the error says what to import
+
+    return figures.draw_merge_graph(trace, ax, step=step)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
 from pathlib import Path
 from typing import Any, Literal
 
@@ -26,6 +27,38 @@ EXPLAINS = ("nothing", "convergence", "faults", "storage")
 BELOW = {"convergence": "A letter for each state: same letter, same state", "storage": "What each one stores"}
 USUAL = {"versions": ("broken", "attempt", "fixed"), "explain": "storage"}
 ALONE = {"broken": "broken version", "fixed": "fixed version"}  # the label of a version that has none next to it
+STYLE, GRAPH_STYLE = ("page", "phones", "steps"), ("graph", "plot")  # the second for graphs and code
+
+
+@dataclass
+class Page:
+    """What page.html shows."""
+
+    versions: Sequence[str]  # their names
+    lanes: Mapping[str, dict]
+    steps: Sequence[dict]  # what `Player.step` returns after 0, 1, … events
+    words: Sequence[str]  # the text version
+    ask: Mapping[str, Any]
+    end: bool  # whether it opens at the last step
+    below: str | None  # the label of the checkbox that shows more below the phones
+    open: bool  # whether that is checked
+    rules: Rules | None
+    graphs: Mapping[str, Any]  # what `graph_view` returns
+    graphs_first: bool  # whether it opens with the graphs instead of the phones
+
+    @property
+    def width(self) -> int:
+        """The pixels that the timeline needs for the words of its events. With fewer, it shows only their signs."""
+        longest = max(len(step["does"][1]) for step in self.steps)
+        column = 7 * min(longest, LABEL) + 32
+        return column * (len(self.steps) - 1) + 165
+
+    @property
+    def rows(self) -> int:
+        """For how many rows each phone has room."""
+        worlds = [world for step in self.steps for world in step["worlds"]]
+        most = max(len(phone["rows"]) for world in worlds for phone in world["phones"])
+        return min(max(most, 2), 6)
 
 
 class Player:
@@ -86,10 +119,10 @@ class Player:
         versions, explain = scene["versions"], scene["explain"]
         several = [versions] if isinstance(versions, (str, type)) else versions
         called = dict(several) if isinstance(several, Mapping) else {}
-        kind, told, people = scene["family"], scene["schedule"], scene["replicas"]
+        kind, events, people = scene["family"], scene["schedule"], scene["replicas"]
         if clocks is None:
             clocks = asked.get("clocks")
-        self.traces = [Trace(kind, version, told, people, clocks) for version in called.values() or several]
+        self.traces = [Trace(kind, version, events, people, clocks) for version in called.values() or several]
         if not self.traces:
             raise ScheduleError('versions: name at least one, for example ["broken"]')
         names = [trace.name for trace in self.traces]
@@ -118,23 +151,27 @@ class Player:
     def html(self) -> str:
         """Return the player as HTML, with its style, for use in any page. Raises ScheduleError if it is too large."""
         check_picture(self.schedule, [*self.lanes])
-        steps = [self.step(k) for k in range(len(self.schedule) + 1)]
-        # on a page narrower than this, the timeline shows only the signs of the events; longer texts are cut off
-        need = (7 * min(max(len(step["does"][1]) for step in steps), LABEL) + 32) * len(self.schedule) + 165
-        rows = max(len(phone["rows"]) for step in steps for world in step["worlds"] for phone in world["phones"])
-        more: dict[str, Any] = {"steps": steps, "words": self.words(), "style": css("page", "steps")}
-        more |= {"need": need, "rows": min(max(rows, 2), 6), "below": BELOW.get(self.explain)}
-        more["window"] = css("window")
-        more["view"], more["rules"] = {}, None  # the merge graphs; the code and the calls
-        lines = 0
+        rules, lines, graphs = None, 0, {}
         if self.code:
-            rules = more["rules"] = Rules(self.traces, self.code != "calls", self.faults)
+            rules = Rules(self.traces, self.code != "calls", self.faults)
             lines = rules.code_lines + rules.call_lines
         if self.graph:
-            more["view"] = graph_view(self.traces, self.faults, lines_above=lines)
-        if self.graph or self.code:
-            more["style"] = css("page", "steps", "graph")
-        return PAGES.get_template("page.html").render(vars(self) | more)
+            graphs = graph_view(self.traces, self.faults, lines_above=lines)
+        page = Page(
+            versions=self.versions,
+            lanes=self.lanes,
+            steps=[self.step(k) for k in range(len(self.schedule) + 1)],
+            words=self.words(),
+            ask=self.ask,
+            end=self.end,
+            below=BELOW.get(self.explain),
+            open=self.open,
+            rules=rules,
+            graphs=graphs,
+            graphs_first=self.graph != "offered",
+        )
+        style = css(*STYLE, *GRAPH_STYLE) if rules or graphs else css(*STYLE)
+        return PAGES.get_template("page.html").render(page=page, style=style, window=css("window"))
 
     def save_html(self, file: str | Path) -> None:
         """Write a page that fills a projector's screen.

@@ -22,6 +22,11 @@ def questions() -> dict[str, dict[str, Any]]:
     return tomllib.loads(Path(__file__).with_name("questions.toml").read_text(encoding="utf-8"))
 
 
+def is_pair(option: Any) -> bool:
+    """Return whether an option is an answer and a reply. A word of two letters is not."""
+    return isinstance(option, (tuple, list)) and len(option) == 2
+
+
 def question(asked: str | dict[str, Any]) -> dict[str, Any]:
     """Return a question of the lessons by its name; a question of your own is returned as it is.
 
@@ -30,7 +35,7 @@ def question(asked: str | dict[str, Any]) -> dict[str, Any]:
     if isinstance(asked, str):
         return questions()[pick(asked, questions(), "question")]
     options = asked.get("options") if isinstance(asked, dict) else None
-    if not (options and asked.get("question") and all(len(option) == 2 for option in options)):
+    if not (options and asked.get("question") and all(map(is_pair, options))):
         form = '{"question": text, "options": [(answer, reply), …]}'
         raise ScheduleError(f"a question has the form {form}, not {short(asked)}")
     return asked
