@@ -11,6 +11,8 @@ from reprlib import recursive_repr
 from typing import Any
 
 RIGHT_TO_LEFT = "\u2068?([\u0590-\u08ff\ufb1d-\ufefc]+(?: [\u0590-\u08ff\ufb1d-\ufefc]+)*)\u2069?"
+HIDDEN_SPACE = re.compile(r"[^\S ]| (?= )|(?<= ) ")  # all but a single space
+SPACE_SIGNS = {"\n": "↵", "\r": "↵", "\t": "⇥"}
 
 
 def series(names: Sequence[str], last: str = "and") -> str:
@@ -21,6 +23,14 @@ def series(names: Sequence[str], last: str = "and") -> str:
 def capitalized(text: str) -> str:
     """Return a text with a capital letter at its start; the rest stays as it is."""
     return text[:1].upper() + text[1:]
+
+
+def filled(template: str, parts: Sequence) -> str:
+    """Fill in the parts of an event. Return "" if there are too few: a user's event may only have the name of ours."""
+    try:
+        return template.format(*parts)
+    except IndexError:
+        return ""
 
 
 def steps(schedule: Sequence) -> str:
@@ -60,8 +70,14 @@ def short(value: Any) -> str:
     return text if len(text) <= 42 else text[:40] + "…"
 
 
-def with_visible_spaces(text: str) -> str:
-    """Return a text for use in a sentence: in quotes if it begins or ends with a space."""
+def visible(value: Any) -> Any:
+    """Return a text so that all its white space can be seen, and any other value as it is.
+
+    A text that begins or ends with a space gets quotes. Repeated spaces and other white space get signs.
+    """
+    if not isinstance(value, str):
+        return value
+    text = HIDDEN_SPACE.sub(lambda found: SPACE_SIGNS.get(found[0], "␣"), value)
     return text if text == text.strip() else f'"{text}"'
 
 
@@ -78,7 +94,8 @@ def shown(held: Any, number: str = "") -> str:
     number: what the numbers in a table are; with "time", the text is `milk: time 1`.
     """
     if isinstance(held, dict):
-        entries = [f"{key}: {number} {item}" if number else f"{key}: {shown(item)}" for key, item in held.items()]
+        unit = f"{number} " if number else ""
+        entries = [f"{visible(key)}: {unit}{shown(item)}" for key, item in held.items()]
         return "{" + ", ".join(sorted(entries)) + "}" if entries else "nothing"
     if isinstance(held, tuple):
         return "(" + ", ".join(map(shown, held)) + ")"
@@ -89,7 +106,7 @@ def shown(held: Any, number: str = "") -> str:
     with suppress(Exception):
         bare: Any = object.__repr__  # it would show an address
         if type(held).__repr__ is not bare:
-            return str(held)
+            return str(visible(held))
     return inside(held)
 
 

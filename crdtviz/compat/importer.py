@@ -10,6 +10,7 @@ from importlib.util import module_from_spec
 from types import ModuleType
 from typing import Any
 
+from .families import restore_arguments
 from .table import FORMER
 from .traces import restore_attributes
 
@@ -64,6 +65,7 @@ def install(*functions: Callable) -> None:
     functions: public functions with the name of a former module. They get its names, as in `crdtviz.hunt.seek`.
     """
     restore_attributes()
+    restore_arguments()
     sys.meta_path.insert(0, FormerModules())
     for former in FORMER:
         module = sys.modules.get(f"crdtviz.{former}")

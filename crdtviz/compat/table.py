@@ -67,8 +67,12 @@ FORMER = {
     "records": "records.cases records.bug_reports",
     "records.arguments": "compat.wrappers",
     "regression": "search.regression",
-    "runs": "blame=runs.run.blame play=compat.wrappers.play runs.trace runs.world runs.possible types.roles",
+    "runs": """
+        blame=runs.run.blame play=compat.wrappers.play NO_RETURN=types.displays.NO_RETURN runs.trace runs.world
+        runs.possible types.roles
+    """,
     "runs.clocks": "UNITS=schedules.clocks.UNITS parse_clocks=schedules.clocks.parse_clocks",
+    "runs.texts": "types.text_judge",
     "schedules": """
         STEPS=pictures.timeline.STEPS PEOPLE=pictures.timeline.PEOPLE check_picture=pictures.timeline.check_picture
         bounded=compat.wrappers.bounded check_list=compat.wrappers.check_list LETTERS=base.errors.CHARACTERS

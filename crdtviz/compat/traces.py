@@ -53,6 +53,7 @@ def restore_attributes() -> None:
         "look": Trace.record,
         "mended": all_repairs,
         "repaired": all_repairs,
+        "right_texts": Trace.judged_views,
         "time_limit": time_limit,
     }
     for name, value in former.items():

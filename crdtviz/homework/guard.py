@@ -11,7 +11,7 @@ import os
 import sys
 from collections.abc import Callable
 from contextlib import suppress
-from functools import partial, wraps
+from functools import wraps
 from inspect import getattr_static
 from pathlib import Path
 from types import FrameType, FunctionType
@@ -19,8 +19,8 @@ from typing import Any, NoReturn
 
 from ..base.copies import Freezer
 from ..base.tracebacks import describe, users_line
-from ..runs.world import view_of
 from ..search.class_data import containers
+from ..types.displays import ITEMS, Display
 
 LINES = 20_000  # that one call may run; usually there are fewer than a hundred
 MEMORY = 2 << 30  # bytes
@@ -128,14 +128,14 @@ class Guard:
         version: type,
         names: list[str],
         *,
-        single: type | None = None,
+        display: Display = ITEMS,
     ) -> None:
         """Put the limits on some methods of a class, and remember the data that it shares between all replicas.
 
-        single: as in its data type.
+        display: as in its data type.
         """
         self.version = version
-        self.view = partial(view_of, single=single)
+        self.display = display
         attributes = vars(version).items()
         self.shared = {name: held for name, held in attributes if is_data(held)}
         for _, held in containers(version):
@@ -184,7 +184,8 @@ class Guard:
                 self.ended[name] = f"{name} needs too much memory, in {users_line(error)}"
                 raise
             if source is not None:
-                self.changed = self.changed or self.view(given[1]) != self.view(source)
+                read = self.display.read
+                self.changed = self.changed or read(given[1].view()) != read(source.view())
             return result
 
         return call

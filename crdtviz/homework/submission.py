@@ -155,7 +155,7 @@ def mark(job: dict[str, Any], guard: Guard) -> dict[str, Any]:
         return not_marked(tests, error or str(none))
     if family.for_version(family.version(version)) is not family:
         return not_marked(tests, f"{version.__name__} is operation-based, but this task needs a class with merge")
-    guard.limit(version, ["__init__", "apply", *calls(family)], single=family.single)
+    guard.limit(version, ["__init__", "apply", *calls(family)], display=family.display)
     earned, failed = take(tests, family, version, guard)
     if failed and guard.needed:
         return not_marked(tests, guard.needed)

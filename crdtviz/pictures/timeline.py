@@ -8,7 +8,7 @@ from itertools import groupby
 from typing import Any
 
 from ..base.errors import ScheduleError, bounded
-from ..base.words import series
+from ..base.words import filled, series, visible
 from ..runs.clocks import stamped, told
 from ..runs.trace import LONG, Trace
 from ..schedules.events import Event
@@ -24,12 +24,6 @@ SIGNS |= {
     "set": ("\u270e", "{2}: {3}"),
     "observe": ("", "{1} reports"),
     "depart": ("", "leaves"),
-}
-SINGLE_SIGNS = {  # in a counter and a text. A user's data type may have other events with these names.
-    "increment": ("+", "1"),
-    "decrement": ("\u2212", "1"),
-    "insert": ("+", "{3} at {2}"),
-    "delete": ("\u2212", "at {2}"),
 }
 
 
@@ -152,16 +146,24 @@ class Timeline:
         """Return the short form of event k: (sign, text). The text has the timestamp if there is room."""
         event = self.schedule[k - 1]
         if event[0] == "delta":
-            return "", f"gets {' '.join(self.change(event[1], event[3])).removeprefix('+ ')}"
+            sign, text = self.change(event[1], event[3])
+            return "", f"gets {text}" if sign == "+" else f"gets {sign} {text}"
         if self.family.is_late(event):
             return "", "old copy"
-        signs = SIGNS | SINGLE_SIGNS if self.family.single else SIGNS
-        sign, what = signs.get(event[0], ("", event[0]))
-        text = what.format(*event)
+        sign, text = self.label(event)
         timestamp = self.family.roles(stamped(event, self.family)).get("timestamp")
         if sign and timestamp is not None and len(timed := f"{text} t={timestamp}") <= LABEL:
             return sign, timed
         return sign, text
+
+    def label(self, event: Event) -> tuple[str, str]:
+        """Return the sign and the text of an event. One without a sign has its kind and its element or value."""
+        kind = event[0]
+        sign, template = self.family.signs.get(kind) or SIGNS.get(kind, ("", ""))
+        if text := filled(template, [*map(visible, event)]):
+            return sign, text
+        item = self.family.item(event) if self.family.is_update(event) else None
+        return "", f"{kind} {visible(item)}" if item else kind
 
     def title(self, k: int) -> str:
         """Return event k as a sentence. For a delta, it names the change and any earlier ones that are missing."""

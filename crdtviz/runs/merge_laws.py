@@ -7,7 +7,6 @@ what they store. A user's class is compared only by what it shows, and a replica
 from __future__ import annotations
 
 from collections.abc import Iterator
-from functools import partial
 from itertools import permutations
 from typing import Any, NamedTuple
 
@@ -16,7 +15,6 @@ from ..base.guard import guarded, users_call
 from .states import state_of
 from .trace import Trace
 from .wording import contrast
-from .world import view_of
 
 LAST_STEPS, MOST_PARTS = 15, 5  # how many steps are examined, and how many replicas and deltas are combined in each
 
@@ -66,7 +64,7 @@ class Experiments:
 
     def __init__(self, trace: Trace, known: bool) -> None:
         self.trace, self.known, self.freezer = trace, known, Freezer()
-        self.view = partial(view_of, single=trace.family.single)
+        self.view = trace.family.view
 
     def refute(self, claim: Claim) -> str:
         """Return a sentence with the two results of a claim if they differ, or else ""."""

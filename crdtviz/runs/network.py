@@ -10,8 +10,9 @@ from ..base.copies import Freezer
 from ..schedules.events import Event
 from ..types import Family
 from ..types.replica import World
+from ..types.roles import call_method
 from .clocks import stamped
-from .world import call_method, call_parts, copied, identities, next_delta
+from .world import call_parts, copied, identities, next_delta
 
 
 @dataclass

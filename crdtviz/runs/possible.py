@@ -9,7 +9,7 @@ from ..schedules.events import Event, keyed
 from ..types import Family
 from ..types.replica import World
 from ..types.roles import candidates, edits, refusal
-from .world import new_world, right_view
+from .world import new_world
 
 COLOURS = "red", "blue", "green", "yellow", "white", "black", "orange", "brown", "grey"  # values of an element
 
@@ -24,19 +24,22 @@ def following(
     pools = candidates(world, elements, times)
     shown = {}
     for name in pools["replica"]:
-        view = right_view(world[name], family.single)
-        shown[name] = [family.names(item) for item in view]
+        view = family.view(world[name])
+        shown[name] = [*map(family.display.names, view)]
     for kind, roles in family.events.items():
         if kind in family.edits:
-            yield from edits(world, kind)
+            yield from edits(world, kind, roles)
             continue
         if coloured := keyed(roles):
             new = {element: new_colour(element, shown) for element in elements}
         for parts in product(*([None] if coloured and role == "value" else pools[role] for role in roles)):
             if coloured:
                 parts = tuple(new[parts[roles.index("element")]] if part is None else part for part in parts)
-            unseen = kind == "rem" and not blind and all(names[0] != parts[1] for names in shown[parts[0]])
-            if not unseen and not refusal((kind, *parts), world, family):
+            if kind == family.removal and not blind:
+                name, element, *_ = parts
+                if all(names[0] != element for names in shown[name]):
+                    continue
+            if not refusal((kind, *parts), world, family):
                 yield kind, *parts
 
 

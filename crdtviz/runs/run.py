@@ -13,10 +13,10 @@ from ..schedules.writing import plot, sentence
 from ..types import Family
 from ..types.replica import World
 from ..types.roles import gone, refusal
+from ..types.text_judge import Mistake, TextJudge
 from .laws import Knowledge, diverged
 from .network import Network
-from .texts import Mistake, TextJudge
-from .world import as_only_item, identities, new_world, right_view, view_of
+from .world import identities, new_world
 
 
 def blame(error: BaseException, schedule: Sequence, *, replicas: Sequence = ()) -> None:
@@ -82,8 +82,8 @@ class Run:
         self.knowledge = Knowledge(self.replicas, family)
         self.seen: dict[str, list] = {}  # what each replica shows now
         self.expected: dict[str, list] = {}  # what it shows in the model
-        self.text_judge = TextJudge() if family.single is str else None
-        self.text_mistakes: list[dict[str, Mistake]] = []  # after k events, by replica
+        self.judge = family.display.judge() if family.display.judge else None
+        self.mistakes: list[dict[str, Mistake]] = []  # that this judge has found after k events, by replica
         self.worlds: list[World] = []
         self.screens: list[dict[str, tuple[list, list]]] = []  # after k events: name -> (shown state, right state)
         self.violations: list[list[tuple[Any, str]]] = [[]]  # of the invariant, by event k: (element, sentence)
@@ -127,16 +127,16 @@ class Run:
         """Store a world, and what each replica shows and should show. `changed` lists who took part, if known."""
         names = [name for name in self.replicas if name in changed or not changed]
         for name in names:
-            self.expected[name] = right_view(model[name], self.family.single)
+            self.expected[name] = self.family.view(model[name])
         if not self.network.copies or self.version not in self.family.versions.values():
             names = list(self.replicas)  # they may share data
         screens = {}
         with self.users_code:
             for name in names:
-                view = view_of(world[name], self.family.single)
+                view = self.family.view(world[name])
                 if view != self.seen.get(name):  # keeping the old list saves a lot of memory in a long run
                     self.seen[name] = view
-            right = self.right_texts(self.text_judge) if self.text_judge else self.expected
+            right = self.judged_views(self.judge) if self.judge else self.expected
             for name, seen in self.seen.items():
                 screens[name] = seen, seen
                 if seen != right[name] and not gone(model[name]):
@@ -144,15 +144,15 @@ class Run:
         self.worlds.append(world)
         self.screens.append(screens)
 
-    def right_texts(self, judge: TextJudge) -> dict[str, list]:
-        """Judge the texts after the last event. Return each as it is, or a right one in its place."""
+    def judged_views(self, judge: TextJudge) -> dict[str, list]:
+        """Judge the views after the last event. Return each as it is, or a right one in its place."""
         event = self.schedule[-1] if self.schedule else ()
         received = self.received[-1]
         judge.follow(len(self), event, received, self.seen, self.expected)
-        self.text_mistakes.append(judge.mistakes.copy())
+        self.mistakes.append(judge.mistakes.copy())
         right = self.seen.copy()
         for name, mistake in judge.mistakes.items():
-            right[name] = as_only_item(mistake.right, str)
+            right[name] = self.family.display.read(mistake.right)
         return right
 
     @property

@@ -36,7 +36,7 @@ def states(trace: Trace) -> list[dict[str, str]]:
 
 def state_of(replica: Any, family: Family) -> dict[str, str]:
     """Return what a replica of one of our versions stores, without what merges never copy."""
-    as_text = shown if family.single is str else steady  # in a text, the order matters
+    as_text = shown if family.edits else steady  # with positions, the order of a list matters
     attributes = vars(replica).items()
     return {key: as_text(held) for key, held in attributes if key not in family.private}
 

@@ -24,7 +24,7 @@ from .laws import LAWS
 from .network import Network
 from .run import Run
 from .storage import STORAGE_LAWS
-from .world import copied, view_of
+from .world import copied
 
 LONG = 100  # a run with more events is long: no picture shows it, and to examine each pair of steps would be too slow
 
@@ -76,10 +76,13 @@ class Trace(Run):
 
     def drawn(self, k: int, name: str) -> list:
         """Return what `name` shows after k events, plus what a picture adds, such as †lamp for a tombstone."""
-        drawn = self.view(k, name)
-        if self.family.knows(self.version):
-            drawn += self.family.beside(self.worlds[k][name])
-        return drawn
+        return self.view(k, name) + self.beside(k, name)
+
+    def beside(self, k: int, name: str) -> list:
+        """Return only what a picture adds."""
+        if not self.family.knows(self.version):
+            return []
+        return list(self.family.beside(self.worlds[k][name]))
 
     def views(self, k: int) -> list[list]:
         """Return what each replica shows after k events, in the order of `replicas`."""
@@ -122,7 +125,7 @@ class Trace(Run):
         for event in events:
             network.play(event)
         self.effort += len(events) + 1
-        return view_of(network.world[name], self.family.single)
+        return self.family.view(network.world[name])
 
     def why(
         self,
@@ -157,16 +160,13 @@ class Trace(Run):
 
     def causes_of_screen(self, k: int, name: str, effort: float) -> Iterator:
         """Yield why the screen of `name` is wrong after k events, as (number of an event, sentence)."""
-        if self.text_judge:
-            mistake = self.text_mistakes[k].get(name)
+        if self.judge:
+            mistake = self.mistakes[k].get(name)
             if mistake and mistake.step:
                 yield mistake.step, mistake.cause
             return
         shown, right = map(Counter, self.screens[k][name])
-        items = (shown - right) + (right - shown)  # too much, then too little
-        if self.family.single:
-            items = right - shown  # a wrong number is one mistake, not two
-        for item in items:
+        for item in self.family.display.mistakes(shown, right):
             if self.effort <= effort:
                 yield from self.causes(k, name, item, right[item])
 

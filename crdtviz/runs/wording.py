@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from typing import Any
 
-from ..base.words import series, shown, with_visible_spaces
+from ..base.words import series, shown
 
 
 def items(view: list[Any]) -> str:
     """Return what a screen shows, for use in a sentence: "eggs and milk", or "nothing"."""
-    texts = [with_visible_spaces(shown(item)) for item in view]
+    texts = [shown(item) for item in view]
     return series(texts) if view else "nothing"
 
 

@@ -3,18 +3,15 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Sequence
-from itertools import islice
-from typing import Any
 
 from ..base.copies import Freezer
-from ..base.words import short
-from ..schedules.events import EVENTS, Event
+from ..schedules.events import Event
 from ..types import Family
+from ..types.displays import ITEMS, Display
 from ..types.replica import Replica, World
 from ..types.roles import gone
 
 PRIME = "\u2032"
-NO_RETURN = "Is a `return` missing, or inside a loop that had nothing to do?"
 
 
 def new_world(version: type, replicas: Sequence, members: Sequence = ()) -> World:
@@ -56,71 +53,14 @@ def copied(world: World, parts: Collection | None = None, freezer: Freezer | Non
     return {part: freezer.copy(held) if part in parts else held for part, held in world.items()}
 
 
-def call_method(replica: Replica, kind: str, arguments: Sequence, family: Family) -> Any:
-    """Call the method of a replica for an event, and return its result.
-
-    The positions in a schedule fit the fixed text, but with a different order of letters, a text can become shorter.
-    Beyond its end, an insert appends, and a delete does nothing.
-    """
-    if kind in family.edits:
-        position, *letter = arguments
-        length = len(replica.view())
-        if kind == "delete" and position >= length:
-            return None
-        arguments = min(position, length), *letter
-    return getattr(replica, kind)(*arguments)
-
-
 def views(
     replica: Replica,
     model: Replica,
     *,
-    single: type | None = None,
+    display: Display = ITEMS,
 ) -> tuple[list, list]:
     """Return what a replica shows and what it should show. Once it has left the group, anything it shows is right."""
-    seen = view_of(replica, single)
-    return seen, seen if gone(model) else right_view(model, single)
-
-
-def right_view(model: Replica, single: type | None) -> list:
-    """Return what a replica of the fixed version shows."""
-    return view_of(model, single) if single else list(model.view())
-
-
-def as_only_item(shown: Any, single: type) -> list:
-    """Return a number or a text as a list of one item, and an empty text as []. Raises TypeError for anything else."""
-    if single is int and isinstance(shown, list) and len(shown) == 1:
-        shown = shown[0]  # as in earlier lessons
-    if not isinstance(shown, single) or isinstance(shown, bool):
-        right = f"It must return {'an int' if single is int else 'a str'}"
-        if shown is None:
-            right = f"{NO_RETURN} {right}"
-        raise TypeError(f"view returned {short(shown)}. {right}")
-    return [] if shown == "" else [shown]
-
-
-def view_of(replica: Replica, single: type | None = None) -> list:
-    """Return what a replica shows, sorted; a map as `key: value`. Raises TypeError if that cannot be compared.
-
-    single: as in the data type.
-    """
-    shown = replica.view()
-    if single:
-        return as_only_item(shown, single)
-    if isinstance(shown, dict) and all(isinstance(value, str) for value in shown.values()):
-        shown = [f"{key}: {value}" for key, value in shown.items()]
-    try:
-        seen = sorted(islice(shown, EVENTS + 1))  # it may have no end
-        hash((*seen,))  # arrays and the like cannot be compared
-        if isinstance(shown, (str, dict)) or len(seen) > EVENTS:
-            raise TypeError
-    except TypeError:
-        right = "It must return a list of the visible items"
-        if shown is None:
-            right = f"{NO_RETURN} {right}"
-        elif isinstance(shown, dict):
-            right += ": for a set, such as the keys, list(…); for a map, each key with only its visible value"
-        elif isinstance(shown, (list, tuple, set, frozenset)):
-            right += ", which can be sorted and hashed, such as strings"
-        raise TypeError(f"view returned {short(shown)}. {right}") from None
-    return seen
+    seen = display.read(replica.view())
+    if replica is model or gone(model):
+        return seen, seen
+    return seen, display.read(model.view())

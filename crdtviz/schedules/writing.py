@@ -6,6 +6,7 @@ import json
 import shlex
 from collections.abc import Sequence
 
+from ..base.words import filled, visible
 from .events import Event
 
 SAYS = {  # an event that is not here is described by its name: ana adds milk
@@ -18,7 +19,7 @@ SAYS = {  # an event that is not here is described by its name: ana adds milk
     "reset": "{0} loses its data and starts again",
     "observe": "{0} reports to {1}, but has no list",
 }
-EDITS = {"insert": "{0} inserts {2} at position\xa0{1}", "delete": "{0} deletes at position\xa0{1}"}  # in a text
+EDITS = {"insert": "{0} inserts {2} {at}\xa0{1}", "delete": "{0} deletes {at}\xa0{1}"}  # in a text
 WHOSE = {*"the my your his her its our their".split()}  # these stand before a name
 LINKS = {"to", "as", "="}  # in `set note to text`
 KEYWORDS = WHOSE | LINKS | {"at"}  # without quotes, they would be read as parts of a sentence
@@ -45,17 +46,23 @@ def show_schedule(schedule: str | Sequence[Event]) -> str:
     return "\n".join(show_event(event) for event in schedule)
 
 
-def sentence(event: tuple) -> str:
-    """Describe an event: who does what."""
-    kind, *parts = event
+def sentence(event: tuple, *, at: str = "at position") -> str:
+    """Describe an event: who does what. `at` stands before a position in a text."""
+    kind, *parts = map(visible, event)
     if kind == "deliver" and len(parts) == 3:  # a user's data type may have another event of this name
         return f"{SAYS['merge'].format(*parts)} from step {parts[2]}"
     has_position = len(parts) > 1 and isinstance(parts[1], int)
     if kind in EDITS and has_position:  # in a user's data type, an insert may have none
-        return EDITS[kind].format(*parts)
-    said = SAYS[kind].format(*parts) if kind in SAYS else " ".join([parts[0], f"{kind}s", *parts[1:2]])
+        return EDITS[kind].format(*parts, at=at)
+    said = filled(SAYS.get(kind, ""), parts) or " ".join([parts[0], f"{kind}s", *parts[1:2]])
     timed = kind != "delta" and isinstance(parts[-1], int)  # a delta ends with its number
     return f"{said} at time\xa0{parts[-1]}" if timed else said
+
+
+def predicate(event: tuple) -> str:
+    """Describe an event briefly, without the one who does it: "inserts x at 0"."""
+    kind, _, *rest = event
+    return sentence((kind, "", *rest), at="at").lstrip()
 
 
 def plot(schedule: Sequence[tuple]) -> str:

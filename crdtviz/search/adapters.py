@@ -94,7 +94,6 @@ ARGUMENTS = {  # what is not obvious about an argument
     "position": "`position` counts the visible letters of this replica, from 0.",
     "operation": "`operation` is what an update of another replica returned. Each arrives once, in causal order.",
 }
-VIEWS: dict = {None: "a list or a set of what", int: "the number that", str: "the text that"}  # by `single`
 
 
 def adapter(
@@ -154,8 +153,8 @@ def methods(family: Family, name: str, *, operations: bool = False) -> Iterator[
         notes = [explained.pop(argument) for argument in arguments if argument in explained]
         does = f"self.data.{method}({', '.join(arguments)})".replace("(source)", "(source.data)")
         if method == "view":
-            notes = [f"Return {VIEWS[family.single]} this replica shows{example(family)}."]
-            does = f"return {family.single.__name__}(self.data)" if family.single else "return self.data"
+            notes = [f"Return {family.display.description} this replica shows{example(family)}."]
+            does = f"return {family.display.example}"
         elif (operations or family.has_deltas) and method in family.updates:
             notes, does, returns = notes + returns, f"return {does}", []
         elif method == next(iter(family.events)):

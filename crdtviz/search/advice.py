@@ -100,8 +100,8 @@ def with_advice(
 
 def violated_property(trace: Trace) -> str:
     """Return a sentence about the general property that a counterexample violates, or ""."""
-    if trace.text_judge:
-        mistakes = trace.text_mistakes[-1].values()
+    if trace.judge:
+        mistakes = trace.mistakes[-1].values()
         if any("both-orders" in kinds(mistake.cause) for mistake in mistakes):
             return BOTH_ORDERS
     if issubclass(trace.version, Logged):  # it has no merge of its own
@@ -141,7 +141,7 @@ def intended(trace: Trace) -> str:
         for name, updates in received.items():
             if shown.setdefault(updates, trace.view(k, name)) != trace.view(k, name):
                 return ""
-    if trace.family.bounded or trace.family.single:  # there are no other semantics to choose
+    if trace.family.bounded or trace.family.display.is_value:  # there are no other semantics to choose
         return ""
     converging = Subject(trace.family, trace.version, "agrees")
     return MEANT if passes(converging, trace.case) else ""

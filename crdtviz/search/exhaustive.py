@@ -13,10 +13,9 @@ from ..runs.clocks import stamped
 from ..runs.laws import Knowledge, disagree
 from ..runs.possible import clock, latest, ticks
 from ..runs.run import UsersCode, blame
-from ..runs.texts import TextJudge
-from ..runs.world import view_of
 from ..schedules.events import Event
 from ..types import Family
+from ..types.text_judge import TextJudge
 from .stopping import Tally, TooLarge
 from .twins import Twins, key_of, shows_wrong_view
 
@@ -87,9 +86,9 @@ def shortest(
             pair = version(name, replicas), family.fixed(name, replicas)
             here[name] = twins.number(pair)
         if law == "agrees":
-            wrong = disagree(twins.world(here, 0), received(), single=family.single)
+            wrong = disagree(twins.world(here, 0), received(), display=family.display)
         else:
-            wrong = shows_wrong_view(twins.pairs, single=family.single)
+            wrong = shows_wrong_view(twins.pairs, display=family.display)
     if wrong:
         return (), 0
     # replicas that start with the same bytes and are never told a name cannot know which one they are
@@ -104,8 +103,9 @@ def shortest(
 
     max_events += len(start)
     known: dict = {}
-    # a text may differ from its twin: whether it is right depends on the earlier screens
-    judge = later = TextJudge() if family.single is str and law == "shows" else None
+    judge = later = None
+    if family.display.judge and law == "shows":  # a replica may differ from its twin: the earlier screens decide
+        judge = later = family.display.judge()
     seen, layer = {key_of_all(here, known, judge)}, [(path, here, judge)]
     for length in range(1, max_events + 1):
         shorter, layer = layer, []
@@ -121,9 +121,9 @@ def shortest(
                 for event, calls in following:
                     if length <= len(start) and event != start[length - 1]:
                         continue
-                    if twins.blind and event[0] == "rem":
+                    if twins.blind and event[0] == family.removal:
                         replica, _ = twins.pairs[here[event[1]]]
-                        if not family.shows(view_of(replica), event[2]):
+                        if not family.shows(family.view(replica), event[2]):
                             continue  # people remove only what they see
                     path, tried = (*past, event), tried + 1
                     then, wrong = twins.after(here, calls, last)
@@ -132,11 +132,11 @@ def shortest(
                         wrong = bool(family.violations(version, stamped(event, family), before, after))
                     elif law == "agrees":
                         known = received()
-                        wrong = disagree(twins.world(then, 0), known, single=family.single)
+                        wrong = disagree(twins.world(then, 0), known, display=family.display)
                     elif judge:
                         later = judge.copy()
                         world = twins.world(then, 0)
-                        views = {name: view_of(world[name], str) for name in replicas}
+                        views = {name: family.view(world[name]) for name in replicas}
                         later.follow(length, event, received(), views, fixed={})
                         wrong = bool(later.mistakes)
                     if wrong:

@@ -146,7 +146,7 @@ class Judge:
         wide, deep = WIDE, DEEP
         if purging:  # it has many kinds of events, and a stage of its own below
             wide = WIDE - 1
-        elif self.family.single is str:  # each letter adds positions
+        elif self.family.edits:  # each letter adds positions
             wide, deep = WIDE - 1, SHORT
         yield self.exhaustive(self.law, self.replicas, self.elements, SHORT)
         if len(self.three) > len(self.replicas):

@@ -23,7 +23,7 @@ def random_schedules(
 ) -> Iterator[list[Event]]:
     """Yield STORIES random schedules of LENGTH events, the same in every run. Few elements, so that much repeats."""
     # with timestamps, a remove has an effect even if it comes before the add
-    chance, timed = Random(0), "rem" in family.timed
+    chance, timed = Random(0), family.removal in family.timed
     for _ in range(STORIES):
         model = Network(family, new_world(family.fixed, replicas))
         for k in range(LENGTH):

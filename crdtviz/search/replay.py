@@ -55,7 +55,7 @@ def report(
         if exhaustive and not found.error:
             clearest = with_distinct_values(family, version, *case, elements, law)
         trace = subject.trace(Case(clearest, replicas))
-        if trace.text_judge and law == "shows" and not found.error:
+        if trace.judge and law == "shows" and not found.error:
             trace = with_fault_last(subject, trace)
         confirmed = found.at(trace.case)._replace(law=law, error="", line="")
         return explained(confirmed, trace)

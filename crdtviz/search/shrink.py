@@ -25,8 +25,8 @@ def with_distinct_values(
 ) -> tuple[Event, ...]:
     """Let each write of a schedule write another value, which is easier to follow, if it still fails then."""
     new, schedule = endless(elements), tuple(schedule)
-    told = tuple((*event[:2], next(new)) if event[0] == "write" else event for event in schedule)
-    return told if told != schedule and Trace(family, version, told, replicas).fails(law) else schedule
+    varied = tuple((*event[:2], next(new)) if event[0] == "write" else event for event in schedule)
+    return varied if varied != schedule and Trace(family, version, varied, replicas).fails(law) else schedule
 
 
 def endless(names: Sequence[str]) -> Iterator[str]:
@@ -88,8 +88,12 @@ def reductions(
 
 def blind(trace: Trace) -> int:
     """Count the removes of elements that the replica should not show: they are valid, but harder to follow."""
-    removes = [(k, event) for k, event in enumerate(trace.schedule) if event[0] == "rem"]
-    return sum(not trace.family.shows(trace.screens[k][name][1], element) for k, (_, name, element, *_) in removes)
+    family, removes = trace.family, 0
+    for event, screens in zip(trace.schedule, trace.screens):
+        if event[0] == family.removal:
+            _, right = screens[event[1]]
+            removes += not family.shows(right, event[2])
+    return removes
 
 
 def without(schedule: Sequence[Event], out: Collection[int], family: Family) -> list[Event]:

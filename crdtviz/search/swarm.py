@@ -14,7 +14,7 @@ from typing import Any, NamedTuple
 
 from ..runs.possible import COLOURS
 from ..schedules.events import REPLICA_ROLES, Event, keyed
-from ..types.roles import candidates
+from ..types.roles import candidates, positions
 from .shrink import endless
 from .trial import Subject, Trial
 
@@ -176,8 +176,8 @@ class RandomRun:
             return [start + step * ticks for ticks in (k, k, k // 4, k // 4, self.chance.randint(0, k))]
         if role == "text position":
             length = len(trial.model[chosen["replica"]].view())
-            positions = range(length + 1 if kind == "insert" else length)
-            return positions[self.cursor] or positions
+            possible = positions(self.family.events[kind], length)
+            return possible[self.cursor] or possible
         if role == "letter":
             return [next(self.letters)]
         if role == "new element":
@@ -201,8 +201,8 @@ class CountingRun(RandomRun):
         self.elements = self.elements[:1]
         for name in [*others, *[first] * length]:
             yield from self.draw(self.kinds[0], [name])
-        if "rem" in self.kinds:
-            yield from self.draw("rem", [first])
+        if self.family.opposite:
+            yield from self.draw(self.family.opposite, [first])
         yield from self.exchange()
 
 
@@ -212,14 +212,16 @@ class BurstRun(RandomRun):
     def events(self, length: int) -> Iterator[Event]:
         first, usual = self.replicas[:1], self.elements
         different = self.invents and length < 100 and self.chance.random() < 0.5  # more would make every view slow
-        removes = "rem" in self.kinds and (not different or self.chance.random() < 0.5)
+        removes = bool(self.family.opposite)
+        if removes and (different or not self.family.removal):  # a text or a number grows, too, if nothing is removed
+            removes = self.chance.random() < 0.5
         yield from self.phase(8)
         self.trial.send(first[0])
         for element in islice(endless(usual), length):
             self.elements = [element] if different else usual
             yield from self.draw(self.kinds[0], first)
             if removes:
-                yield from self.draw("rem", first)
+                yield from self.draw(self.family.opposite, first)
         self.elements = usual
         for name in self.replicas:
             yield from self.draw(self.kinds[0], [name])

@@ -63,10 +63,10 @@ class Trial(Run):
             return not family.purging.violation([*self.schedule, event])
         if event[0] == "delta" and self.subject.causal:
             return self.is_next_in_causal_order(*event[1:])
-        if event[0] != "rem":
+        if event[0] != family.removal:
             return True
         # with timestamps, a remove has an effect even if it comes before the add; other semantics need not allow that
-        may_come_first = "rem" in family.timed and self.subject.law != "agrees"
+        may_come_first = family.removal in family.timed and self.subject.law != "agrees"
         return may_come_first or family.shows(self.seen[event[1]], event[2])
 
     def is_next_in_causal_order(self, source: str, destination: str, number: int) -> bool:

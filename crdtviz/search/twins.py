@@ -9,11 +9,12 @@ from typing import Any, NamedTuple
 from ..base.copies import Freezer
 from ..runs.clocks import stamped
 from ..runs.possible import following
-from ..runs.world import call_method, call_parts, next_delta, views
+from ..runs.world import call_parts, next_delta, views
 from ..schedules.events import Event
 from ..types import Family
+from ..types.displays import ITEMS, Display
 from ..types.replica import World
-from ..types.roles import outside
+from ..types.roles import call_method, outside
 
 
 class Step(NamedTuple):
@@ -99,7 +100,7 @@ class Twins:
         right = made if ours == fixed and (kind, *rest) == call else self.run(call, fixed)  # equal bytes behave alike
         pairs = dict(zip(parts, zip(made, right)))  # a result that is no delta has no key
         replicas = (pair for part, pair in pairs.items() if isinstance(part, str))
-        wrong = shows_wrong_view(replicas, single=self.family.single)
+        wrong = shows_wrong_view(replicas, display=self.family.display)
         return Step(() if last else tuple(map(self.number, pairs.values())), wrong)
 
     def run(self, call: tuple, frozen: Iterable[bytes]) -> list:
@@ -110,10 +111,10 @@ class Twins:
         return [me, *given, result]
 
 
-def shows_wrong_view(pairs: Iterable[tuple], *, single: type | None = None) -> bool:
+def shows_wrong_view(pairs: Iterable[tuple], *, display: Display = ITEMS) -> bool:
     """Return whether a replica shows another state than its fixed twin."""
     for replica, model in pairs:
-        shown, right = views(replica, model, single=single)
+        shown, right = views(replica, model, display=display)
         if shown != right:
             return True
     return False

@@ -11,10 +11,10 @@ from ..base.errors import ScheduleError
 from ..base.guard import Case, guarded
 from ..base.messages import Message, combined
 from ..base.tracebacks import describe
-from ..base.words import short
 from ..runs.possible import first_schedule
 from ..runs.run import Run
 from ..runs.trace import Trace
+from ..runs.wording import contrast
 from ..schedules.events import Event
 from ..schedules.writing import plot, sentence
 from ..types import Family
@@ -118,11 +118,7 @@ def first_wrong_view(trace: Trace) -> str:
     """Describe the first wrong view in a run of the simplest schedule, with its likely cause; or return ""."""
     for k in range(len(trace) + 1):
         for name in trace.wrong(k):
-            screens = trace.screens[k][name]
-            if trace.family.single:
-                seen, right = (short(view[0] if view else "") for view in screens)
-            else:
-                seen, right = map(short, screens)
+            seen, right = contrast(*trace.screens[k][name])
             when = f"after {plot(trace.schedule[:k])}" if k else "before the first event"
             what = f"{when}, {name} shows {seen} instead of {right}"
             return combined(what, likely_cause(trace, k, name), separator=". ")

@@ -1,8 +1,9 @@
 """The models: one file for each data type, with its events, its invariant, and three versions of its rule.
 
 `replica` is the contract that each of these classes follows, `family` describes a data type to the rest of the package,
-`roles` says which arguments its events can have, `purging` when it may forget a tombstone, and `notation` how pictures
-write its states. `operations` wraps an operation-based class, so that it can be run like the others.
+`roles` says which arguments its events can have, and `purging` when it may forget a tombstone. `displays` reads and
+compares its views; `text_judge` judges those of a text, which has more than one right result. `looks` and `notation`
+say how pictures show it. `operations` wraps an operation-based class, so that it can be run like the others.
 """
 
 from collections import ChainMap

@@ -126,5 +126,6 @@ FAMILY = Family(
     picture=partial(picture_of, tables),
     telling=True,
     stores=Notation(stores, rows, "A number is up minus down; {initial}1 means {{{name}: 1}}."),
+    signs={"increment": ("+", "1"), "decrement": ("\u2212", "1")},
     single=int,
 )

@@ -4,6 +4,7 @@ from collections.abc import Iterator, Sequence
 from sys import intern
 
 from ..schedules.events import grammar
+from .displays import key_and_value
 from .family import Family
 from .notation import Notation, Row, detail, item, picture_of
 from .replica import World
@@ -172,7 +173,7 @@ FAMILY = Family(
     law=one_is_later,
     surprises=overruled,
     picture=latest,
-    names=lambda item: tuple(str(item).split(": ", 1)),
+    names=key_and_value,
     promises={"larger-value": MapLargerValue, "larger-name": MapLargerName},  # on a tie
     stores=Notation(stores, rows, "t=1: written at time 1."),
 )

@@ -6,6 +6,7 @@ from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any, NamedTuple
 
+from ..base.words import visible
 from ..schedules.events import Event
 from .family import previous
 from .replica import World
@@ -69,9 +70,20 @@ class Notation:
         return self.lines(replica)
 
 
+class Tombstone(str):
+    """What `Family.beside` shows for a removed element that a replica remembers: †milk."""
+
+    element: str
+
+    def __new__(cls, element: str) -> Tombstone:
+        tombstone = super().__new__(cls, f"†{element}")
+        tombstone.element = element
+        return tombstone
+
+
 def item(text: object, *, removed: bool = False) -> Field:
     """Return the field of an element or a value."""
-    return Field(str(text), "item removed" if removed else "item")
+    return Field(str(visible(text)), "item removed" if removed else "item")
 
 
 def detail(text: object, *, removed: bool = False) -> Field:

@@ -30,7 +30,7 @@ class Replica(Protocol):
     def view(self) -> Any:
         """Return the visible items, in any order, without changing anything. They must be sortable and hashable.
 
-        A counter returns an int, and a text a str.
+        A map returns a dictionary. A counter returns an int, a flag a bool, and a text a str.
         """
 
 

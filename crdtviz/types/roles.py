@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Sequence
 from itertools import cycle
-from typing import cast
+from typing import Any, cast
 
 from ..base.words import amount
 from ..schedules.events import REPLICA_ROLES, Event
@@ -45,16 +45,33 @@ def typed(replica: Replica) -> str:
     return "".join(map(str, cast(HasLetters, replica).letters))
 
 
-def edits(world: World, kind: str) -> Iterator[Event]:
+def positions(roles: Collection[str], length: int) -> range:
+    """Return where an edit with these roles can happen in a text. Only one with a letter can be at the end."""
+    return range(length + 1 if "letter" in roles else length)
+
+
+def edits(world: World, kind: str, roles: Collection[str]) -> Iterator[Event]:
     """Yield the inserts or the deletes that can happen next in a text. An insert has a new letter, if there is one."""
     used = "".join(map(typed, world.values()))
     for (name, replica), alphabet in zip(world.items(), cycle(ALPHABETS)):
+        letter = [min(alphabet, key=used.count)] if "letter" in roles else []
+        for position in positions(roles, len(replica.view())):
+            yield kind, name, position, *letter
+
+
+def call_method(replica: Replica, kind: str, arguments: Sequence, family: Family) -> Any:
+    """Call the method of a replica for an event, and return its result.
+
+    The positions in a schedule fit the fixed text, but with a different order of letters, a text can become shorter.
+    Beyond its end, an insert appends, and a delete does nothing.
+    """
+    if kind in family.edits:
+        position, *letter = arguments
         length = len(replica.view())
-        if kind == "insert":
-            letter = min(alphabet, key=used.count)
-            yield from ((kind, name, position, letter) for position in range(length + 1))
-        else:
-            yield from ((kind, name, position) for position in range(length))
+        if not letter and position >= length:
+            return None
+        arguments = min(position, length), *letter
+    return getattr(replica, kind)(*arguments)
 
 
 def refusal(event: Event, world: World, family: Family) -> str | None:
@@ -81,10 +98,9 @@ def refusal(event: Event, world: World, family: Family) -> str | None:
 
 def wrong_edit(roles: dict, length: int) -> str | None:
     """Return why an insert or a delete with these arguments does not fit a text of some length, or None."""
-    is_insert = "letter" in roles
-    if is_insert and len(roles["letter"]) > 1:
+    if len(roles.get("letter", "")) > 1:
         return "an insert has one letter; write a step for each"
-    last = length if is_insert else length - 1
+    last = len(positions(roles, length)) - 1
     if last < 0:
         return f"{roles['replica']}'s text is empty; insert a letter first, or let one arrive"
     if roles["text position"] > last:
@@ -94,9 +110,9 @@ def wrong_edit(roles: dict, length: int) -> str | None:
 
 def outside(replica: Replica, family: Family) -> tuple:
     """Return all in a replica of the fixed version that decides which events are possible."""
-    if family.single is int:
+    if "letter" in family.all_roles:
+        return *family.view(replica), typed(replica)
+    if family.display.is_value:
         return (gone(replica),)
-    if family.single is str:
-        return replica.view(), typed(replica)
     once = "new element" in family.all_roles
-    return gone(replica), tuple(replica.view()), frozenset(ever_added(replica) if once else ())
+    return gone(replica), tuple(family.view(replica)), frozenset(ever_added(replica) if once else ())

@@ -100,7 +100,7 @@ def one_order(event: Event, before: World, after: World) -> Iterator[tuple]:
         _, me, position, letter = event
         old = before[me].view()
         if after[me].view() != old[:position] + letter + old[position:]:
-            yield letter, Message(f"{me}'s {letter} does not appear where it was typed", "misplaced")
+            yield letter, Message(f"{me}'s {shown(letter)} does not appear where it was typed", "misplaced")
     elif event[0] == "merge":
         yield from islice(reversals(event[2], before, after), 1)
 
@@ -114,14 +114,15 @@ def reversals(me: str, before: World, after: World) -> Iterator[tuple]:
         for left, right in pairwise(common):
             if places[left] > places[right] and not {left, right} <= known:
                 kind = "same-neighbour" if left.after == right.after else "other-neighbour"
-                yield left.letter, Message(f"{me} puts {left} before {right}, but {name} has {right} first", kind)
+                first, second = shown(left.letter), shown(right.letter)
+                yield left.letter, Message(f"{me} puts {first} before {second}, but {name} has {second} first", kind)
 
 
 def stores(replica: Any) -> Iterator[str]:
     """Yield a line for each letter, with its id."""
     visible = set(replica.visible())
     for letter in replica.letters:
-        line = f"{letter} {shown(letter.id)}"
+        line = f"{shown(letter.letter)} {shown(letter.id)}"
         yield line if letter in visible else f"{line} deleted"
 
 
@@ -155,5 +156,6 @@ FAMILY = Family(
     picture=partial(picture_of, letters),
     private=("me", "clock"),
     stores=Notation(stores, rows, "The ids of the letters follow the text: 1{initial} is (1, {name})."),
+    signs={"insert": ("+", "{3} at {2}"), "delete": ("\u2212", "at {2}")},
     single=str,
 )

@@ -28,11 +28,12 @@ from ..search.trial import Subject
 from ..search.user_classes import check_class
 from ..types import Family, find
 from .panel import AGAIN, Panel, focus, paragraphs
-from .phones import Phones
+from .phones import Phones, instructions
 from .solved import solved
 
 SECONDS = 10  # for what a user's own class does after one tap
-VERBS = {"write": "write", "set": "set", "increment": "count", "insert": "type"}  # for the first event of a data type
+# for the first event of a data type, in "Add something on each phone"
+VERBS = {"add": "add", "write": "write", "set": "set", "increment": "count", "insert": "type"}
 
 
 def run_versions(action: Callable, versions: Sequence[str | type]) -> tuple[Result, str]:
@@ -173,7 +174,7 @@ class BreakIt(Panel):
 
     def guide(self, trace: Trace) -> str:
         """Return a hint about what to tap next, until the replicas have converged."""
-        does = VERBS.get(next(iter(trace.family.events)), "add")
+        does = VERBS.get(next(iter(trace.family.events)), "change")
         if not self.past:
             return f"{capitalized(does)} something on each phone."
         if self.converged(trace):
@@ -187,12 +188,7 @@ class BreakIt(Panel):
     def verdict(self, player: Player, over: bool, problem: str) -> list[str]:
         """Return how the game is going or, at its end, what went wrong and why."""
         if not self.past:
-            said = ["Tap what happens next, until a screen is wrong."]
-            if "rem" in player.family.events:
-                said.append("To remove an item, tap it.")
-            if player.family.single is str:
-                said.append("Tap a + to insert a letter there, or a letter to delete it.")
-            return said
+            return ["Tap what happens next, until a screen is wrong.", *instructions(player.family)]
         if not over:
             return [f"{steps(self.past)}, and {'every screen is right' if self.law == 'shows' else 'no fault'} so far."]
         _, what, cause = ("", f"{problem}.", "") if problem else player.verdict(player.traces[0], len(self.past))

@@ -15,8 +15,8 @@ from .report import TRIED, Report
 def player_of(data_type: str | Family, version: type, found: Found) -> Player:
     """Return the player of a counterexample."""
     family = find(data_type)
-    # the fixed text has only one of the right orders
-    beside = [] if family.telling or family.single is str else ["fixed"]
+    # with a judge, the fixed version has only one of the right results
+    beside = [] if family.telling or family.display.judge else ["fixed"]
     name = "yours" if family.knows(version) else version.__name__
     versions = {name: version} | {other: other for other in beside}
     code: Literal["calls", False] = "calls" if family.knows(version) else False  # the fixed rule stays hidden

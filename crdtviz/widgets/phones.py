@@ -8,7 +8,7 @@ from typing import Any, cast
 
 import ipywidgets as w
 
-from ..base.words import capitalized, isolate
+from ..base.words import capitalized, filled, isolate, visible
 from ..pictures.colours import REPLICAS
 from ..pictures.player import Player
 from ..pictures.player.pages import PAGES, css
@@ -16,7 +16,6 @@ from ..schedules.events import Event
 from ..schedules.writing import sentence
 from ..types import Family
 from .panel import focus
-from .playground.edits import CHANGES
 
 TAPS = {  # the label of a button, by kind of event, in the order on a phone; an item is removed by a tap on it
     "add": "Add {1}",
@@ -30,33 +29,50 @@ TAPS = {  # the label of a button, by kind of event, in the order on a phone; an
     "depart": "Leave",
     "reset": "Lose all data",
 }
-ROWS = {"rem": "things", "merge": "merges"}  # where the button of an event is; if it is not listed, in "rare"
-ROWS |= dict.fromkeys(("add", "write", "set", "increment", "decrement", "insert", "delete"), "adds")
+ROWS = {"merge": "merges", "purge": "rare"}  # where the button of an event is, if `row_of` has no other rule for it
 
 
 def untimed(event: Event, family: Family, without: tuple[str, ...] = ("timestamp",)) -> Event:
     """Return an event without its timestamp, which depends on when the button is tapped."""
-    return event[0], *(part for role, part in family.roles(event).items() if role not in without)
+    return family.without(event, *without)
 
 
 def key_of(event: Event, family: Family) -> Event:
     """Return what identifies the button of an event. An element has only one, which writes another value each time."""
-    if event[0] in family.edits:
-        return untimed(event, family, ("letter",))
-    return untimed(event, family, ("timestamp", "value") if "element" in family.roles(event) else ("timestamp",))
+    if "element" in family.roles(event):
+        return family.without(event, "timestamp", "value")
+    return family.without(event, "timestamp", "letter")
 
 
 def is_tap_on_screen(event: Event, family: Family) -> bool:
     """Return whether the button of an event is a part of what the replica shows."""
-    return event[0] == "rem" or event[0] in family.edits
+    return event[0] in (family.removal, *family.edits)
+
+
+def is_offered(event: Event, family: Family, elements: Sequence[str]) -> bool:
+    """Return whether an event has a button below the view. If it is about an item, that must be in `elements`."""
+    return not is_tap_on_screen(event, family) and family.item(event) in (None, *elements)
+
+
+def row_of(event: Event, family: Family) -> str:
+    """Return the part of a phone that has the button of an event."""
+    if event[0] == family.removal:  # also for items that cannot be removed
+        return "things"
+    return ROWS.get(event[0], "adds" if family.is_update(event) else "rare")
+
+
+def instructions(family: Family) -> list[str]:
+    """Say how to use the buttons that are a part of what a replica shows."""
+    if family.edits:
+        return ["Tap a + to insert a letter there, or a letter to delete it."]
+    return ["To remove an item, tap it."] if family.removal else []
 
 
 def label(event: Event) -> str:
     """Return the label of an event's button. For an unknown kind, it is the event without its replica."""
-    kind, replica, *rest = event
-    if kind in TAPS:
-        return TAPS[kind].format(replica, *rest)
-    return " ".join([capitalized(kind), *map(str, rest)])
+    kind, replica, *rest = map(visible, event)
+    plain = " ".join([capitalized(kind), *map(str, rest)])
+    return filled(TAPS.get(kind, ""), [replica, *rest]) or plain
 
 
 class Phones(w.Box):
@@ -77,7 +93,7 @@ class Phones(w.Box):
         sheet = w.HTML(f"<style>{style}</style>", layout={"display": "none"})
         super().__init__([sheet, w.HBox([*self.phones.values()]).add_class("row"), self.between])
         self.add_class("arena").add_class(f"for-{min(len(names), 4)}")
-        if family and family.single is str:
+        if family and family.edits:
             self.add_class("letters")
 
     def phone(self, name: str) -> w.VBox:
@@ -100,12 +116,11 @@ class Phones(w.Box):
                 does = untimed(self.events[event], player.family)
                 self.label(player, (event, 0), label(does), sentence(does))
         on_screen = {key for screen in world["phones"] for key in self.fill(player, screen)}
-        if player.family.single is str:
+        if player.family.edits:
             on_screen.update(self.fill_letters(player, version))
         for (event, which), tap in self.taps.items():
             if (event, which) not in on_screen:
-                offered = event[0] not in CHANGES or event[2] in elements
-                there = offered and not is_tap_on_screen(event, player.family)
+                there = is_offered(event, player.family, elements)
                 tap.disabled, tap._dom_classes = not there or event not in self.events, () if there else ("away",)
         for name, stored in zip(self.names, world["stores"]):
             alone = player.open and len(player.versions) == 1  # for several versions, the player shows it
@@ -122,14 +137,16 @@ class Phones(w.Box):
     def fill(self, player: Player, screen: dict) -> Iterator[tuple]:
         """Show the items of a screen, each as a button that removes it. Yields their keys in `taps`."""
         name, seen = screen["lane"]["name"], Counter[Any]()
+        family = player.family
         for item, marks in sorted(screen["rows"], key=lambda row: "gone" in row[1]):  # a new value keeps the button
-            event = "rem", name, player.family.element(item)
-            tooltip = sentence(event)
-            if player.family.single:  # a number or a text cannot be removed
-                event, tooltip = ("rem", name, ""), ""
+            event, tooltip = (family.removal, name, ""), ""
+            if not family.display.is_value:
+                event = family.removal, name, family.element(item)
+            if family.removal:
+                tooltip = sentence(event)
             which = seen[event]
             seen[event] += 1
-            row = self.label(player, (event, which), str(item), tooltip)
+            row = self.label(player, (event, which), str(visible(item)), tooltip)
             row.disabled = event not in self.events or "gone" in marks or "missing" in marks
             row._dom_classes = ("is", *marks.split())  # touch.css adds the words "new", "wrong" and "missing"
             yield event, which
@@ -140,11 +157,12 @@ class Phones(w.Box):
     def fill_letters(self, player: Player, version: int) -> Iterator[tuple]:
         """Show the letters of each text as buttons that delete them, between buttons that insert. Yields their keys."""
         trace = player.traces[version]
+        insert, delete = player.family.edits[0], player.family.opposite
         for name in self.names:
-            buttons = [(("insert", name, 0), "+")]
+            buttons = [((insert, name, 0), "+")]
             for position, letter in enumerate("".join(trace.view(len(trace), name))):
-                buttons.append((("delete", name, position), letter))
-                buttons.append((("insert", name, position + 1), "+"))
+                buttons.append(((delete, name, position), visible(letter)))
+                buttons.append(((insert, name, position + 1), "+"))
             for key, text in buttons:
                 event = self.events.get(key)
                 tap = self.label(player, (key, 0), text, sentence(event) if event else "")
@@ -173,7 +191,7 @@ class Phones(w.Box):
         self.taps[event, which] = tap
         family = player.family
         at = event[1] if is_tap_on_screen(event, family) else family.parties(event)[1]
-        row = ROWS.get(event[0], "rare")
+        row = row_of(event, family)
         (box,) = [box for box in self.phones[at].children[0].children if row in box._dom_classes]
         box.children = [*box.children, tap]
 

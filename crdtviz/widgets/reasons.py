@@ -63,7 +63,7 @@ def wrong_screen(trace: Trace) -> str:
     name = trace.wrong(len(trace))[0]
     seen, right = contrast(*trace.screens[-1][name])
     when = f"After {steps(trace.schedule)}" if len(trace) else "Even before the first step"
-    if trace.text_judge and "both-orders" in kinds(order := trace.text_mistakes[-1][name].cause):
+    if trace.judge and "both-orders" in kinds(order := trace.mistakes[-1][name].cause):
         return f"{when}, {order}."  # either order would be right
     mistake = f"{when}, {name} shows {seen} but should show {right}"
     if cause := misspelled(trace):

@@ -10,12 +10,12 @@ from ..base.guard import guarded, users_call
 from ..base.messages import combined
 from ..runs.possible import latest
 from ..runs.trace import Trace
-from ..runs.world import NO_RETURN
 from ..schedules.events import Event
 from ..search.found import Found
 from ..search.random_runs import random_schedules
 from ..search.swarm import more_replicas
 from ..types import Family
+from ..types.displays import NO_RETURN
 
 
 def returned(family: Family, rule: Callable, *, base: type | None = None) -> list:

@@ -154,7 +154,7 @@ def test_run_and_hunt_write_what_run_reads(cli):
 def test_names_cannot_break_a_line_or_drive_the_terminal(cli):
     Path("list.txt").write_text(json.dumps([["add", "a", "x\n  9. \x1b[2J\u2028", 1]]), encoding="utf-8")
     out = cli("run", "lww_element_set", "fixed", "list.txt")[1]
-    assert "\x1b" not in out and "\\x1b[2J\\u2028" in out
+    assert "\x1b" not in out and "\\x1b[2J" in out and len(out.splitlines()) == 1
     assert printable("é 🥛 ‏א") == "é 🥛 ‏א"
 
 

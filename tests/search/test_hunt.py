@@ -15,7 +15,6 @@ from crdtviz.found import mistake
 from crdtviz.hunt import SHORTEST, clock, fails, roam, stories, ticks, until_wrong, varied
 from crdtviz.laws import LAWS
 from crdtviz.runs import copied, following, play
-from crdtviz.runs.world import view_of
 from crdtviz.schedules.events import grammar
 from crdtviz.shrink import blind, without
 from crdtviz.types import FAMILIES
@@ -92,7 +91,7 @@ def enumerated(family, version, elements, depth, replicas=("a", "b")):
                 after, then, path = copied(world), history.copy(), (*past, event)
                 play(after, event, kind)
                 then.do(event)
-                shown = {name: view_of(after[name], kind.single) for name in replicas}
+                shown = {name: kind.view(after[name]) for name in replicas}
                 wrong = any(shown[name] != then.view(name) for name in replicas if name not in then.left)
                 if family == "text":  # other orders are right as well
                     texts[path] = [*texts[past], {name: after[name].view() for name in replicas}]

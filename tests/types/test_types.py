@@ -12,7 +12,6 @@ from crdtviz.base.words import shown
 from crdtviz.pictures.player.screens import storage
 from crdtviz.records.cases import RECORDS, fixtures, solve
 from crdtviz.runs import following, play
-from crdtviz.runs.world import right_view
 from crdtviz.types import FAMILIES, find
 from crdtviz.types.family import joined
 from crdtviz.types.roles import OUTSIDER
@@ -50,7 +49,7 @@ def judged(history, world, event, family, schedule):
     play(world, event, FAMILIES[family])
     for name in history.names:
         if name not in history.left:
-            assert right_view(world[name], FAMILIES[family].single) == history.view(name), (*schedule, event)
+            assert FAMILIES[family].view(world[name]) == history.view(name), (*schedule, event)
 
 
 @pytest.mark.parametrize("family", slow_except(EVENTS, "or_set"))

@@ -34,7 +34,7 @@ def plain_rows(graph: StateGraph, number: int) -> list[Row]:
         return shown_rows(graph, number)
     steps = trace.received_steps(state.step, state.replica)
     updates = [trace.schedule[k - 1] for k in steps]
-    removed = {event[2] for event in updates if event[0] == "rem"}
+    removed = {event[2] for event in updates if event[0] == trace.family.removal}
     removed -= {trace.family.element(one) for one in state.shows}
     (row,) = shown_rows(graph, number)
     return [row + [item(name, removed=True) for name in sorted(removed)]]

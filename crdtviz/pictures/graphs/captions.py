@@ -8,7 +8,7 @@ from typing import NamedTuple
 from ...base.words import series
 from ...runs.trace import Trace
 from ...runs.verdicts import expected, items, verdict, violated
-from ...schedules.writing import sentence
+from ...schedules.writing import predicate, sentence
 from ...types.notation import Notation, initials
 from ...types.roles import gone
 from ..messages import is_merge, source_step
@@ -41,7 +41,7 @@ def legend(graphs: Sequence[StateGraph], explain: bool = True) -> str:
         return LEGEND
     trace = graphs[0].trace
     notation = trace.family.stores
-    marks = MARKS if trace.family.single is int else f"{REMOVED} {MARKS}"
+    marks = f"{REMOVED} {MARKS}" if trace.family.display.has_parts else MARKS
     if not isinstance(notation, Notation) or not any(graph.exact for graph in graphs):
         return f"{LEGEND} {marks}"
     name = trace.replicas[0]
@@ -64,10 +64,9 @@ def action(trace: Trace, move: Move) -> str:
     if kind == "delta":
         made = trace.schedule[trace.update_steps[event[1], event[3]] - 1]
         change = " ".join(map(str, made[2:])) or made[0]
-        return f"gets only removal of {change}" if made[0] == "rem" else f"gets only {change}"
-    if trace.family.single is not str:
-        event = tuple(part for part in event if not isinstance(part, int))  # the box has the time
-    return sentence(event).removeprefix(f"{at} ").replace("at position\xa0", "at\xa0")
+        return f"gets only removal of {change}" if made[0] == trace.family.removal else f"gets only {change}"
+    event = trace.family.without(event, "timestamp")  # the box has the time
+    return predicate(event) if event[1] == at else sentence(event)
 
 
 def remark(graph: StateGraph, move: Move) -> str:

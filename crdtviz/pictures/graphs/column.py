@@ -162,7 +162,7 @@ def find_fault(graph: StateGraph, fixed: StateGraph, step: int) -> Fault:
     trace = graph.trace
     _, at = trace.parties(step)
     moves = sorted(graph.moves_in(step), key=lambda move: move.replica != at)
-    if trace.text_judge and not trace.has_fixed_order(step):
+    if trace.judge and not trace.has_fixed_order(step):
         return Fault(moves[-1])  # this version has already chosen a different order, which is right as well
     # such a step can leave a replica with the right screen, and yet in the wrong state
     wrong_tag = not comparable(graph) and trace.violations[step]

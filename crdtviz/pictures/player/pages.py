@@ -16,7 +16,7 @@ from jinja2 import Environment, FileSystemLoader
 from jinja2.ext import Extension
 from markupsafe import Markup, escape
 
-from ...base.words import isolate
+from ...base.words import isolate, visible
 from ...types.notation import Field
 
 HERE = Path(__file__).with_name("templates")
@@ -97,6 +97,7 @@ PAGES = environment(HERE)
 PAGES.finalize = isolate
 PAGES.globals["scope"] = SCOPE
 PAGES.filters["marked_up"] = marked_up
+PAGES.filters["visible"] = visible
 PAGES.filters["grouped"] = grouped
 
 

@@ -201,8 +201,7 @@ class Player:
         same = all(view == now[0] != old for view, old in zip(now, before))
         if not same or name in self.traces[0].wrong(k):
             return ""
-        visible = self.traces[0].view(k, name)
-        beside = now[0][len(visible) :]  # such as tombstones
+        visible, beside = self.traces[0].view(k, name), self.traces[0].beside(k, name)
         return f"{shown(visible)} and stores {shown(beside)}" if beside else shown(visible)
 
     def step(self, k: int) -> dict[str, Any]:

@@ -14,7 +14,6 @@ from ...base.words import series, shown
 from ...runs.calls import rule_calls
 from ...runs.states import steady
 from ...runs.trace import Trace
-from ...types.text import Insert
 from ..graphs.captions import root_faults
 from ..graphs.shapes import shortened
 from ..messages import is_merge
@@ -99,10 +98,12 @@ def calls_as_text(trace: Trace) -> list[Calls]:
             if is_merge(trace, k):
                 found[k].append(merge_as_text(trace, k))
         return found
+    results = [call.result for calls in rule_calls(trace.twin) for call in calls]
+    only_stores = all(result is None for result in results)  # as the rule of a counter does
     for k, calls in enumerate(rule_calls(trace)):
         for call in calls:
             arguments = ", ".join(map(as_text, call.arguments))
-            if trace.family.single is int:  # its rule stores the change, and returns nothing
+            if only_stores:
                 found[k].append(ShownCall(k, f"{rule}({arguments}) changes", changed_attributes(trace, k)))
             else:
                 found[k].append(ShownCall(k, f"{rule}({arguments}) →", as_text(call.result)))
@@ -129,8 +130,8 @@ def changed_attributes(trace: Trace, k: int) -> str:
 
 def as_text(value: Any) -> str:
     """Return an argument or a result as it is written in the pictures, but with its brackets."""
-    if isinstance(value, Insert):  # `shown` would list its parts
-        text = value.letter
+    if isinstance(value, tuple) and "__str__" in vars(type(value)):  # `shown` would list its parts
+        text = shown(str(value))
     elif isinstance(value, (set, frozenset)) or (isinstance(value, dict) and not value):
         text = f"{{{shown(value)}}}" if value else "{}"
     elif isinstance(value, list):

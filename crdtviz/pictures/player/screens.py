@@ -3,21 +3,45 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterator, Mapping, Sequence
-from typing import Any
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from typing import Any, NamedTuple
 
-from ...base.words import amount, shown
+from ...base.words import amount, shown, visible
 from ...runs.trace import Trace
 from ...schedules.events import Event
+from ...types.notation import Tombstone
 from ...types.operations import without_log
 from ..messages import is_merge, source_step
 
 
-def changes(old: Sequence, new: Sequence) -> list[str]:
-    """Return the differences between two lists: "+ milk", "\u2212 eggs" or, for a tombstone, "milk was removed"."""
+class Change(NamedTuple):
+    """An item that one list has, and another one lacks."""
+
+    item: Any
+    is_new: bool
+
+    def __str__(self) -> str:
+        if isinstance(self.item, Tombstone):
+            return f"{visible(self.item.element)} was removed"
+        sign = "+" if self.is_new else "\u2212"
+        return f"{sign} {visible(self.item)}"
+
+
+def differences(old: Sequence, new: Sequence) -> list[Change]:
+    """Return the items that were added to a list, then those that were removed."""
     was, now = Counter(old), Counter(new)
-    both = [(f"+ {item}", item) for item in (now - was)] + [(f"\u2212 {item}", item) for item in (was - now)]
-    return [f"{item[1:]} was removed" if str(item).startswith("\u2020") else change for change, item in both]
+    added = [Change(item, True) for item in now - was]
+    return added + [Change(item, False) for item in was - now]
+
+
+def changes(old: Sequence, new: Sequence) -> list[str]:
+    """Return the same as text: "+ milk", "\u2212 eggs" or, for a tombstone, "milk was removed"."""
+    return as_text(differences(old, new))
+
+
+def as_text(found: Iterable[Change]) -> list[str]:
+    """Return some changes as text."""
+    return [*map(str, found)]
 
 
 def screen(trace: Trace, k: int, name: str, order: Mapping[Any, int]) -> list[tuple[Any, str]]:
@@ -27,7 +51,7 @@ def screen(trace: Trace, k: int, name: str, order: Mapping[Any, int]) -> list[tu
     removed items have rows too. The rows follow `order`, which maps elements to positions.
     """
     (seen, right), before = trace.screens[k][name], trace.screens[max(k - 1, 0)][name][0]
-    if trace.family.single:
+    if trace.family.display.is_value:
         return value_rows(seen, right, before)
     now, should, was = Counter(seen), Counter(right), Counter(before)
     rows = []
@@ -41,7 +65,7 @@ def screen(trace: Trace, k: int, name: str, order: Mapping[Any, int]) -> list[tu
 
 
 def value_rows(seen: list, right: list, before: list) -> list[tuple]:
-    """Return the rows of a screen that has one number or text. If that is wrong, a second row has the right one."""
+    """Return the rows of a screen that has one value. If that is wrong, a second row has the right one."""
     if seen == right:
         return [(value, "value" if seen == before else "value new") for value in seen]
     return [(shown(seen), "value wrong"), (f"should be {shown(right)}", "due")]
@@ -56,7 +80,7 @@ def transfer(trace: Trace, k: int, source: str, at: str) -> dict[str, list[str]]
     """
     if trace.schedule[k - 1][0] == "ack":
         return {"came": [confirmation(trace, k, source, at)]}
-    if trace.family.single:  # a number or a text is not sent, but computed from the updates
+    if trace.family.display.is_value:  # a number or a text is not sent, but computed from the updates
         new = trace.received[k][at] - trace.received[k - 1][at]
         return {"came": [amount(len(new), "update") if new else "no new update"]}
     (was, _), (now, right) = trace.screens[k - 1][at], trace.screens[k][at]
@@ -66,27 +90,29 @@ def transfer(trace: Trace, k: int, source: str, at: str) -> dict[str, list[str]]
         return {"came": [], "odd": [], "lost": [], "back": []} | {how: [shown(right) if how == "lost" else shown(now)]}
     sent = source_step(trace, k)
     merged = is_merge(trace, k)  # a delta may be older than what its source shows
-    known = {str(event[2]) for event in received(trace, sent + 1, source) if event[2:]}
-    there = {*map(str, trace.view(sent, source))}
+    known = {event[2] for event in received(trace, sent + 1, source) if event[2:]}
+    there = trace.view(sent, source)
 
-    def sendable(change: str) -> bool:
-        item = change[2:]
-        return (
-            item in there if merged and change[0] == "+" else element(item) in known and not (merged and item in there)
-        )
+    def sendable(change: Change) -> bool:
+        if merged and change.is_new:
+            return change.item in there
+        if merged and change.item in there:
+            return False
+        return element(change.item) in known
 
-    came, wrong = changes(was, now), changes(right, now)
-    due = changes(trace.screens[k - 1][at][1], right)
-    lost = [change for change in due if change not in came and sendable(change)]
+    made, wrong = differences(was, now), differences(right, now)
+    due = differences(trace.screens[k - 1][at][1], right)
+    lost = [change for change in due if change not in made and sendable(change)]
+    odd = [change for change in made if change in wrong]
+    came = as_text(change for change in made if change not in wrong)
     back = changes(trace.view(k - 1, source), trace.view(k, source))
-    odd, came = [change for change in came if change in wrong], [change for change in came if change not in wrong]
-    if not came and not odd:
-        came = changes(trace.drawn(k - 1, at), trace.drawn(k, at))  # for example, a tombstone
+    if not made:
+        came = changes(trace.beside(k - 1, at), trace.beside(k, at))  # for example, a tombstone
     if not (came or lost or odd or back):
         came = ["no visible change"]
-    if not any(element(change[2:]) in known for change in odd):
+    if not any(element(change.item) in known for change in odd):
         odd = []
-    return {"came": came, "odd": odd, "lost": lost, "back": back}
+    return {"came": came, "odd": as_text(odd), "lost": as_text(lost), "back": back}
 
 
 def received(trace: Trace, k: int, name: str) -> list[Event]:
@@ -96,9 +122,13 @@ def received(trace: Trace, k: int, name: str) -> list[Event]:
 
 def confirmation(trace: Trace, k: int, source: str, at: str) -> str:
     """Return what `source` confirms to `at` at event k: which of the removals that `at` knows it has received."""
-    has, asked = ([event[2] for event in received(trace, k, name) if event[0] == "rem"] for name in (source, at))
-    told = [f"I {'know' if item in has else 'do not know'} that {item} was removed" for item in asked]
-    return "; ".join(told) or "I know of no removals"
+
+    def removed(name: str) -> list:
+        return [event[2] for event in received(trace, k, name) if event[0] == trace.family.removal]
+
+    has = removed(source)
+    answers = [f"I {'know' if item in has else 'do not know'} that {item} was removed" for item in removed(at)]
+    return "; ".join(answers) or "I know of no removals"
 
 
 def storage(trace: Trace, k: int) -> list[list[tuple[str, list]]]:

@@ -232,7 +232,7 @@ class Playground(Panel):
         """
         player, trouble = self.player()
         self.drawn = player.schedule
-        self.new_item.layout.display = "none" if player.family.single else None
+        self.new_item.layout.display = None if player.family.item_roles else "none"
         self.picture = player.html() if player.schedule else ""
         made = [event for event in player.schedule if event[0] in CHANGES]
         items, times = [event[2] for event in made], [player.family.roles(event).get("timestamp", 0) for event in made]

@@ -15,7 +15,7 @@ from collections.abc import Mapping
 from typing import NamedTuple
 
 from ..base.messages import Message
-from ..base.words import with_visible_spaces
+from ..base.words import visible
 from ..schedules.events import Event
 
 
@@ -146,7 +146,7 @@ class TextJudge:
         text += "".join(missing)
         if not missing and not extra:
             return text, ""
-        letter = with_visible_spaces((missing or extra)[0])
+        letter = visible((missing or extra)[0])
         if missing:
             return text, f"{name} lacks the letter {letter}, although no delete of it has arrived"
         if extra[0] in deleted:
@@ -172,6 +172,6 @@ class TextJudge:
         right = next(letter for letter in rest if letter in self.earlier[left] and letter in self.earlier)
         screens = self.screens.values()
         other = next(screen for screen in screens if left in screen.text.partition(right)[2])
-        left, right = with_visible_spaces(left), with_visible_spaces(right)
+        left, right = visible(left), visible(right)
         then = f"{other.replica} had {right} before {left} in step {other.step}"
         return Message(f"{name} has {left} before {right}, but {then}", "both-orders")

@@ -1,0 +1,117 @@
+"""What a replica's view is: some items, or one value. A display reads such views, and says how they are compared.
+
+The rest of the package handles every view as a sorted list. One value is a list with one item.
+"""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Callable
+from dataclasses import dataclass
+from itertools import islice
+from typing import Any
+
+from ..base.words import short
+from ..schedules.events import EVENTS
+from .text_judge import TextJudge
+
+NO_RETURN = "Is a `return` missing, or inside a loop that had nothing to do?"
+VALUES = {  # the types of views that are one value, and what they are called
+    bool: ("a bool", "the truth value"),
+    int: ("an int", "the number"),
+    float: ("a float", "the number"),
+    str: ("a str", "the text"),
+}
+
+
+def unreadable(view: Any, remedy: str) -> TypeError:
+    """Return the error for a view that does not fit its data type."""
+    if view is None:
+        remedy = f"{NO_RETURN} {remedy}"
+    return TypeError(f"view returned {short(view)}. {remedy}")
+
+
+def only_element(item: Any) -> tuple:
+    """Return the names in an item of a set."""
+    return (item,)
+
+
+def key_and_value(item: Any) -> tuple:
+    """Return the names in an item of a map."""
+    return tuple(str(item).split(": ", 1))
+
+
+@dataclass(frozen=True)
+class Items:
+    """The display of a view that has items in any order. A dictionary has an item `key: value` for each entry.
+
+    names: as in a Family.
+    entries: the types that the values in such a dictionary may have.
+    """
+
+    names: Callable[[Any], tuple] = only_element
+    entries: type | tuple[type, ...] = str
+
+    is_value = False
+    has_parts = True  # whether a picture can strike through what was removed
+    judge = None  # the fixed version decides what is right
+    description = "a list or a set of what"  # … this replica shows
+    example = "self.data"  # of what an adapter's `view` returns
+
+    def read(self, view: Any) -> list:
+        """Return a view as a sorted list. Raises TypeError if it cannot be compared."""
+        if isinstance(view, dict) and all(isinstance(value, self.entries) for value in view.values()):
+            view = [f"{key}: {value}" for key, value in view.items()]
+        try:
+            items = sorted(islice(view, EVENTS + 1))  # it may have no end
+            hash((*items,))  # arrays and the like cannot be compared
+            if isinstance(view, (str, dict)) or len(items) > EVENTS:
+                raise TypeError
+        except TypeError:
+            remedy = "It must return a list of the visible items"
+            if isinstance(view, dict):
+                remedy += ": for a set, such as the keys, list(…); for a map, each key with only its visible value"
+            elif isinstance(view, (list, tuple, set, frozenset)):
+                remedy += ", which can be sorted and hashed, such as strings"
+            raise unreadable(view, remedy) from None
+        return items
+
+    def mistakes(self, seen: Counter, right: Counter) -> Counter:
+        """Return the items that each need a cause: those that are too many, then those that are missing."""
+        return (seen - right) + (right - seen)
+
+
+class Value:
+    """The display of a view that is one of the VALUES, such as a number. It has the same attributes as `Items`.
+
+    judge: the class that judges a run in place of the fixed version, if more than one result can be right.
+    """
+
+    is_value = True
+    names = staticmethod(only_element)
+
+    def __init__(self, kind: type, judge: type[TextJudge] | None = None) -> None:
+        self.kind, self.judge = kind, judge
+        self.has_parts = kind is str
+        self.type_name, noun = VALUES[kind]
+        self.description = f"{noun} that"
+        self.example = f"{kind.__name__}(self.data)"
+
+    def read(self, view: Any) -> list:
+        """Return a view as a list of one item, and an empty text as []. Raises TypeError if it has another type."""
+        if self.kind is int and isinstance(view, list) and len(view) == 1:
+            view = view[0]  # as in earlier lessons
+        is_flag = isinstance(view, bool)  # for Python, that is an int too
+        if not isinstance(view, self.kind) or is_flag != (self.kind is bool):
+            raise unreadable(view, f"It must return {self.type_name}")
+        return [] if view == "" else [view]
+
+    def mistakes(self, seen: Counter, right: Counter) -> Counter:
+        """Return the right value: a wrong one is one mistake, not two."""
+        return right - seen
+
+
+Display = Items | Value
+ITEMS = Items()
+MAP = Items(key_and_value, (str, int, float))
+TEXT = Value(str, TextJudge)
