@@ -18,6 +18,13 @@ LARGEST = 2**63 - 1  # other languages and JSON readers cannot hold more
 class ScheduleError(ValueError):
     """Invalid input. The message names the place (events count from 1), what is wrong, and what would be right."""
 
+    lines: Sequence[str] = ()  # of its message, if it reports several bad events
+
+    @property
+    def problems(self) -> Sequence[str]:
+        """A text for each problem that it reports. A line break within one is part of a name."""
+        return self.lines or [str(self)]
+
     def _render_traceback_(self) -> list[str]:
         """Show only the message in a notebook: the stack trace does not help a learner."""
         return [f"{type(self).__name__}: {self}"]

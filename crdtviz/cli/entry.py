@@ -68,7 +68,9 @@ def main(arguments: list[str] | None = None) -> int:
         drop_output()  # the reading program has ended
         return 2
     except ScheduleError as error:
-        return complain(str(error))
+        for problem in error.problems:
+            complain(problem)
+        return 2
     except ModuleNotFoundError as error:
         if error.name not in PACKAGES:
             raise

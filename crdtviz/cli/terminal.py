@@ -11,7 +11,6 @@ from time import monotonic
 from typing import Any
 
 from ..base.words import amount, printable
-from ..schedules.refusals import NEXT_PROBLEM
 from ..search.exhaustive import Progress
 
 
@@ -73,7 +72,6 @@ def drop_output() -> None:
 
 
 def complain(message: str, status: int = 2) -> int:
-    """Print one line on stderr, or one for each bad event of a schedule, and return the exit status."""
-    for problem in NEXT_PROBLEM.split(message):
-        print(printable(f"crdtviz: {problem}"), file=sys.stderr)
+    """Print one line on stderr, and return the exit status."""
+    print(printable(f"crdtviz: {message}"), file=sys.stderr)
     return status

@@ -21,7 +21,7 @@ FORMER = {
         pictures.canvas
     """,
     "fits": "widgets.playground.fits",
-    "formats": "schedules.formats",
+    "formats": "record=compat.wrappers.record schedules.formats schedules.tokens",
     "found": "search.found",
     "freezer": "base.copies",
     "graphs": "pictures.graphs",

@@ -16,6 +16,8 @@ from ..runs.network import Network
 from ..runs.possible import first_schedule
 from ..runs.trace import Trace
 from ..schedules.events import Event, Grammar
+from ..schedules.formats import record_events
+from ..schedules.phrases import Reader
 from ..search.advice import IGNORED, MEANT, shared_state
 from ..search.exhaustive import Progress
 from ..search.found import Found, explained
@@ -63,6 +65,11 @@ def play(world: World, event: Event, family: Family, identities: Sequence = ()) 
 def fails(family: str | Family, version: str | type, schedule: Sequence[Event], replicas: Sequence[str]) -> bool:
     """Return whether a version ever shows a wrong state or raises an exception."""
     return until_wrong(family, version, schedule, replicas) is not None
+
+
+def record(item: Any, reader: Reader) -> Any:
+    """Return the event that an item of a JSON list describes, or else the item."""
+    return record_events(item, reader, 0)[0]
 
 
 def varied(family: Family, version: type, found: Found, elements: Sequence[str]) -> Found:

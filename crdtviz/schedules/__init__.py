@@ -3,8 +3,9 @@
 `events` has the form of an event; each data type lists its own in types/. `reading` checks a schedule, and `writing`
 turns it into text or sentences. The rest parses what people and programs write: `formats` a whole text, `phrases` a
 line or record, `tokens` its words, `dates` a time. `forms` and `tables` list the sentences and columns that are
-understood. `doubts` notices what may have been misread, and `spelling` misspelled names. `refusals`
-says why a line cannot be read. `clocks` reads the text of `--clocks`.
+understood. `amounts` turns a word or an amount into single steps, and `cells` reads the letters in a table. `doubts`
+notices what may have been misread, and `spelling` misspelled names. `refusals` says what to write in place of a line
+that cannot be read. `clocks` reads the text of `--clocks`.
 """
 
 from ..base.errors import ScheduleError

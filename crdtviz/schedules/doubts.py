@@ -27,6 +27,7 @@ VAGUE = WHOSE | {
 }
 PUNCTUATED = re.compile(r"""^[?!*~`_(\[{<"']|[?!*~`_)\]}>"'.:…]$|n't$""")
 OUTCOME = re.compile(r"[a-z]{3,}ed|fails?|failure|error|timeout|lost|pending|ok|done", re.IGNORECASE)  # write failed
+DESCRIPTION = re.compile("(?:space|blank|newline|tab|comma|letter|char|character|word|text)s?", re.IGNORECASE)
 FIRST_STEPS = ("add", "set", "write")  # what a replica can do before it has received anything
 
 
@@ -41,6 +42,7 @@ class Step(NamedTuple):
     where: str = ""  # its place, for messages
     line: int = 0  # the number of its line, unless the text is JSON
     text: str = ""  # as it was written
+    amount: Any = 1  # how often the event happens, as it was written
 
     def with_trust(self, most: Trust) -> Step:
         """Return the step with at most this trust in its first argument."""
@@ -198,6 +200,8 @@ class Names:
         name = mention.name
         if self.first[name].role in REPLICA_ROLES:
             return "is also a replica"
+        if mention.role == "letter" and DESCRIPTION.fullmatch(name):
+            return "may describe the letters instead of naming them"
         if OUTCOME.fullmatch(name) and self.first[name].trust != Trust.LITERAL:
             return "may say how the step ended"
         if mention.role.endswith("element") and (first := self.spelling[folded(name)]) != name:

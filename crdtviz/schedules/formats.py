@@ -9,7 +9,6 @@ from __future__ import annotations
 import json
 import re
 import shlex
-import unicodedata
 from ast import literal_eval
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import suppress
@@ -17,22 +16,18 @@ from typing import Any, BinaryIO, NamedTuple
 
 from ..base.errors import ScheduleError, bounded, check_integer
 from ..base.words import short
-from .doubts import Doubt, Step, doubts, mentions_of
-from .events import COUNT_ROLES, EVENTS, REPLICA_ROLES, Grammar, event_place, keyed, with_common
+from .amounts import is_insert, single_steps
+from .cells import literal_insert
+from .doubts import Doubt, Step, doubts
+from .events import COUNT_ROLES, EVENTS, Grammar, event_place, keyed, with_common
 from .forms import LINKS, SYNONYMS, WHOSE
-from .phrases import Reader, example
-from .refusals import REPORTED, explained, refuse
+from .phrases import Reader
+from .refusals import explained, refuse
 from .tables import columns, header, labelled
-from .tokens import IN_FRONT
+from .tokens import IN_FRONT, INVISIBLE, plain_text
 from .writing import SAYS
 
 TEXT = 500_000  # most characters in the text of a schedule
-INVISIBLE = "\u200b\u200e\u200f\u2060\ufeff\u2066\u2067\u2068\u2069\u202a\u202b\u202c\u202d\u202e"
-SPACES = str.maketrans({**dict.fromkeys("\xa0\u202f\u2007\u2009\u3000", " "), **dict.fromkeys(INVISIBLE, "")})
-PLAIN = SPACES | str.maketrans({**dict.fromkeys("“”„‟«»", '"'), **dict.fromkeys("‘’‚‛", "'")})
-CURLY = re.compile(r"""("[^"\n]*")|“([^"“”\n]*)”|[“”„‟«»‘’‚‛]""")
-ACCENTS = re.compile(r".?[^\0-\x7f]{1,400}")  # in pieces, because composing a long run takes quadratic time
-COLOURS = re.compile(r"\x1b(?:\[[0-?]*[ -/]*[@-~]|\][^\x07\x1b]*(?:\x07|\x1b\\))")
 # In our own format, only quotes hold such characters together. Outside them, nobody means them as part of a name.
 ODD = re.compile(rf"(?:^|\s)[“”„«‘‚]|[,;](?:\s|$)|[{INVISIBLE}]")
 QUOTED = re.compile(r""""[^"]*"|'[^']*'""")
@@ -117,8 +112,7 @@ def parse_with_doubts(text: str, grammar: Grammar) -> Reading:
     bounded(text, TEXT, "characters", "the schedule")
     if own := own_lines(text, grammar):
         return Reading(own, name_called_at(own, text, grammar))
-    plain = CURLY.sub(straight, COLOURS.sub("", text).translate(SPACES))
-    plain = ACCENTS.sub(lambda found: unicodedata.normalize("NFC", found[0]), plain)
+    plain = plain_text(text)
     reader = Reader(grammar, plain)
     lines = [(number, COMMENT.sub(r"\1", line).strip()) for number, line in fenced(plain)]
     parsed = data_or_lines(text, lines, reader)
@@ -140,13 +134,6 @@ def name_called_at(own: Parsed, text: str, grammar: Grammar) -> list[Doubt]:
     return found
 
 
-def straight(found: re.Match[str]) -> str:
-    """Replace the curly quotes that `CURLY` found, but nothing between two double quotes."""
-    if found[2] is not None:
-        return f'"{found[2]}"'
-    return found[1] or found[0].translate(PLAIN)
-
-
 def data_or_lines(text: str, lines: Sequence[tuple[int, str]], reader: Reader) -> Parsed:
     """Parse a text, which has these lines without comments, as data such as JSON; or else line by line."""
     body = "\n".join(line for _, line in lines)
@@ -156,12 +143,14 @@ def data_or_lines(text: str, lines: Sequence[tuple[int, str]], reader: Reader) -
             return records(data, reader)
         if not reader.events(body.strip().partition("\n")[0]):  # [phone] add milk
             raise ScheduleError(f'schedule: this is not JSON ({data}); write [["add", …], …]')
-    return foreign_lines(lines, reader)
+    return foreign_lines(lines, reader, text=text)
 
 
 def own_lines(text: str, grammar: Grammar) -> Parsed | None:
     """Parse a text with one event per line in our own format, or return None if it differs from that."""
-    events, numbers, lines, grammar = [], [], text.splitlines(), with_common(grammar)
+    events: list = []
+    numbers: list[int] = []
+    lines, grammar = text.splitlines(), with_common(grammar)
     if is_json(text):
         return None
     for number, line in enumerate(lines, 1):
@@ -171,14 +160,17 @@ def own_lines(text: str, grammar: Grammar) -> Parsed | None:
             roles = grammar[words[0]] if words else ()
             plain = QUOTED.sub("_", code)
             linking = LINKS if keyed(roles) else WHOSE if roles[:1] == ("source",) else set()
-            if words and (len(words) != len(roles) + 1 or ODD.search(plain) or linking & {*plain.split()}):
+            if not words:
+                continue
+            if len(words) != len(roles) + 1 or "" in words:
                 return None
-            event = with_counts(words, roles, "")
+            if ODD.search(plain) or linking & {*plain.split()}:
+                return None
+            found = single_steps(with_counts(words, roles, ""), grammar, len(events))
         except (ScheduleError, KeyError):
             return None
-        if words:
-            events.append(event)
-            numbers.append(number)
+        events += found
+        numbers += [number] * len(found)
     sentences = len(numbers) > 1 and all(lines[number - 1].rstrip().endswith(".") for number in numbers)
     return None if sentences else Parsed(events, None, numbers)
 
@@ -227,94 +219,93 @@ def records(data: Any, reader: Reader) -> Parsed:
             data = [data]  # a single event
     if not isinstance(data, (list, tuple)):
         return Parsed(data, replicas, (), clocks)
-    if data and isinstance(data[0], str) and reader.event(data):
+    if data and isinstance(data[0], str) and reader.event(reader.array_step(data).event):
         data = [data]  # a single event
     bounded(data, EVENTS, "events", "the schedule")
-    return Parsed([record(item, reader, where=f"event {n}") for n, item in enumerate(data, 1)], replicas, (), clocks)
+    events: list = []
+    for item in data:
+        try:
+            events += record_events(item, reader, len(events))
+        except ScheduleError as error:
+            events.append(located(f"event {len(events) + 1}", error))
+    return Parsed(events, replicas, (), clocks)
 
 
-def record(item: Any, reader: Reader, *, where: str = "") -> Any:
-    """Return the event that an item of a JSON list describes; or else the item, or an error with `where`."""
-    step = Step([*item] if isinstance(item, (list, tuple)) else [])
-    try:
-        if isinstance(item, dict):
-            step = reader.record_step(item)
-        elif isinstance(item, str) and len(steps := reader.steps(item)) == 1:
-            step = steps[0]._replace(text=item)
-        event = reader.event(step.event)
-    except ScheduleError as error:
-        if not where:
-            raise
-        return ScheduleError(f"{where}: {error}")
-    if event:
-        reader.evidence.steps.append(step._replace(event=event, where=where))
-        return event
-    return step.event if isinstance(item, dict) and step.event[0] else item
+def record_events(item: Any, reader: Reader, before: int) -> list:
+    """Return the events that an item of a JSON list describes, after so many others; or else what is to be reported."""
+    step = Step([])
+    if isinstance(item, (list, tuple)):
+        step = reader.array_step(item)
+    elif isinstance(item, dict):
+        step = reader.record_step(item)
+    elif isinstance(item, str) and len(steps := reader.steps(item)) == 1:
+        step = steps[0]._replace(text=item)
+    event = reader.event(step.event)
+    if not event:
+        return [step.event if isinstance(item, dict) and step.event[0] else item]
+    reader.evidence.steps.append(step._replace(event=event, where=f"event {before + 1}"))
+    return single_steps(event, reader.grammar, before, step.amount)
 
 
-def foreign_lines(lines: Sequence[tuple[int, str]], reader: Reader) -> Parsed:
-    """Parse lines, without their comments, that people or other programs wrote, among them tables with a header."""
+def foreign_lines(
+    lines: Sequence[tuple[int, str]],
+    reader: Reader,
+    *,
+    text: str = "",
+) -> Parsed:
+    """Parse lines, without their comments, that people or other programs wrote, among them tables with a header.
+
+    text: the whole text as it was written, for the letters in a table.
+    """
     codes = [(number, code) for number, code in lines if code.strip(",;|:-= \t`")]
     start, names, separator = header([code for _, code in codes[:20]])
     skipped = codes[: max(start - 1, 0)]  # a title above the table
+    has_letters = any(map(is_insert, reader.grammar.values()))
+    written = text.splitlines(keepends=True) if has_letters else []
     events: list = []
     numbers: list[int] = []
-    unplaced: list[tuple[int, str, str]] = []  # the lines that match no form: (index of the event, place, line)
+    next_line = 0  # a cell can have several lines
     for number, code in codes[start:]:
         where = event_place(len(events) + 1, number)
+        if number < next_line:
+            continue
         if len(events) > EVENTS:  # too many, which will be reported
             events.append(code)
             continue
-        row = labelled(names, columns(code, separator)) if names and separator in code else {}
+        row = {}
+        if names and separator in code:
+            row = labelled(names, columns(code, separator))
+        found: list = []
         try:
-            steps = steps_of(code, row, reader, where)
-            is_heading = not steps and code.endswith(":")
-            found: list = [step.event for step in steps]
-            if not steps and not is_heading:
-                found = [malformed(code, row, reader, where)]
+            steps, length = literal_insert(written[number - 1 : number + EVENTS], names, reader)
+            next_line = number + length
+            steps = steps or steps_of(code, row, reader)
+            for step in steps:
+                before = len(events) + len(found)
+                found += single_steps(step.event, reader.grammar, before, step.amount)
+                reader.evidence.steps.append(step._replace(where=where, line=number, text=code))
+            if not steps and not code.endswith(":"):
+                found = [malformed(code, row, reader)]
         except ScheduleError as error:
-            steps, is_heading, found = [], False, [error]
-        if is_heading:
+            found = [located(where, error)]
+        if not found:  # a heading
             skipped.append((number, code[:-1]))
             bounded(skipped, EVENTS, "headings", where)
-        if found == [None]:
-            unplaced.append((len(events), where, code))
-        reader.evidence.steps += [step._replace(where=where, line=number, text=code) for step in steps]
         events += found
         numbers += [number] * len(found)
-    replicas = replicas_so_far(reader)
-    for count, (index, where, code) in enumerate(unplaced):
-        why = explained(code, reader.grammar, replicas) if count < REPORTED else "not understood"
-        events[index] = ScheduleError(f"{where}: {why}")
     skip(skipped, reader)
     return Parsed(events, None, numbers)
 
 
-def replicas_so_far(reader: Reader) -> set[str]:
-    """Return the replicas in the steps that were understood."""
-    mentions = [mention for step in reader.evidence.steps for mention in mentions_of(step, reader.grammar)]
-    return {mention.name for mention in mentions if mention.role in REPLICA_ROLES}
-
-
-def steps_of(code: str, row: Row, reader: Reader, where: str) -> list[Step]:
+def steps_of(code: str, row: Row, reader: Reader) -> list[Step]:
     """Return the steps in a line or a row of a table. Raises ScheduleError if it is clear why it has none."""
     if code.count('"') % 2 or re.search(r"(?<!\S)'[^']*$", code):
-        split_words(code, where)  # reports a missing quote
+        split_words(code, "")  # reports a missing quote
     reader.calendar.unclear = ""
-    try:
-        steps = row_steps(row, reader) if row else line_steps(code, reader)
-    except ScheduleError as error:
-        raise ScheduleError(f"{where}: {error}") from None
+    steps = reader.row_steps(row) if row else line_steps(code, reader)
     if not steps and reader.calendar.unclear and not code.endswith(":"):
-        raise ScheduleError(f"{where}: {reader.calendar.unclear}")
+        raise ScheduleError(reader.calendar.unclear)
     return steps
-
-
-def row_steps(row: Row, reader: Reader) -> list[Step]:
-    """Return the step in a row of a table, if it has one."""
-    step = reader.record_step(row)
-    event = reader.event(step.event)
-    return [step._replace(event=event)] if event else []
 
 
 def line_steps(code: str, reader: Reader) -> list[Step]:
@@ -326,24 +317,22 @@ def line_steps(code: str, reader: Reader) -> list[Step]:
     return [step._replace(own=bool(own)) for step in steps]
 
 
-def malformed(code: str, row: Row, reader: Reader, where: str) -> list | None:
-    """Return the words of a line that names an event, for `check_event` to report; or None if they have no place.
-
-    Raises ScheduleError if they have the right number.
-    """
-    words = reader.record(row) if row else [""]
-    if not words[0]:
-        words = reader.closest(code) or code.split()
-        if words[0] not in {*reader.grammar, *SYNONYMS, *SAYS}:
-            return None
-        too_many = len(words) > len(reader.grammar.get(words[0], ())) + 1
-        if too_many and (words[0] in reader.grammar or not code.startswith(f"{words[0]} ")):
-            return None
-    event = with_counts(words, roles := reader.grammar.get(words[0], ()), where)
-    if roles and len(words) == len(roles) + 1:
-        remedy = f'write it as in "{example({words[0]: roles})}", and put "…" around a name such as "the" or "to"'
-        raise ScheduleError(f"{where}: it is not clear what {short(code)} means; {remedy}")
-    return event
+def malformed(code: str, row: Row, reader: Reader) -> list:
+    """Return the words of a line if `check_event` can say what they lack. Otherwise, raise ScheduleError."""
+    written = reader.record(row) if row else [""]
+    words = written
+    if not written[0]:
+        written = code.split()
+        words = reader.closest(code) or written
+    roles = reader.grammar.get(words[0], ())
+    missing = len(roles) + 1 - len(words)
+    if written[0] not in reader.grammar and written[0] in {*SYNONYMS, *SAYS}:
+        return written  # an event of another data type
+    lacks_time = missing == 1 and roles[-1] == "timestamp"
+    if lacks_time or (missing > 0 and written[0] == words[0]):
+        return words
+    with_counts(words, roles, "")  # reports a wrong number
+    raise ScheduleError(explained(code, reader))
 
 
 def skip(lines: Sequence[tuple[int, str]], reader: Reader) -> None:
@@ -375,7 +364,12 @@ def split_words(text: str, where: str, separators: str = " \t\r\n") -> list[str]
     try:
         return list(lexer)
     except ValueError as error:
-        raise ScheduleError(f'{where}: {error}; put "…" around a name that contains a quote or a space') from None
+        raise located(where, f'{error}; put "…" around a name that contains a quote or a space') from None
+
+
+def located(where: str, problem: object) -> ScheduleError:
+    """Return the error for a problem, with its place if that is known."""
+    return ScheduleError(f"{where}: {problem}" if where else str(problem))
 
 
 def with_counts(words: list[str], roles: tuple[str, ...], where: str) -> list:
@@ -387,6 +381,6 @@ def with_counts(words: list[str], roles: tuple[str, ...], where: str) -> list:
         if role in COUNT_ROLES:
             if not word.isascii() or not word.isdigit() or len(word) > 1000:
                 least = COUNT_ROLES[role]
-                raise ScheduleError(f"{where}: {role} must be an integer of at least {least}, not {short(word)}")
+                raise located(where, f"{role} must be an integer of at least {least}, not {short(word)}")
             event[place] = int(word)
     return event

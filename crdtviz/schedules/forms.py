@@ -1,9 +1,9 @@
 """The table of sentences that name an event, and the matching of tokens against it.
 
 In a form, `{0}` is the first argument of the event, `…` the arguments that the form does not name, `a|b` a choice and
-`[a]` optional. A word in capital letters stands for a group of words; VERB is any word for the kind of event. Verbs are
-compared by their stems, so that tense cannot change the meaning. `{1}!` marks a place where a word can only be a
-replica. A timestamp is not part of a form.
+`[a]` optional. A word in capital letters stands for a group of words; VERB is any word for the kind of event, and
+AMOUNT says how often it happens. Verbs are compared by their stems, so that tense cannot change the meaning. `{1}!`
+marks a place where a word can only be a replica. A timestamp is not part of a form.
 """
 
 from __future__ import annotations
@@ -13,6 +13,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from enum import IntEnum
 from typing import NamedTuple
 
+from .amounts import COUNTING, NUMBER, is_delete
 from .events import COUNT_ROLES, REPLICA_ROLES, keyed
 from .tokens import Token, joined
 from .writing import LINKS as LINKS
@@ -96,6 +97,12 @@ EDIT = {  # the position, then the letter of an insert
     "{0} VERB [the] [letter] … at [position|index] {1}": "",
     "VERB {0} … at [position|index] {1}": "",
 }
+UNITS = "character|characters|char|chars|letter|letters"
+SEVERAL_DELETES = {
+    f"{{0}} VERB AMOUNT {UNITS} at|from [position|index] {{1}}": "",
+    f"VERB {{0}} AMOUNT {UNITS} at|from [position|index] {{1}}": "",
+}
+SEVERAL_COUNTS = {"VERB {0} … [by] AMOUNT [times]": "", "{0} VERB … [by] AMOUNT [times]": ""}
 LATE = {"deliver {0} {1} {2}": ""}  # in other words, it would be a guess who sends, and whether the number is a step
 
 
@@ -137,7 +144,7 @@ def forms_of(kind: str, roles: Sequence[str]) -> Iterator[Form]:
     if "step sent" in roles:
         table = LATE
     elif "text position" in roles:
-        table = EDIT
+        table = EDIT | SEVERAL_DELETES if is_delete(roles) else EDIT
     elif kind == "merge" and len(roles) == 2:
         table = MERGE
     elif "destination" in roles:
@@ -148,6 +155,8 @@ def forms_of(kind: str, roles: Sequence[str]) -> Iterator[Form]:
         table = ONE_VALUE
     else:
         table = NO_ITEM if len(roles) == 1 else ONE_REPLICA
+    if kind in COUNTING:
+        table = {**table, **SEVERAL_COUNTS}
     if kind in SAYS:
         table = {**table, SAYS[kind].replace("'s", " 's").replace(",", ""): ""}
     places = [f"{{{place}}}" for place in range(len(roles))]
@@ -169,6 +178,7 @@ class Sentence:
     def __init__(self, tokens: Sequence[Token], kinds: Sequence[str | None]):
         self.tokens, self.kinds = [*tokens], kinds
         self.keywords = [token.keyword for token in tokens]
+        self.amount = "1"  # in the form that has matched
 
     def match(self, form: Form, part: int = 0, at: int = 0) -> dict[int, Name] | None:
         """Return the arguments by their place, if the tokens from `at` on match the form from `part` on; or None."""
@@ -183,6 +193,8 @@ class Sentence:
             return None
         if at < len(self.tokens) and any(self.fits(at, word, form.kind) for word in wanted.strip("[]").split("|")):
             if (rest := self.match(form, part + 1, at + 1)) is not None:
+                if wanted == "AMOUNT":
+                    self.amount = self.keywords[at]
                 return rest
         return self.match(form, part + 1, at) if wanted.startswith("[") else None
 
@@ -190,6 +202,8 @@ class Sentence:
         """Return whether a token is a word of a form."""
         if word == "VERB":
             return self.kinds[at] == kind
+        if word == "AMOUNT":
+            return bool(NUMBER.fullmatch(self.keywords[at]))
         if word in VERBS:
             return any(stem in VERBS[word].split() for stem in stems(self.keywords[at]))
         return word in ("ANY", self.keywords[at])
@@ -201,6 +215,8 @@ class Sentence:
             yield from self.replicas(at, trust)
             if part == 0 and ":" in self.keywords[:8]:
                 yield from self.before_colon(trust)
+        elif is_delete(form.roles) and self.is_quoted_object(at):
+            return  # `deletes "1"` names a letter, not a position
         elif role in COUNT_ROLES:
             yield from self.items(at, ())
         elif part == 0 and self.keywords[:1] in (["is"], ["was"]):
@@ -213,6 +229,11 @@ class Sentence:
             yield from self.items(at, LINKS if role == "value" else LINKS | WHOSE)
             if role != "value" and self.is_article(at):
                 yield from self.items(at + 1, LINKS)
+
+    def is_quoted_object(self, at: int) -> bool:
+        """Return whether a token is in quotes, and directly follows a verb."""
+        is_quoted = self.keywords[at : at + 1] == [""]
+        return is_quoted and bool(self.kinds[at - 1])
 
     def is_article(self, at: int) -> bool:
         """Return whether a token is a word such as `the`. With a capital letter, it may be the start of a title."""

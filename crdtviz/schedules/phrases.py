@@ -11,6 +11,7 @@ from typing import Any
 from ..base.errors import ScheduleError
 from ..base.words import listed
 from . import tables
+from .amounts import COUNTING, is_delete, single_steps
 from .dates import Calendar
 from .doubts import Evidence, Step
 from .events import COUNT_ROLES, REPLICA_ROLES, Grammar, keyed, with_common
@@ -72,14 +73,27 @@ class Reader:
         roles, event = self.grammar[kind], [kind, *words[1:]]
         if time and roles[-1:] == ("timestamp",) and len(event) == len(roles):
             event.append(time)
-        told = event[-1]
+        last = event[-1]
         for place, role in enumerate(roles[: len(event) - 1], 1):
             event[place] = self.count(event[place]) if role in COUNT_ROLES else event[place]
         if len(event) != len(roles) + 1 or None in event:
             return None
-        if roles[-1:] == ("timestamp",) and isinstance(told, str):
-            self.calendar.use(told)
+        if roles[-1:] == ("timestamp",) and isinstance(last, str):
+            self.calendar.use(last)
         return event
+
+    def array_step(self, words: Sequence[Any]) -> Step:
+        """Return the words of a JSON array as a step. An increment or a decrement can end with its amount."""
+        kind = self.kind(words[0]) if words else None
+        if kind in COUNTING and len(words) == len(self.grammar[kind]) + 2:
+            return Step([*words[:-1]], amount=words[-1])
+        return Step([*words])
+
+    def row_steps(self, row: Mapping[str, str]) -> list[Step]:
+        """Return the step in a row of a table, if it has one."""
+        step = self.record_step(row)
+        event = self.event(step.event)
+        return [step._replace(event=event)] if event else []
 
     def record(self, record: Mapping[str, Any]) -> list:
         """Return the words of a record, such as a JSON object or a row below a header, in the order of the event."""
@@ -97,14 +111,18 @@ class Reader:
 
         kind_column, verb = take(tables.EVENT)
         words, used = [kind := self.kind(verb) or verb or ""], []
-        for role in self.grammar.get(kind, ()) if isinstance(kind, str) else ():
+        roles = self.grammar.get(kind, ()) if isinstance(kind, str) else ()
+        for role in roles:
             name, value = take(tables.COLUMNS.get(role.split()[-1], role))
             if name:
                 as_text = type(value) in (int, float, bool) and role not in COUNT_ROLES
                 words.append(json.dumps(value) if as_text else value)
                 used.append(name)
+        amount_column, amount = "", None
+        if kind in COUNTING or is_delete(roles):
+            amount_column, amount = take(tables.COLUMNS["amount" if kind in COUNTING else "length"])
         strange = sorted({*map(tables.column, unused)} - tables.KNOWN_COLUMNS)
-        if strange and isinstance(kind, str) and len(words) <= len(self.grammar.get(kind, ())):
+        if strange and isinstance(kind, str) and len(words) <= len(roles):
             known = "event, replica, element, value, timestamp, source, destination"
             raise ScheduleError(f"{listed(strange)} is no known column or key; use names such as {known}")
         doubt = ""
@@ -114,17 +132,20 @@ class Reader:
             if not as_we_write_it and not {*stems(verb)} & {*VERBS["SEND"].split()}:
                 doubt = 'its columns do not say who sends to whom; name them "from" and "to"'
         important = {key: held for key, held in unused.items() if tables.may_matter(key, held)}
-        if kind in ("increment", "decrement"):  # these count 1, but a number may be meant as an amount
+        if kind in COUNTING and not amount_column:  # a number may be that of the row, or an amount
             numbers = [key for key in unused if tables.column(key) in ("n", "number")]
             important |= {key: unused[key] for key in numbers}
-        return Step(words, doubt=doubt, unused=important)
+        return Step(words, doubt=doubt, unused=important, amount=amount if amount_column else 1)
 
     def events(self, line: str) -> list[list]:
         """Return the events that a line describes; none if it cannot be understood.
 
         Raises ScheduleError if it is not clear who sends to whom.
         """
-        return [step.event for step in self.steps(line)]
+        events: list[list] = []
+        for step in self.steps(line):
+            events += single_steps(step.event, self.grammar, len(events), step.amount)
+        return events
 
     def told(self, rest: str) -> list[list]:
         """Return the events of a single sentence, such as `tablet merges phone's copy`."""
@@ -222,15 +243,22 @@ class Reader:
         return self.by_form(tokens, "")
 
     def with_position(self, step: Step, tokens: Sequence[Token]) -> Step:
-        """Return a step with a doubt if its event ignores a number that may be a position: `inserts y at 0`."""
+        """Return a step with a doubt if its event ignores a number that may be a position: `inserts y at 0`.
+
+        Raises ScheduleError for `deletes 2 at 0`, where the 2 can be a position, an amount or a letter.
+        """
         roles = self.grammar[step.event[0]]
-        number = tokens[-1].text
-        has_element = any(role.endswith("element") for role in roles)
-        if tokens[-2].keyword != "at" or not POSITION.fullmatch(number) or not has_element:
+        *before, at, number = (token.keyword for token in tokens)
+        if at != "at" or not POSITION.fullmatch(number) or "timestamp" in roles:
             return step
-        if "timestamp" in roles:
-            return step
-        doubt = f'"at {number}" is ignored, because this data type has neither positions nor times; leave it out'
+        doubt = ""
+        if any(role.endswith("element") for role in roles):
+            doubt = f'"at {number}" is ignored, because this data type has neither positions nor times; leave it out'
+        elif "text position" in roles and "at" not in before:
+            doubt = "it is not clear which number is the position"
+            if is_delete(roles):
+                raise ScheduleError(f'{doubt}; write it as in "phone deletes 2 characters at position 0"')
+            doubt += f'; leave out "at {number}", or correct the line'
         return step._replace(doubt=step.doubt or doubt)
 
     def by_form(self, tokens: Sequence[Token], time: str, timed: bool = False) -> list[Step]:
@@ -254,7 +282,7 @@ class Reader:
                 if form.doubt == NO_DIRECTION:
                     raise ScheduleError(NO_DIRECTION.format(*(name.text for name in names)))
                 if event := self.event([form.kind, *(name.text for name in names)], its_time):
-                    return [as_step(event, names, form, tokens)]
+                    return [as_step(event, names, form, tokens)._replace(amount=sentence.amount)]
         return []
 
     def arrows(self, tokens: Sequence[Token]) -> list[Step]:

@@ -10,7 +10,7 @@ from ..base.messages import Message, kinds, message_of
 from ..base.words import amount, listed, short
 from .events import COUNT_ROLES, EVENTS, REPLICA_ROLES, Event, Grammar, event_place, with_common
 from .formats import Parsed, Reading, parse_with_doubts, unreadable
-from .refusals import data_type_with, refuse
+from .refusals import refuse
 from .spelling import check_names
 
 NAMES = 50  # most replicas in a schedule
@@ -119,8 +119,7 @@ def check_event(
     known = with_common(grammar)
     roles = known.get(kind) if isinstance(kind, str) else None
     if roles is None:
-        other = f", or the data type {name}" if (name := data_type_with(kind)) else ""
-        raise ScheduleError(f"{where}: unknown event {short(kind)}; use one of {listed(known)}{other}")
+        raise ScheduleError(f"{where}: unknown event {short(kind)}; use one of {listed(known)}")
     if len(arguments) != len(roles):
         what = f"{kind} takes {amount(len(roles), 'argument')} ({' '.join((kind, *roles))}), not {len(arguments)}"
         if len(arguments) > len(roles):

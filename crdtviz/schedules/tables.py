@@ -27,6 +27,8 @@ COLUMNS = {
     "sent": "sent",
     "position": "position pos index offset",
     "letter": f"letter char character text {ITEM}",
+    "amount": "amount",  # of an increment or a decrement
+    "length": "length len count amount",  # of a delete
 }
 KNOWN_COLUMNS = {*" ".join((EVENT, *COLUMNS.values())).split()}
 UNDIRECTED = {*REPLICA.split(), *ITEM.split()}  # these do not say whether a replica sends or receives

@@ -6,10 +6,17 @@ Text in quotes is one token, and nothing in it is changed. All of this takes tim
 from __future__ import annotations
 
 import re
+import unicodedata
 from typing import Literal, NamedTuple
 
 from .dates import CLOCK, MOMENT
 
+INVISIBLE = "\u200b\u200e\u200f\u2060\ufeff\u2066\u2067\u2068\u2069\u202a\u202b\u202c\u202d\u202e"
+SPACES = str.maketrans({**dict.fromkeys("\xa0\u202f\u2007\u2009\u3000", " "), **dict.fromkeys(INVISIBLE, "")})
+PLAIN = SPACES | str.maketrans({**dict.fromkeys("“”„‟«»", '"'), **dict.fromkeys("‘’‚‛", "'")})
+CURLY = re.compile(r"""("[^"\n]*")|“([^"“”\n]*)”|[“”„‟«»‘’‚‛]""")
+ACCENTS = re.compile(r".?[^\0-\x7f]{1,400}")  # in pieces, because composing a long run takes quadratic time
+COLOURS = re.compile(r"\x1b(?:\[[0-?]*[ -/]*[@-~]|\][^\x07\x1b]*(?:\x07|\x1b\\))")
 IN_FRONT = re.compile(  # a time before an event; a small number is one only after a word that says so
     rf"\[?(?:at )?(?:t=|@|time )?({MOMENT}|{CLOCK}|\d{{9,}}(?:\.\d+)?|(?:(?<=[=@])|(?<=at )|(?<=time ))\d+)\]?[,:]?\s+",
     re.IGNORECASE,
@@ -61,6 +68,19 @@ class Line(NamedTuple):
     time: str = ""  # the time that stood in front of it
     trouble: str = ""  # a word in front of it, such as ERROR, which suggests that the step failed
     maybe_name: str = ""  # the last marks before the text, if they can be a name after all, as in `1 adds milk`
+
+
+def plain_text(text: str) -> str:
+    """Return a text without terminal colours and invisible characters, with plain quotes and composed accents."""
+    plain = CURLY.sub(straight, COLOURS.sub("", text).translate(SPACES))
+    return ACCENTS.sub(lambda found: unicodedata.normalize("NFC", found[0]), plain)
+
+
+def straight(found: re.Match[str]) -> str:
+    """Replace the curly quotes that `CURLY` found, but nothing between two double quotes."""
+    if found[2] is not None:
+        return f'"{found[2]}"'
+    return found[1] or found[0].translate(PLAIN)
 
 
 def undecorated(line: str) -> Line:

@@ -357,12 +357,12 @@ def test_a_number_in_a_list_is_no_time():
         ("add phone milk\nmerge phone tablet\nrem tabet milk", 'line 3 … "tablet" … "tabet"'),
         ("add phone milk\nmerge phome tablet", 'line 2 … "phone" … "phome"'),
         ('[["add", "phone", "milk"], ["merge", "phone ", "tablet"]]', 'event 2 … "phone" … "phone "'),
-        ("Move a note to Android.", 'line 1 … "Move a note … "add", "rem", "merge"'),
+        ("Move a note to Android.", 'line 1 … "Move a note … "add  … "rem  … "merge '),
         ("add phone milk\nsync phone with tablet", "line 2 … phone -> tablet … phone <-> tablet"),
-        ("add phone oat milk", 'line 1 … "…" around a name with a space'),
+        ("add phone oat milk", 'line 1 … "…" around … space'),
         ('phone: add "oat milk', 'line 1 … "…"'),
         ("add milk phone\nadd eggs tablet\nphone -> tablet", 'line 1 … "phone" … add "phone" "milk"'),
-        ("event,replica,element\nadd,phone,milk\ntotal,,1", 'line 3 … "total"'),
+        ("event,replica,element\nadd,phone,milk\ntotal,,1", 'line 3 … "total'),
     ],
 )
 def test_what_stays_unclear_is_named_with_its_line(text, said):

@@ -1,14 +1,14 @@
 """A refusal names every bad line with its cause, and what is read in a surprising way gets a warning."""
 
-import json
+import re
 from html import unescape
 from time import process_time
 
 import pytest
 
-from crdtviz import FAMILIES, Playground, Trace
+from crdtviz import FAMILIES, Playground, Trace, show_schedule
 from crdtviz.cli.entry import main
-from crdtviz.schedules.refusals import ELSEWHERE
+from crdtviz.schedules.reading import parse_text
 from tests import says
 from tests.schedules.test_doubts import read
 
@@ -81,33 +81,56 @@ def test_a_long_text_of_bad_lines_gets_a_short_answer_soon():
     assert len(lines) < 60 and str(1001 - len(lines)) in lines[-1] and process_time() - began < 20
 
 
+def examples(message):
+    """The lines that a refusal shows as examples."""
+    return re.findall(r'"(\w+ phone[^"]*)"', message)
+
+
 @pytest.mark.parametrize(
-    ("family", "line", "words", "meant"),
+    ("family", "line", "first"),
     [
-        ("or_set", "a adds x to the list", "to the list", "add a x"),
-        ("or_set", "a removes x from cart", "from cart", "rem a x"),
-        ("or_set", "a adds x, y", "y", "add a x"),
-        ("or_set", "b receives update 1 from a", "update 1", "merge a b"),
-        ("causal_context", "b receives update 1 from a", "update 1", "delta a b 1"),
-        ("causal_context", "a sends delta 2 to b", "delta 2", "delta a b 2"),
-        ("or_set", "b fetches the second message from a", "the second message", "merge a b"),
-        ("or_set", "add a x to the list", "to the list", "add a x"),
-        ("or_set", "add a x 5", "5", "add a x"),
-        ("or_set", "a removes it from the list", "from the list", "rem a it"),
-        ("or_set", '3. a quickly adds "oat milk" at home', "quickly … at home", "add a 'oat milk'"),
-        ("or_set", "milk was added on a yesterday", "yesterday", "add a milk"),
-        ("or_set", "a -> b over wifi", "over wifi", "merge a b"),
-        ("or_set", "a adds x; a -> b; b adds y as well", "as well", "add b y"),
-        ("lww_element_set", "a adds x to the shopping list at 5", "to the shopping list", "add a x 5"),
-        ("lww_element_set", "a adds x to the list", "to the list", "add a x 1"),
-        ("lww_map", "9:05 a sets note to x on the train", "on the train", "set a note x 32700"),
+        ("or_set", "a adds x to the list", "add"),
+        ("or_set", "a removes x from cart", "rem"),
+        ("or_set", "add a x 5", "add"),
+        ("or_set", "a -> b over wifi", "merge"),
+        ("or_set", "R receives only C's update", "add"),
+        ("or_set", "a increments score", "add"),
+        ("or_set", "a leaves", "add"),
+        ("mv_register", "a sets colour to red", "write"),
+        ("causal_context", "a sends delta 2 to b", "merge"),
+        ("tombstone_gc", "a purges its old tombstones", "purge"),
+        ("lww_element_set", "a removes x from the list at 5", "rem"),
+        ("counter", "a adds 1", "increment"),
+        ("counter", "b decreased the stock by 2", "decrement"),
+        ("counter", "a restarts with empty state", "increment"),
+        ("text", "a inserts a space at 1", "insert"),
+        ("text", "a deletes z at 0", "delete"),
+        ("text", "a appends y", "insert"),
+        ("text", "b reboots without its data", "insert"),
     ],
 )
-@pytest.mark.parametrize("context", ["", "merge a b\n"])
-def test_a_refusal_names_the_words_without_a_place_and_ends_with_a_valid_line(family, line, words, meant, context):
-    message = refusal(context + line, family)
-    assert f'"{words}"' in message
-    assert read(message.rpartition(": ")[2], family)[0] == read(meant, family)[0] is not None
+def test_a_refusal_quotes_the_line_and_shows_each_event_of_the_data_type(family, line, first):
+    message = refusal(f"merge a b\n{line}", family)
+    shown = examples(message)
+    assert f'"{line}"' in message and shown[0].startswith(first)
+    assert {example.split()[0] for example in shown} == {*FAMILIES[family].events, "reset", "deliver"}
+    assert "no step" not in message and not any(name in message for name in FAMILIES if "_" in name)
+
+
+@pytest.mark.parametrize("family", FAMILIES)
+def test_the_examples_in_a_refusal_can_be_read(family):
+    for example in examples(refusal("hello world", family)):
+        [_, event] = parse_text(f"merge a b\n{example}", FAMILIES[family].events)
+        assert show_schedule([event]) == example
+
+
+def test_in_a_line_with_several_steps_the_bad_one_is_quoted():
+    assert says(refusal("a adds x; a -> b; b adds y; b -> a; a removes y as well"), '"a removes y as well" … "rem ')
+
+
+@pytest.mark.parametrize("line", ["a adds offline maps now", "a adds x but not y", "a removes what b shows"])
+def test_a_line_with_an_event_is_not_said_to_need_no_step(line):
+    assert "no step" not in refusal(line)
 
 
 @pytest.mark.parametrize(
@@ -126,26 +149,11 @@ def test_a_wrong_clock_points_to_the_flag(family, line):
 
 
 @pytest.mark.parametrize(
-    ("family", "line", "other"),
-    [
-        ("mv_register", "a sets colour to red", "lww_map"),
-        ("or_set", "a sets colour to red at 5", "lww_map"),
-        ("or_set", "write a x", "mv_register"),
-        ("or_set", "a leaves", "tombstone_gc"),
-        ("or_set", "b gets a's change 1", "causal_context"),
-        ("mv_register", "a adds x to the list", "or_set"),
-        ("or_set", json.dumps([["purge", "a"]]), "tombstone_gc"),
-        ("or_set", "a increments score", "counter"),
-        ("lww_map", "b decreased the stock by 2", "counter"),
-    ],
+    ("family", "line", "unwritten"),
+    [("text", "add a milk", "insert takes"), ("or_set", "insert a 0 x", "add takes"), ("text", "a types x", "takes")],
 )
-def test_an_event_of_another_data_type_points_to_it(family, line, other):
-    assert other in refusal(line, family)
-
-
-def test_the_data_types_that_refusals_name_have_these_events():
-    for name, events in ELSEWHERE.items():
-        assert events.items() <= FAMILIES[name].events.items()
+def test_a_refusal_does_not_blame_an_event_that_nobody_wrote(family, line, unwritten):
+    assert unwritten not in refusal(line, family)
 
 
 @pytest.mark.parametrize(

@@ -22,12 +22,22 @@ COUNTS["text position"] = st.integers(0, 999)
 COMMON = {"reset": ("device",), "deliver": ("source", "destination", "step sent")}
 
 
+def single_letters(schedule):
+    """The same events, but an insert for each letter of a word."""
+    for kind, *arguments in schedule:
+        if kind == "insert":
+            name, position, word = arguments
+            yield from ((kind, name, position + place, letter) for place, letter in enumerate(word))
+        else:
+            yield kind, *arguments
+
+
 def assert_reads_back(schedule, grammar):
     replicas = {"someone"}
     for kind, *arguments in schedule:
         replicas |= {name for role, name in zip(grammar[kind], arguments) if role not in (*COUNTS, "outsider")}
     if not any(event[0] == "observe" and event[1] in replicas for event in schedule):
-        assert read_schedule(show_schedule(schedule), sorted(replicas), grammar)[0] == schedule
+        assert read_schedule(show_schedule(schedule), sorted(replicas), grammar)[0] == [*single_letters(schedule)]
 
 
 @pytest.mark.parametrize("family", FAMILIES)

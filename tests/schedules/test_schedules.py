@@ -14,6 +14,7 @@ from crdtviz.schedules.reading import named_replicas, read_schedule
 from crdtviz.schedules.writing import sentence, show_event, show_schedule
 from tests import says
 from tests.cases import slow_except
+from tests.schedules.test_round_trip import single_letters
 
 GRAMMARS = {name: family.events for name, family in FAMILIES.items()}
 NAMES = st.text(min_size=1, max_size=6).filter(lambda name: not any(0xD800 <= ord(c) <= 0xDFFF for c in name))
@@ -162,7 +163,7 @@ def test_replicas_are_named_once_each(replicas, said):
         ("add a x " + "9" * 900, "timestamp … 9223372036854775807"),
         ('merge a b\nadd a "x 1', 'event 2 (line 2) … "…"'),
         ('add a "" 1', 'event 1 … element … ""'),
-        ("fly a b", 'event 1 … "fly a b" … "add"'),
+        ("fly a b", 'event 1 … "fly a b" … "add '),
         ('"" a b', "event 1 … a b"),
         ("[", "JSON"),
         ("[1]", "event 1 … list"),
@@ -249,8 +250,8 @@ def test_what_is_shown_reads_back(family):
         names = named_replicas(schedule, grammar) or ["a"]
         outsiders = {event[1] for event in schedule if event[0] == "observe"}
         if not outsiders & set(names):
-            assert read_schedule(show_schedule(schedule), names, grammar)[0] == schedule
-            assert read_schedule(json.dumps(schedule), names, grammar)[0] == schedule
+            for text in (show_schedule(schedule), json.dumps(schedule)):
+                assert read_schedule(text, names, grammar)[0] == [*single_letters(schedule)]
 
     check()
 

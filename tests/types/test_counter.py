@@ -76,7 +76,7 @@ def test_the_playground_recognizes_a_counter_by_its_methods():
     assert Playground(Maximum).kind.value == "counter"
 
 
-@pytest.mark.parametrize("column", ["n", "number", "amount"])
-def test_an_amount_in_a_log_is_not_ignored_silently(column):
+@pytest.mark.parametrize("column", ["n", "number", "value"])
+def test_what_may_be_an_amount_in_a_log_is_not_ignored_silently(column):
     with pytest.warns(ScheduleWarning, match=f'"{column}".*ignored'):
         Trace("counter", "fixed", f"op,device,{column}\ninc,a,5", ["a"])

@@ -174,7 +174,7 @@ def test_insert_and_delete_still_mean_add_and_remove_in_a_set():
         ("delete a 0", "event 1 … empty"),
         ("insert a 0 x\ninsert a 2 y", "event 2 … 1 letter … 0 to 1"),
         ("insert a 0 x\ndelete a 1", "event 2 … 1 letter … 0"),
-        ("insert a 0 hello", "event 1 … one letter"),
+        ([("insert", "a", 0, "hello")], "event 1 … one letter"),
     ],
 )
 def test_an_edit_that_does_not_fit_is_refused(schedule, said):

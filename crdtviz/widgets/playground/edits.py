@@ -14,7 +14,7 @@ from ...base.words import isolate, series, short
 from ...schedules.events import EVENTS, REPLICA_ROLES, Event, with_common
 from ...schedules.formats import COMMENT, is_json, own_lines, parse_with_doubts, split_words, without_comment
 from ...schedules.reading import check_event, named_replicas, parse_text, read_schedule
-from ...schedules.refusals import data_type_with, refuse
+from ...schedules.refusals import refuse
 from ...schedules.writing import quoted, show_event
 from ...types import FAMILIES, Family
 
@@ -225,8 +225,8 @@ def check_fit(event: Any, step: int, replicas: frozenset[str], family: Family) -
     kind = event[0] if event and isinstance(event, list) else None
     if isinstance(kind, str) and kind not in with_common(family.events):
         remedy = f"use {series([*family.events], 'or')} instead, or choose another data type"
-        if other := data_type_with(kind):
-            remedy += f", such as “{FAMILIES[other].title}”"
+        if titles := [one.title for one in FAMILIES.values() if kind in one.events]:
+            remedy += f", such as “{titles[0]}”"
         raise Mismatch(f"Step {step} uses {short(kind)}, which this data type does not have", remedy)
     if strangers := [name for name in named_replicas([event], family.events) if name not in replicas]:
         cause = f"Step {step} needs {short(strangers[0])}, which is not listed under “Who takes part”"

@@ -24,7 +24,6 @@ from ...runs.trace import Trace
 from ...schedules.events import Event, keyed
 from ...schedules.formats import is_json, split_words
 from ...schedules.reading import check_replicas, named_replicas
-from ...schedules.refusals import NEXT_PROBLEM
 from ...schedules.writing import quoted, show_event, show_schedule
 from ...search.found import Found
 from ...search.hunt import hunt
@@ -193,8 +192,7 @@ class Playground(Panel):
                     said.append(part())
                     self.good = True
                 except ScheduleError as error:
-                    problems = NEXT_PROBLEM.split(str(error))
-                    said.append("\n".join(f"✗ {isolate(problem)}" for problem in problems))
+                    said.append("\n".join(f"✗ {isolate(problem)}" for problem in error.problems))
                     self.good = False
         finally:
             self.busy = False

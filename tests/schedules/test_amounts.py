@@ -1,0 +1,152 @@
+"""Words and amounts stand for their single steps, and a number or a letter is never guessed at."""
+
+import csv
+import io
+import json
+from time import process_time
+
+import pytest
+
+from crdtviz import Player, Playground, Trace
+from crdtviz.cli.entry import main
+from tests import says
+from tests.schedules.test_doubts import read
+from tests.schedules.test_refusals import refusal
+
+UP, DOWN = ["increment", "a"], ["decrement", "a"]
+
+
+def typed(word, start=0):
+    return [["insert", "a", start + place, letter] for place, letter in enumerate(word)]
+
+
+@pytest.mark.parametrize(
+    ("text", "events"),
+    [
+        ('a inserts "Hello" at 0', typed("Hello")),
+        ("a typed “to be” at position 3", typed("to be", 3)),
+        ("a inserts abc at 1", typed("abc", 1)),
+        ('a.insert(2, "hi")', typed("hi", 2)),
+        ("insert a 0 👍🏽", typed("👍🏽")),
+        ("insert a 1 🇳🇴", typed("🇳🇴", 1)),
+        ('[["insert", "a", 0, "a b"]]', typed("a b")),
+        ('{"op": "insert", "user": "a", "index": 4, "text": "ok"}', typed("ok", 4)),
+        ("| op | replica | pos | text |\n|---|---|---|---|\n| insert | a | 0 | hey |", typed("hey")),
+        ("a deletes 2 characters at 0", [["delete", "a", 0]] * 2),
+        ("a deletes 3 letters from position 1", [["delete", "a", 1]] * 3),
+        ("a deleted 1 character at 5", [["delete", "a", 5]]),
+        ('[{"op": "delete", "user": "a", "index": 1, "length": 2}]', [["delete", "a", 1]] * 2),
+        ("op,replica,position,amount\ndelete,a,4,2", [["delete", "a", 4]] * 2),
+    ],
+)
+def test_a_word_or_several_deletes_stand_for_their_steps(text, events):
+    assert read(text, "text") == (events, [])
+
+
+@pytest.mark.parametrize(
+    ("text", "events"),
+    [
+        ("a increments by 10", [UP] * 10),
+        ("9:05 a decreased by 2; a increments", [DOWN, DOWN, UP]),
+        ("a increments 3 times at 9:05", [UP] * 3),
+        ("a.decrement(2)", [DOWN] * 2),
+        ("increment a 2", [UP] * 2),
+        ('["increment", "a", 2]', [UP] * 2),
+        ('["a increments by 2", {"op": "dec", "node": "a", "amount": 3}]', [UP, UP, DOWN, DOWN, DOWN]),
+        ("op,replica,to,Amount\ninc,a,,2.0\nmerge,a,b,\ndec,a,,", [UP, UP, ["merge", "a", "b"], DOWN]),
+        ("a increments by 1000", [UP] * 1000),
+    ],
+)
+def test_an_amount_stands_for_its_steps(text, events):
+    assert read(text, "counter") == (events, [])
+
+
+def test_the_number_of_a_step_counts_single_steps():
+    trace = Trace("counter", "fixed", "a increments by 3\na -> b from step 2", ["a", "b"])
+    assert trace.views(len(trace)) == [[3], [2]]
+
+
+@pytest.mark.parametrize(
+    ("family", "text"),
+    [
+        ("counter", "a increments by 1000000000"),
+        ("counter", "a increments by 600\na decrements by 401"),
+        ("counter", "; ".join(["a increments by 999"] * 2000)),
+        ("counter", json.dumps([["increment", "a", 1000]] * 1000)),
+        ("counter", "op,replica,amount\nincrement,a,1000000000000"),
+        ("text", f"insert a 0 {'x' * 1001}"),
+        ("text", "a deletes 1000000000 characters at 0"),
+    ],
+    ids=lambda value: value[:30],
+)
+def test_too_many_steps_are_refused_at_once(family, text):
+    began = process_time()
+    assert "1,000" in refusal(text, family) and process_time() - began < 10
+
+
+@pytest.mark.parametrize("amount", ["0", "-3", "1.5", "many", "9:05"])
+def test_an_amount_that_is_no_positive_integer_is_refused(amount):
+    assert says(refusal(f"op,replica,amount\nincrement,a,{amount}", "counter"), f"line 2 … amount … {amount}")
+    assert refusal(f"a increments by {amount}", "counter")
+
+
+@pytest.mark.parametrize(
+    "line",
+    ["a deletes 2 at 0", 'a deletes "1" at 0', "delete a 3 at 1", "a removed '7'", "delete a 0 2", "a deletes 2 chars"],
+)
+def test_a_delete_with_an_unclear_number_is_refused(line):
+    assert "line 1" in refusal(line, "text")
+
+
+@pytest.mark.parametrize("line", ["a deletes at 2 at 5", "a deletes 2 at 9:05", "a deletes 2 at time 5", "a.delete(2)"])
+def test_a_position_that_is_clear_can_have_a_time(line):
+    assert read(line, "text") == ([["delete", "a", 2]], [])
+
+
+@pytest.mark.parametrize("line", ["a inserts 2 x at 0", "a inserts space at 0", "a types 3 characters"])
+def test_an_insert_that_may_be_a_description_gets_a_warning(line):
+    _, messages = read(line, "text")
+    assert messages and all(line in message for message in messages)
+
+
+@pytest.mark.parametrize("separator", ",;\t")
+@pytest.mark.parametrize("header", [[], [["op", "replica", "position", "letter"]]])
+def test_the_letters_in_a_cell_are_taken_literally(separator, header):
+    for letters in [*" ’“'#\n\",;\t.|\xa0", "it’s", " to be ", "one\ntwo", "//"]:
+        file = io.StringIO()
+        csv.writer(file, delimiter=separator).writerows([*header, ["insert", "a", 0, letters], ["insert", "a", 0, "y"]])
+        assert read(file.getvalue(), "text", ["a"]) == ([*typed(letters), *typed("y")], []), letters
+
+
+def test_after_a_cell_with_a_line_break_lines_keep_their_numbers():
+    assert "line 5" in refusal('letter,op,replica,position\r\n"\r\n",insert,a,0\r\nx,insert,a,1\r\nx,jump,a,1', "text")
+
+
+@pytest.mark.parametrize("row", ["insert, a, 0, x", "insert,a,0,x ", "insert,a,0,x  # first", "insert,a,0,“x”"])
+def test_what_stands_around_one_letter_is_still_no_part_of_it(row):
+    assert read(row, "text", ["a"]) == (typed("x"), [])
+
+
+def test_the_playground_shows_the_single_steps():
+    playground = Playground("counter", "ana increments by 2  # twice\nana -> ben")
+    assert playground.story.value == "increment ana\nincrement ana  # twice\nana -> ben"
+
+
+@pytest.mark.parametrize(("letter", "seen"), [(" ", '" "'), ("\n", "↵"), ("\t", "⇥"), ("\u2003", "␣")])
+def test_white_space_can_be_seen_in_sentences_and_pictures(letter, seen):
+    player = Player("text", [("insert", "ben", 0, letter)], ["ben"], "fixed", graph=True)
+    assert str(player).count(seen) == 2
+    assert player.timeline.short(1) == ("+", f"{seen} at 0")
+    page = player.html().replace("&#34;", '"')
+    assert f'class="is value new">{seen}' in page and f">{seen}</text>" in page
+
+
+def test_texts_that_differ_only_in_spaces_do_not_look_the_same():
+    schedule = 'a inserts "x  y" at 0; a -> b; b deletes at 1'
+    assert says(str(Player("text", schedule, ["a", "b"], "fixed")), "b shows x␣␣y … b shows x y")
+
+
+def test_a_set_without_tombstones_has_nothing_to_purge(tmp_path, capsys):
+    (tmp_path / "steps.txt").write_text("a adds x\na purges\na removes x\na -> b\nb purges", encoding="utf-8")
+    assert main(["run", "tombstone_gc", "crdtviz.types.tombstone_gc:PlainSet", str(tmp_path / "steps.txt")]) == 0
+    assert "5. b purges" in capsys.readouterr().out
