@@ -6,6 +6,8 @@ import os
 from pathlib import Path
 from traceback import FrameSummary, TracebackException, extract_tb
 
+from .messages import Message, combined
+
 YOURS = "Your rule"  # the name of the class that contains a learner's function
 OURS = str(Path(__file__).parents[1]) + os.sep  # the folder of this package
 PYTHON = str(Path(os.__file__).parent) + os.sep  # and that of the standard library
@@ -19,7 +21,9 @@ def describe(error: BaseException) -> str:
     line = users_line(error)
     if isinstance(error, NotImplementedError):  # as in an adapter: the line only repeats the message
         line = line.partition(": raise ")[0]
-    return f"{said}{' In' if said.endswith('?') else ', in'} {line}" if line else said
+    if not line:
+        return said
+    return combined(said, " In " if said.endswith("?") else ", in ", line)
 
 
 def users_line(error: BaseException) -> str:
@@ -33,4 +37,4 @@ def place(frame: FrameSummary) -> str:
     if file.startswith((OURS, "<frozen")) or ("site-packages" not in file and file.startswith(PYTHON)):
         return ""
     where = f" of {Path(file).name}" if Path(file).exists() else ""  # a notebook's cell has a random file name
-    return f"line {frame.lineno}{where}: {frame.line}"
+    return combined(f"line {frame.lineno}{where}: ", Message(f"{frame.line}", "code"))

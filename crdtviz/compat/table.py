@@ -12,7 +12,7 @@ FORMER = {
     "check": "homework.score",
     "checks": "base.errors",
     "cli": "cli.commands cli.options cli.entry",
-    "clocks": "runs.clocks schedules.clocks",
+    "clocks": "told=runs.clocks.with_clock runs.clocks schedules.clocks",
     "colours": "pictures.colours",
     "edits": "widgets.playground.edits",
     "exercises": "widgets.exercises",
@@ -71,7 +71,9 @@ FORMER = {
         blame=runs.run.blame play=compat.wrappers.play NO_RETURN=types.displays.NO_RETURN runs.trace runs.world
         runs.possible types.roles
     """,
-    "runs.clocks": "UNITS=schedules.clocks.UNITS parse_clocks=schedules.clocks.parse_clocks",
+    "runs.clocks": """
+        UNITS=schedules.clocks.UNITS parse_clocks=schedules.clocks.parse_clocks told=runs.clocks.with_clock
+    """,
     "runs.texts": "types.text_judge",
     "schedules": """
         STEPS=pictures.timeline.STEPS PEOPLE=pictures.timeline.PEOPLE check_picture=pictures.timeline.check_picture

@@ -135,7 +135,7 @@ class Guard:
         display: as in its data type.
         """
         self.version = version
-        self.display = display
+        self.view: Callable = lambda replica: display.read(replica.view())
         attributes = vars(version).items()
         self.shared = {name: held for name, held in attributes if is_data(held)}
         for _, held in containers(version):
@@ -184,8 +184,7 @@ class Guard:
                 self.ended[name] = f"{name} needs too much memory, in {users_line(error)}"
                 raise
             if source is not None:
-                read = self.display.read
-                self.changed = self.changed or read(given[1].view()) != read(source.view())
+                self.changed = self.changed or self.view(given[1]) != self.view(source)
             return result
 
         return call

@@ -12,6 +12,7 @@ from typing import Any, NamedTuple
 
 from ..base.copies import Freezer
 from ..base.guard import guarded, users_call
+from ..base.messages import Message
 from .states import state_of
 from .trace import Trace
 from .wording import contrast
@@ -28,7 +29,10 @@ class Claim(NamedTuple):
 
 
 def violated_law(trace: Trace) -> str:
-    """Return a sentence about a law that a run violates, and the fixed version keeps on the same steps; or ""."""
+    """Return a sentence about a law that a run violates, and the fixed version keeps on the same steps; or "".
+
+    It is a Message, whose kind is the violation without the evidence.
+    """
     known = trace.family.knows(trace.version)
     ours, fixed = Experiments(trace, known), Experiments(trace.twin, known)
 
@@ -41,8 +45,9 @@ def violated_law(trace: Trace) -> str:
     for law in ("source_unchanged", "idempotent", "commutative", "inflationary", "associative", "lasting"):
         for k in range(len(trace), 0, -1)[:LAST_STEPS]:
             # a class need not be able to run what is not in the schedule
-            if text := guarded(users_call, refutation, law, k).value:
-                return str(text)
+            text: str | None = guarded(users_call, refutation, law, k).value
+            if text:
+                return text
     return ""
 
 
@@ -77,7 +82,7 @@ class Experiments:
                 results = unequal_attribute(state_of(one, family), state_of(other, family))
         else:
             return ""
-        return f"{claim.violation}: {first} {results[0]}, but {second} {results[1]}."
+        return Message(f"{claim.violation}: {first} {results[0]}, but {second} {results[1]}.", claim.violation)
 
     def merged(self, first: Any, *others: Any) -> Any:
         """Return a copy of a state after it has merged copies of others."""

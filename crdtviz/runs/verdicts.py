@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from math import inf
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from ..base.words import series
-from .clocks import told
+from .clocks import with_clock
 from .trace import LONG, Trace
 from .wording import contrast
 from .wording import items as items
@@ -64,25 +64,50 @@ def violated(trace: Trace, k: int) -> str:
     return ", and ".join(dict.fromkeys(text for _, text in trace.violations[k]))
 
 
-def expected(seen: list[Any], right: list[Any]) -> str:
-    """Return what a wrong screen should show, with "only" if it just shows too much."""
-    only = "only " if right and not Counter(right) - Counter(seen) else ""
-    _, text = contrast(seen, right)
-    return only + text
+class WrongView(NamedTuple):
+    """What some replicas show, and what they should show, in words."""
+
+    names: list[str]
+    seen: str
+    right: str
+
+    def __str__(self) -> str:
+        verb = "shows" if len(self.names) == 1 else "show"
+        return f"{series(self.names)} {verb} {self.seen}. Should be: {self.right}."
+
+    def clause(self) -> str:
+        """Return the same as a part of a sentence, for the first of the replicas."""
+        return f"{self.names[0]} shows {self.seen} but should show {self.right}"
+
+    def correction(self) -> str:
+        """Return only what they should show, for a picture that has the rest."""
+        return f"{series(self.names)} should show {self.right}"
+
+
+def wrong_views(trace: Trace, k: int, replicas: Sequence = ()) -> list[WrongView]:
+    """Put the wrong screens after k events into words, or those of some replicas. Equal ones share an entry."""
+    alike: dict[tuple[str, str], list[str]] = {}
+    for name in replicas or trace.wrong(k):
+        seen, right = trace.screens[k][name]
+        seen_text, right_text = contrast(seen, right)
+        if right and Counter(right) <= Counter(seen):
+            right_text = f"only {right_text}"
+        alike.setdefault((seen_text, right_text), []).append(name)
+    return [WrongView(names, *texts) for texts, names in alike.items()]
 
 
 def wrong_screens(trace: Trace, k: int, *, replicas: Sequence = ()) -> str:
-    """Describe what the wrong screens show after k events, and what they should show. Equal ones share a sentence."""
-    alike: dict[str, list[str]] = {}
-    for name in replicas or trace.wrong(k):
-        seen, right = trace.screens[k][name]
-        text, _ = contrast(seen, right)
-        alike.setdefault(f"{text}. Should be: {expected(seen, right)}.", []).append(name)
-    return " ".join(f"{series(names)} {'shows' if len(names) == 1 else 'show'} {what}" for what, names in alike.items())
+    """Return the same as sentences."""
+    return " ".join(map(str, wrong_views(trace, k, replicas)))
+
+
+def shown_step(trace: Trace, k: int) -> str:
+    """Describe event k, and what the replica shows where it happened."""
+    _, at = trace.parties(k)
+    return f"{with_clock(trace.schedule[k - 1], trace.family)}. {at} shows {items(trace.view(k, at))}."
 
 
 def shown_steps(trace: Trace) -> Iterator[str]:
-    """Yield a line for each event, with what the replica shows where it happened."""
-    for k, event in enumerate(trace.schedule, 1):
-        _, at = trace.family.parties(event)
-        yield f"{k}. {told(event, trace.family)}. {at} shows {items(trace.view(k, at))}."
+    """Yield the same for each event, with its number."""
+    for k in range(1, len(trace) + 1):
+        yield f"{k}. {shown_step(trace, k)}"

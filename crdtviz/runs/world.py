@@ -61,6 +61,7 @@ def views(
 ) -> tuple[list, list]:
     """Return what a replica shows and what it should show. Once it has left the group, anything it shows is right."""
     seen = display.read(replica.view())
-    if replica is model or gone(model):
+    right = model.view()
+    if right == seen or gone(model):
         return seen, seen
-    return seen, display.read(model.view())
+    return seen, display.read(right)

@@ -219,7 +219,7 @@ def records(data: Any, reader: Reader) -> Parsed:
             data = [data]  # a single event
     if not isinstance(data, (list, tuple)):
         return Parsed(data, replicas, (), clocks)
-    if data and isinstance(data[0], str) and reader.event(reader.array_step(data).event):
+    if reader.event(reader.array_step(data).event):
         data = [data]  # a single event
     bounded(data, EVENTS, "events", "the schedule")
     events: list = []

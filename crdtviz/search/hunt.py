@@ -125,6 +125,6 @@ def check_law(family: Family, version: type, law: str) -> None:
 
 def bounds(family: Family, replicas: Sequence[str], elements: Sequence[str]) -> str:
     """Count the names in a hunt: "2 replicas and 1 element"."""
-    if any(role.endswith(("element", "value")) for role in family.all_roles):
+    if family.item_roles:
         return f"{amount(len(replicas), 'replica')} and {amount(len(elements), 'element')}"
     return amount(len(replicas), "replica")

@@ -25,8 +25,8 @@ def with_distinct_values(
 ) -> tuple[Event, ...]:
     """Let each write of a schedule write another value, which is easier to follow, if it still fails then."""
     new, schedule = endless(elements), tuple(schedule)
-    varied = tuple((*event[:2], next(new)) if event[0] == "write" else event for event in schedule)
-    return varied if varied != schedule and Trace(family, version, varied, replicas).fails(law) else schedule
+    told = tuple((*event[:2], next(new)) if event[0] == "write" else event for event in schedule)
+    return told if told != schedule and Trace(family, version, told, replicas).fails(law) else schedule
 
 
 def endless(names: Sequence[str]) -> Iterator[str]:

@@ -8,6 +8,7 @@ from time import monotonic
 from typing import Any
 
 from ..base.guard import guarded
+from ..base.messages import Message, combined
 from ..base.tracebacks import describe, users_line
 from ..base.words import amount
 from ..runs.run import Run
@@ -77,7 +78,8 @@ def within_limits(
         return result.value
     case = result.origin
     if not result.timed_out:
-        return nothing.at(case)._replace(error=f"It stopped: {describe(result.error)}", line=users_line(result.error))
+        error_text = combined(Message("It stopped: ", "stopped"), describe(result.error))
+        return nothing.at(case)._replace(error=error_text, line=users_line(result.error))
     stuck = EndlessLoop(*known(error=STUCK)).at(case)
     if case.replicas:  # otherwise, the time was up in our own code
         if not ends(family, version, *case):

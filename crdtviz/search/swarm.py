@@ -215,6 +215,8 @@ class BurstRun(RandomRun):
         removes = bool(self.family.opposite)
         if removes and (different or not self.family.removal):  # a text or a number grows, too, if nothing is removed
             removes = self.chance.random() < 0.5
+        if removes and not self.family.removal:
+            length //= 2  # the same number of steps
         yield from self.phase(8)
         self.trial.send(first[0])
         for element in islice(endless(usual), length):

@@ -51,19 +51,21 @@ class Items:
 
     names: Callable[[Any], tuple] = only_element
     entries: type | tuple[type, ...] = str
+    description: str = "a list or a set of what"  # … this replica shows
+    example: str = "self.data"  # of what an adapter's `view` returns
 
     is_value = False
     has_parts = True  # whether a picture can strike through what was removed
     judge = None  # the fixed version decides what is right
-    description = "a list or a set of what"  # … this replica shows
-    example = "self.data"  # of what an adapter's `view` returns
 
     def read(self, view: Any) -> list:
         """Return a view as a sorted list. Raises TypeError if it cannot be compared."""
-        if isinstance(view, dict) and all(isinstance(value, self.entries) for value in view.values()):
-            view = [f"{key}: {value}" for key, value in view.items()]
+        if isinstance(view, dict):
+            if all(isinstance(value, self.entries) for value in view.values()):
+                view = [f"{key}: {value}" for key, value in view.items()]
         try:
-            items = sorted(islice(view, EVENTS + 1))  # it may have no end
+            some = view if type(view) is list else islice(view, EVENTS + 1)  # it may have no end
+            items = sorted(some)
             hash((*items,))  # arrays and the like cannot be compared
             if isinstance(view, (str, dict)) or len(items) > EVENTS:
                 raise TypeError
@@ -113,5 +115,5 @@ class Value:
 
 Display = Items | Value
 ITEMS = Items()
-MAP = Items(key_and_value, (str, int, float))
+MAP = Items(key_and_value, (str, int, float), "a dictionary of what", "dict(self.data.items())")
 TEXT = Value(str, TextJudge)

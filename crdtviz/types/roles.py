@@ -114,5 +114,5 @@ def outside(replica: Replica, family: Family) -> tuple:
         return *family.view(replica), typed(replica)
     if family.display.is_value:
         return (gone(replica),)
-    once = "new element" in family.all_roles
-    return gone(replica), tuple(family.view(replica)), frozenset(ever_added(replica) if once else ())
+    added = ever_added(replica) if "new element" in family.all_roles else ()
+    return gone(replica), tuple(family.view(replica)), frozenset(added)

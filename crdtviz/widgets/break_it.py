@@ -146,7 +146,8 @@ class BreakIt(Panel):
         is_full = len(past) == STEPS
         able: Iterable[Event] = []
         if not over and not is_full:
-            able = following(trace.model, trace.family, self.elements, times=(len(past) + 1,))
+            times = [len(past) + 1]
+            able = following(trace.model, trace.family, self.elements, times)
         self.phones.show(player, [event for event in able if event[0] != "observe"], self.elements)
         self.back.disabled = self.again.disabled = not past
         self.page.value = player.html() if past else ""

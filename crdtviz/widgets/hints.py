@@ -30,9 +30,11 @@ def hints(family: str, wrong: str, also: Callable[[], str], *, returned: str = "
     needs: what is unusual about the counterexample, as in hints.toml.
     """
 
+    is_error = kinds(wrong) <= {"stopped", "code"}
+
     def fits(hint: dict[str, Any]) -> bool:
         if "error" in hint:
-            return not kinds(wrong) and bool(re.search(hint["error"], wrong))
+            return is_error and bool(re.search(hint["error"], wrong))
         if kinds(wrong).isdisjoint(hint["violation"]):
             return False
         if hint.get("needs", "") != needs:

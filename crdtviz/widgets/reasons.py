@@ -6,12 +6,13 @@ import re
 from difflib import get_close_matches
 
 from ..base.guard import Outcome, guarded, users_call
-from ..base.messages import kinds
+from ..base.messages import kinds, parts
 from ..base.words import series, short, steps
 from ..runs.merge_laws import violated_law
 from ..runs.storage import STORAGE_LAWS
 from ..runs.trace import Trace
-from ..runs.wording import contrast, items
+from ..runs.verdicts import wrong_views
+from ..runs.wording import items
 from ..schedules.writing import sentence
 from ..search.found import Found
 from ..types.operations import Logged, without_log
@@ -33,8 +34,8 @@ def with_full_stop(text: str) -> str:
 
 def crash(error: str) -> str:
     """Return the reason for an error, given as `describe` words it."""
-    error = re.sub(r"\b([Ii]n line \d+[^:]*: )(.+)$", r"\1`\2`", error)
-    return with_full_stop(f"Your code stopped with {error}")
+    texts = [f"`{text}`" if kind == "code" else text for text, kind in parts(error) if kind != "stopped"]
+    return with_full_stop(f"Your code stopped with {''.join(texts)}")
 
 
 def stopped(found: Found) -> str:
@@ -44,7 +45,7 @@ def stopped(found: Found) -> str:
     if found.outcome is Outcome.ENDLESS_LOOP:
         when = f"when {sentence(found.schedule[-1])}" if found.schedule else "before the first step"
         return f"Your code does not finish {when}: look for an infinite loop."
-    return crash(found.error.removeprefix("It stopped: "))
+    return crash(found.error)
 
 
 def violation(found: Found, trace: Trace) -> str:
@@ -60,12 +61,13 @@ def violation(found: Found, trace: Trace) -> str:
 
 def wrong_screen(trace: Trace) -> str:
     """Return the reason for a run that ends with a wrong screen, with a likely typing error if there is one."""
-    name = trace.wrong(len(trace))[0]
-    seen, right = contrast(*trace.screens[-1][name])
+    view, *_ = wrong_views(trace, len(trace))
     when = f"After {steps(trace.schedule)}" if len(trace) else "Even before the first step"
-    if trace.judge and "both-orders" in kinds(order := trace.mistakes[-1][name].cause):
-        return f"{when}, {order}."  # either order would be right
-    mistake = f"{when}, {name} shows {seen} but should show {right}"
+    if trace.judge:
+        order = trace.mistakes[-1][view.names[0]].cause
+        if "both-orders" in kinds(order):
+            return f"{when}, {order}."  # either order would be right
+    mistake = f"{when}, {view.clause()}"
     if cause := misspelled(trace):
         return f"{mistake}; {cause}"
     return f"{mistake}."
@@ -98,7 +100,7 @@ def clue(trace: Trace) -> str:
     evidence = guarded(users_call, violated_law, trace, seconds=2).value  # it tries merges of its own
     if not evidence:
         return ""
-    law, _, _ = evidence.partition(": ")
+    (law,) = kinds(evidence)
     return f"The likely cause, found by trying other merges too: {law[0].lower()}{law[1:]}."
 
 

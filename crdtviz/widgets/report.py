@@ -54,6 +54,17 @@ class Report:
         lines += [*map(str, self.failed), *self.more.values()]
         return "\n".join(filter(None, lines))
 
+    def summary(self) -> list[str]:
+        """Return what is said about the search, as paragraphs. The steps are left out if a player shows them."""
+        verdict = " ".join([f"{self.title}.", self.reason, *self.remarks])
+        if self.solved:
+            return [f"{verdict} {self.more.get(TRIED, '')}", *self.notes]
+        lines = [verdict, self.lead, *self.steps]
+        if self.player:
+            lines = [self.lead, verdict]
+        lines += [*self.more.values(), *self.notes]
+        return [line for line in lines if line]
+
     def html(self) -> Markup:
         """Return the report as HTML, with its style."""
         template = TEMPLATES.get_template("report.html")

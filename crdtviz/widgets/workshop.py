@@ -13,14 +13,15 @@ from markupsafe import Markup
 
 from ..base.errors import ScheduleError
 from ..base.guard import Outcome, guarded, origin_of, users_call
+from ..base.messages import combined
 from ..base.tracebacks import YOURS, describe
 from ..base.words import capitalized, printed, short
 from ..pictures.timeline import STEPS
 from ..records.cases import run_cases
 from ..runs.storage import STORAGE_LAWS
 from ..runs.trace import Trace
+from ..runs.verdicts import shown_step
 from ..schedules.writing import plot
-from ..search.advice import BOTH_ORDERS
 from ..search.exhaustive import Progress
 from ..search.found import Found
 from ..search.judge import Judge
@@ -35,7 +36,7 @@ from .hints import hints
 from .panel import Result, paragraphs
 from .report import CONSEQUENCE, TRIED, Report
 from .solved import solved
-from .stories import STORY, replay_story
+from .stories import replay_story
 from .symptoms import KINDS as KINDS  # it was released with this module
 from .symptoms import faults, misfit, returned, unusual
 
@@ -100,7 +101,7 @@ class Workshop:
         seconds: float = 20,
     ):
         self.family, self.page, self.mark = family, "", Markup("")
-        self.said: list[str] = []
+        self.score: list[str] = []  # a sentence on how many tests pass, if there are any
         self.words: list[str] = []
         self.hints: list[str] = []
         self.answered: tuple = ()
@@ -111,38 +112,37 @@ class Workshop:
         self.tally = Tally()  # how far the search has come
         result = guarded(self.test, rule, replicas or ("a", "b"), elements, seconds, quiet=True)
         if result.failed:  # in the player, after the search
-            self.said.append(f"It stopped: {describe(result.error)}")
             self.report = Report(reason=reasons.crash(describe(result.error)))
         if result.printed.strip():
-            self.said.append(printed(result.printed))
-            self.report.notes.append(self.said[-1])
+            self.report.notes.append(printed(result.printed))
         if elsewhere(rule):
-            self.said.append(f"(This cell does not define `{rule.__name__}`: the one from another cell was tested.)")
-            self.report.remarks.append(self.said[-1])
+            remark = f"(This cell does not define `{rule.__name__}`: the one from another cell was tested.)"
+            self.report.remarks.append(remark)
 
     def test(self, rule: Callable, replicas: Sequence, elements: Sequence, seconds: float) -> None:
         """Judge a rule. Report it if it cannot be tested, or if the user interrupts the search."""
         try:
-            if said := "" if isinstance(rule, type) else misfit(find(self.family), rule):
-                self.refuse(said)
+            if not isinstance(rule, type) and (problem := misfit(find(self.family), rule)):
+                self.refuse(problem)
             else:
                 self.judge(self.version(rule), replicas, elements, seconds)
         except KeyboardInterrupt as interrupt:
-            where = ""
-            if origin := origin_of(interrupt):
-                where = f"It was trying: {plot(origin.schedule)}. {LOOP}"
-            why = f"The search was interrupted, so nothing else is known. {where}".strip()
-            self.said.append(str(Found(None, self.tally.done, (), why)))
             self.report.solved, self.report.reason = False, reasons.INTERRUPTED
-            self.report.notes = [where] if where else []
+            self.report.more[TRIED] = str(self.tally)
+            if origin := origin_of(interrupt):
+                self.report.notes = [f"It was trying: {plot(origin.schedule)}. {LOOP}"]
         except ScheduleError as error:
             self.refuse(str(error))
 
     def refuse(self, message: str) -> None:
         """Report why the code cannot be tested."""
-        self.said.append(message)
         reason, *advice = reasons.sentences(message)
         self.report = Report(reason=reason, remarks=advice)
+
+    @property
+    def said(self) -> list[str]:
+        """The result of the tests and of the search, as paragraphs."""
+        return self.score + self.report.summary()
 
     @property
     def solved(self) -> bool:
@@ -189,7 +189,7 @@ class Workshop:
 
     def judge(self, version: type, replicas: Sequence[str], elements: Sequence[str], seconds: float) -> None:
         """Report how many cases pass, then the result of the search, with a player of the counterexample."""
-        with meanwhile(self.said, "Running the tests …"):
+        with meanwhile([], "Running the tests …"):
             cases = self.run_tests(version)
         failing = []
         for case, result in cases:
@@ -199,9 +199,6 @@ class Workshop:
         if any(result.timed_out for _, result in cases):
             seconds = min(seconds, 3)  # it does not end there either
         found = self.search(version, replicas, elements, seconds)
-        if found.schedule and found.outcome is Outcome.VIOLATION and cases and not failing:
-            self.said[-1] += " But tests do not try everything."
-        self.said += found.summary()
         family = find(self.family)
         if found.schedule is not None and family.knows(version):
             self.hints = self.hints_for(version, found, elements, needs=unusual(family, found, replicas))
@@ -225,20 +222,20 @@ class Workshop:
         seconds: float,
     ) -> Found:
         """Search for a counterexample, and show how far that has come."""
-        with meanwhile(self.said, "Now searching for a counterexample …") as progress:
+        with meanwhile(self.score, "Now searching for a counterexample …") as progress:
             options: dict[str, Any] = {"seconds": seconds, "progress": progress, "omit_advice": ["intended"]}
             judge = Judge(self.family, version, "shows", replicas, elements, **options)
             self.tally = judge.tally
             found = judge.verdict()
         if found.outcome is Outcome.ERROR and not found.line:  # our code failed, because of what the rule returned
             because = [f", after your function returned {short(one)}" for one in self.answered if one is not None]
-            found = found._replace(error="".join([found.error, *because]))
+            found = found._replace(error=combined(found.error, *because))
         return found
 
     def report_tests(self, count: int, failing: list) -> None:
         """Report how many published cases pass. `report_pass` removes the remark if the exercise is solved."""
         if count:
-            self.said.append(f"{count - len(failing)} of {count} tests pass.")
+            self.score = [f"{count - len(failing)} of {count} tests pass."]
         if failing:
             self.report.tests, self.report.failed = introduction(count, failing), examples(failing)
         elif count:
@@ -254,19 +251,16 @@ class Workshop:
 
     def report_pass(self, version: type, found: Found, tests: int) -> None:
         """Report a search that ran to its end and found nothing."""
-        report, passed = self.report, f"The search found no mistake. {found.note}"
+        report = self.report
         report.more[TRIED] = found.note
         if report.failed:
             report.reason = f"Your code fails the test “{report.failed[0].name}”, which you can open below."
-            self.said[-1] = f"{passed} But it fails the test “{report.failed[0].name}”."
         elif mistake := replay_story(report, self.family, version):
             report.reason = mistake
-            self.said[-1] = f"{passed} But it fails {STORY}. {mistake}"
         else:
             all_tests = f"all {tests} tests pass, and " if tests else ""
             report.reason = capitalized(f"{all_tests}the search found no counterexample.")
             report.solved, report.remarks = True, []
-            self.said[-1] = f"✓ Solved. {passed}"
 
     def report_violation(self, version: type, found: Found, replicas: Sequence[str]) -> None:
         """Report a counterexample, in a player if one can show it."""
@@ -277,25 +271,22 @@ class Workshop:
             report.remarks.append(clue)
         report.lead = found.summary()[0] if schedule else ""
         if found.law in STORAGE_LAWS or len(schedule) > STEPS:
-            self.said = [line for line in self.said if line != found.result]
-            self.said += ["\n".join(found.steps), found.result]
-            report.steps = [step.partition(". ")[2] for step in found.steps]  # without their numbers
+            numbers = range(1, len(trace) + 1)
+            report.steps = [shown_step(trace, k) for k in numbers]
             for note in (found.result, found.note):
                 if note and note != report.reason:
                     report.notes.append(note)
             return
-        consequence = ""
-        if family.knows(version) and family.rule != "merge" and not unusual(family, found, replicas):
-            consequence = found.note.replace(BOTH_ORDERS, "")
-        report.more[CONSEQUENCE] = consequence
-        if note := found.note.replace(consequence, "").strip():
-            report.notes.append(note)
+        is_indirect = family.knows(version) and family.rule != "merge" and not trace.judge
+        if is_indirect and not unusual(family, found, replicas):
+            report.more[CONSEQUENCE] = found.note
+        elif found.note:
+            report.notes.append(found.note)
         player = player_of(self.family, version, found)
         self.page, self.words = player.html(), player.words()
         report.player, report.steps = self.page, self.words
         if any(family.roles(event).get("timestamp") == 0 for event in schedule):
-            self.said.append("(A phone whose clock was never set says time 0.)")
-            report.notes.append(self.said[-1])
+            report.notes.append("(A phone whose clock was never set says time 0.)")
 
     def run_tests(self, version: type) -> list:
         """Return the published cases with their results. What a rule prints is left out: the search reports that."""

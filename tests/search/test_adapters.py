@@ -60,6 +60,9 @@ def test_an_adapter_needs_only_its_package(family, capsys):
         def __iter__(self):
             return iter(self.view())
 
+        def items(self):
+            return self.view().items()
+
         def __int__(self):
             return self.view()
 

@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from ...base.words import series
 from ...runs.trace import Trace
-from ...runs.verdicts import expected, items, verdict, violated
+from ...runs.verdicts import items, verdict, violated, wrong_views
 from ...schedules.writing import predicate, sentence
 from ...types.notation import Notation, initials
 from ...types.roles import gone
@@ -133,14 +133,6 @@ def first_symptom(trace: Trace, k: int) -> list[tuple[int, str]]:
     return [(k, "a screen turns wrong; the cause may be in an earlier step")] if k else []
 
 
-def corrections(trace: Trace, k: int) -> str:
-    """Say what the wrong screens should show after k steps. Their boxes say what they do show."""
-    alike: dict[str, list[str]] = {}
-    for name in trace.wrong(k):
-        alike.setdefault(expected(*trace.screens[k][name]), []).append(name)
-    return "; ".join(f"{series(names)} should show {right}" for right, names in alike.items()) + "."
-
-
 def root_faults(trace: Trace) -> list[tuple[int, str]]:
     """Return the step at fault after 0, 1, … steps, with its cause; or (0, "") while there is none.
 
@@ -167,7 +159,7 @@ def captions(graph: StateGraph, faults: bool = True) -> list[Caption]:
     blamed = root_faults(trace) if faults else [(0, "")] * len(graph.places)
     for k, (step, cause) in enumerate(blamed):
         if trace.wrong(k):
-            result = corrections(trace, k)
+            result = "; ".join(view.correction() for view in wrong_views(trace, k)) + "."
         elif step:
             result = "No screen is wrong."
         else:

@@ -119,10 +119,11 @@ class Player:
         versions, explain = scene["versions"], scene["explain"]
         several = [versions] if isinstance(versions, (str, type)) else versions
         called = dict(several) if isinstance(several, Mapping) else {}
-        kind, events, people = scene["family"], scene["schedule"], scene["replicas"]
+        case = scene["schedule"], scene["replicas"]
+        chosen = called.values() or several
         if clocks is None:
             clocks = asked.get("clocks")
-        self.traces = [Trace(kind, version, events, people, clocks) for version in called.values() or several]
+        self.traces = [Trace(scene["family"], version, *case, clocks) for version in chosen]
         if not self.traces:
             raise ScheduleError('versions: name at least one, for example ["broken"]')
         names = [trace.name for trace in self.traces]
@@ -201,7 +202,8 @@ class Player:
         same = all(view == now[0] != old for view, old in zip(now, before))
         if not same or name in self.traces[0].wrong(k):
             return ""
-        visible, beside = self.traces[0].view(k, name), self.traces[0].beside(k, name)
+        visible = self.traces[0].view(k, name)
+        beside = self.traces[0].beside(k, name)  # such as tombstones
         return f"{shown(visible)} and stores {shown(beside)}" if beside else shown(visible)
 
     def step(self, k: int) -> dict[str, Any]:

@@ -90,7 +90,8 @@ def transfer(trace: Trace, k: int, source: str, at: str) -> dict[str, list[str]]
         return {"came": [], "odd": [], "lost": [], "back": []} | {how: [shown(right) if how == "lost" else shown(now)]}
     sent = source_step(trace, k)
     merged = is_merge(trace, k)  # a delta may be older than what its source shows
-    known = {event[2] for event in received(trace, sent + 1, source) if event[2:]}
+    updates = received(trace, sent + 1, source)
+    known = {event[2] for event in updates if event[2:]}
     there = trace.view(sent, source)
 
     def sendable(change: Change) -> bool:
@@ -124,7 +125,8 @@ def confirmation(trace: Trace, k: int, source: str, at: str) -> str:
     """Return what `source` confirms to `at` at event k: which of the removals that `at` knows it has received."""
 
     def removed(name: str) -> list:
-        return [event[2] for event in received(trace, k, name) if event[0] == trace.family.removal]
+        updates = received(trace, k, name)
+        return [event[2] for event in updates if event[0] == trace.family.removal]
 
     has = removed(source)
     answers = [f"I {'know' if item in has else 'do not know'} that {item} was removed" for item in removed(at)]

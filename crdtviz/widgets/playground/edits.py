@@ -134,13 +134,30 @@ def edit_line(line: str, change: Callable[[list], list]) -> str:
 
 def rename(text: str, replicas: Mapping[str, str]) -> str:
     """Rename replicas in a schedule, given {old name: new name}. Items with the same name do not change."""
+    return edit_replicas(text, lambda name: replicas.get(str(name), name))
 
-    def change(event: list) -> list:
+
+def replicas_in(text: str) -> list:
+    """Return the replicas that `rename` can find in a schedule, also in an invalid one."""
+    found = []
+
+    def note(name: Any) -> Any:
+        found.append(name)
+        return name
+
+    edit_replicas(text, note)
+    return found
+
+
+def edit_replicas(text: str, change: Callable) -> str:
+    """Apply `change` to every replica in the text of a schedule."""
+
+    def change_event(event: list) -> list:
         roles = ("kind", *GRAMMAR.get(str(event[0]), ("replica",)))
-        places = [place for place, role in enumerate(roles[: len(event)]) if role in REPLICA_ROLES]
-        return [replicas.get(str(part), part) if place in places else part for place, part in enumerate(event)]
+        places = [place for place, role in enumerate(roles) if role in REPLICA_ROLES]
+        return [change(part) if place in places else part for place, part in enumerate(event)]
 
-    return edit(text, change)
+    return edit(text, change_event)
 
 
 def translate(text: str, family: Family) -> str:

@@ -42,20 +42,24 @@ class Fit(NamedTuple):
     faulty: Sequence[str] = ()  # other versions that violate the invariant, which no screen shows
     reason: str = ""  # why the schedule is not possible with this data type
 
+    @property
+    def warning(self) -> str:
+        """What is wrong with the schedule itself."""
+        return ""
+
     def __str__(self) -> str:
         if self.reason:
             return f"– {self.title}: not possible. {capitalized(self.reason)}."
         groups = (self.wrong, "goes wrong", "go wrong"), (self.faulty, "has a hidden fault", "have a hidden fault")
         said = [f"{series(names)} {one if len(names) == 1 else more}" for names, one, more in groups if names]
-        mark = "✗" if self.wrong else "!" if said else "✓"
-        return f"{mark} {self.title}: {', '.join(said) or 'no version goes wrong'}."
+        mark = "✗" if self.wrong else "!" if said or self.warning else "✓"
+        return f"{mark} {self.title}: {', '.join(said) or 'no version goes wrong'}.{self.warning}"
 
 
 class UnsafeFit(Fit):
     """The same for a schedule that violates what the fixed version assumes about the network. It gets no tick."""
 
-    def __str__(self) -> str:
-        return f"{super().__str__().replace('✓', '!', 1)} An old copy arrives too late to be safe in any version."
+    warning = " An old copy arrives too late to be safe in any version."
 
 
 def fits(text: str, replicas: Sequence[str]) -> list[Fit]:

@@ -14,10 +14,13 @@ class History(list):
 
     def add(self, state: Any) -> None:
         """Add a state, unless it equals the current one."""
-        if self[self.at :][:1] != [state]:
-            self += [*self[self.at : -1][:1], state]
-            del self[:-MOST]
-            self.at = len(self) - 1
+        if self and self[self.at] == state:
+            return
+        if self.at < len(self) - 1:  # after an undo, the next undo comes back to the current state
+            self.append(self[self.at])
+        self.append(state)
+        del self[:-MOST]
+        self.at = len(self) - 1
 
     def go(self, by: int) -> Any:
         """Move `by` states forward, or back if it is negative, and return the state there. Stops at either end."""

@@ -16,13 +16,14 @@ from ...base.aliases import formerly
 from ...base.errors import ScheduleError, check_name
 from ...base.guard import Outcome, guarded
 from ...base.words import isolate, steps
+from ...compat.playgrounds import FormerPlayground
 from ...pictures.player import Player
 from ...pictures.player.pages import SCOPE
 from ...pictures.timeline import STEPS, check_picture
-from ...runs.possible import following
+from ...runs.possible import following, latest
 from ...runs.trace import Trace
 from ...schedules.events import Event, keyed
-from ...schedules.formats import is_json, split_words
+from ...schedules.formats import is_json
 from ...schedules.reading import check_replicas, named_replicas
 from ...schedules.writing import quoted, show_event, show_schedule
 from ...search.found import Found
@@ -34,13 +35,15 @@ from .. import break_it
 from ..break_it import check_own_class, play, run_versions
 from ..panel import Panel, close, paragraphs
 from ..phones import Phones
-from .edits import CHANGES, as_json, misread, read, rename, shifted, tidied, translate, with_arrows, without_arrows
+from .draft import Draft
+from .edits import as_json, misread, rename, replicas_in, shifted, tidied, translate, with_arrows
 from .fits import data_type_of, fits, judged
 from .history import History
 from .incidents import about, choices
 
 ITEMS = ("milk", "eggs", "tea", "bread", "rice", "soap")
 THINGS = ("door", "car", "lamp", "wall", "coat", "cup")  # for data types in which an element has a colour
+SHOWN = "kind", "report", "names", "story"  # the fields of a draft that the controls show, in their order
 WRAP = {"flex_flow": "row wrap"}
 FRAME = '<div style="opacity:{}">{}</div>'  # while a schedule is invalid, the last picture stays, but dimmed
 
@@ -56,7 +59,12 @@ def in_line(replicas: Sequence[str]) -> str:
     return ", ".join(map(quoted, replicas))
 
 
-class Playground(Panel):
+def without_find(found: Found) -> str:
+    """Describe a search that has found no counterexample."""
+    return f"✓ {found}" if found.outcome is Outcome.PASSED else str(found)
+
+
+class Playground(FormerPlayground, Panel):
     """A widget to build a schedule by tapping phones, or to paste one, and see how each version handles it.
 
     family: the name of a data type, such as "or_set"; or a class of your own, which is shown next to the fixed version.
@@ -88,67 +96,88 @@ class Playground(Panel):
     ):
         if law != "shows":
             raise ScheduleError(f"a playground compares with the fixed version; for that law, use hunt(…, law={law!r})")
-        self.versions: list[str | type] = ["broken", "attempt", "fixed"]
         schedule, replicas = show_schedule(schedule), check_replicas(replicas)
+        self.versions: list[str | type] = ["broken", "attempt", "fixed"]
         if isinstance(family, type):
             self.versions = [family, "fixed"]
             if schedule and not data_type and len(schedule.split()) == 1:  # no schedule has only one word
                 data_type, schedule = schedule, ""
             data_type = data_type or data_type_of(family)
             check_own_class(find(data_type), family, replicas)
+        kind: Any = data_type or family
         self.simple = simple
-        asked = getattr(family, "__name__", family), schedule, *replicas, data_type, simple
-        families = {data_type: find(data_type)} if data_type else {**FAMILIES, family: find(family)}  # type: ignore
+        self.start = tidied(schedule, find(kind))
+        if simple:
+            check_picture(Trace(kind, "fixed", self.start or [], replicas).schedule, replicas)
+        story = with_arrows(self.start, find(kind))
+        self.draft = Draft(kind, in_line(replicas), replicas, story)
+        self.past = History()  # of drafts
+        self.examples: set[str] = set()  # schedules that a hunt found, not the user
+        self.good, self.busy = True, False  # whether the draft is valid; whether an action is running
+        self.create_controls([kind] if data_type else [*FAMILIES, kind])
+        self.create_buttons()
+        super().__init__(self.simple_form() if simple else self.full_form())
+        name = getattr(family, "__name__", family)
+        self.begin(schedule, (name, schedule, replicas, data_type, simple))
+
+    def create_controls(self, kinds: Sequence[str]) -> None:
+        """Create the widgets that show the draft and its result, with a choice between some data types."""
         fit = {"max_width": "calc(100% - 4px)"}  # for narrow pages
         look: dict[str, Any] = {"style": {"description_width": "initial"}, "layout": fit}
         field = {**look, "continuous_update": False}  # sent when complete, and before the next click
-        titles = [(one.title, name) for name, one in families.items()]
-        options = [("choose one", ""), *choices(families)]
+        titles = [(find(kind).title, kind) for kind in dict.fromkeys(kinds)]
+        reports = [("choose one", ""), *choices(kinds)]
         # users' programs read these controls, so `kind`, `names` and `story` keep their names
-        self.kind = w.Dropdown(options=titles, value=data_type or family, description="Data type", **look)
-        self.report = w.Dropdown(options=options, description="A public report", **look)
-        self.names = w.Text(in_line(replicas), description="Who takes part", **field)
+        self.kind = w.Dropdown(options=titles, description="Data type", **look)
+        self.report = w.Dropdown(options=reports, description="A public report", **look)
+        self.names = w.Text(description="Who takes part", **field)
         self.story = w.Textarea(description="The schedule", rows=7, **field)
-        self.text = self.start = tidied(schedule, find(self.kind.value))
-        if simple:
-            check_picture(Trace(self.kind.value, "fixed", self.text or [], replicas).schedule, replicas)
-        self.item = w.Text("", description="A new item", placeholder="for example, oat milk", **field)
+        self.controls = self.kind, self.report, self.names, self.story
+        actions = self.retype, self.load, self.regroup, self.write
+        for control, name, action in zip(self.controls, SHOWN, actions):
+            control.observe(partial(self.edited, name, action), "value")
+        self.item = w.Text(description="A new item", placeholder="for example, oat milk", **field)
+        self.item.observe(partial(self.perform, self.offer), "value")
+        self.new_item = w.HBox([self.item], layout=WRAP)
         # each change replaces the player, and the kernel cannot see how its switch was set
         self.graph = w.Checkbox(False, description="Keep the merge graph open", indent=False, layout=fit)
-        self.graph.observe(partial(self.did, None), "value")
-        self.says, self.page, self.picture = w.HTML().add_class("jp-RenderedHTMLCommon"), w.HTML(), ""
-        self.controls = self.kind, self.report, self.names, self.story
-        self.offered: tuple[str, ...] = ()  # items that the user typed, for the buttons on the phones
-        self.examples: set[str] = set()  # schedules that a hunt found, not the user
-        self.drawn: Sequence[Event] = ()  # the last valid schedule
-        self.past, self.good, self.busy = History(), True, False
-        acts: list[Callable] = [self.retype, self.load, self.regroup, self.write, self.offer]
-        for control, act in zip((*self.controls, self.item), acts):
-            control.observe(partial(self.did, act), "value")
-        presses: dict[str, Callable] = {
+        self.graph.observe(partial(self.perform, None), "value")
+        self.phones = Phones([], self.append)
+        self.says = w.HTML().add_class("jp-RenderedHTMLCommon")
+        self.page, self.picture = w.HTML(), ""
+
+    def create_buttons(self) -> None:
+        """Create the buttons, by their labels."""
+        actions: dict[str, Callable] = {
             "Add to phones": self.offer,
             "New schedule": self.clear,
             "Undo": partial(self.go, -1),
+            "Redo": partial(self.go, 1),
+            "Shrink": self.shrink,
+            "Text ⇄ JSON": self.rewrite,
+            "Save": self.save,
+            "Which data types fit?": self.compare,
         }
-        presses |= {"Redo": partial(self.go, 1), "Shrink": self.shrink, "Text ⇄ JSON": self.rewrite, "Save": self.save}
-        presses |= {"Which data types fit?": self.compare}
-        if simple:
-            presses = {"Undo": self.take_back, "Start again": self.start_again}
-        self.buttons = {name: w.Button(description=name, layout={"width": "auto"}) for name in presses}
-        for name, act in presses.items():
-            self.buttons[name].on_click(partial(self.did, act))
-        self.phones = Phones([], self.append)
-        self.new_item = w.HBox([self.item], layout=WRAP)
-        super().__init__(self.simple_form() if simple else self.full_form())
-        if self.former and self.former[0] == asked:
+        if self.simple:
+            actions = {"Undo": self.take_back, "Start again": self.start_again}
+        self.buttons = {}
+        for label, action in actions.items():
+            self.buttons[label] = w.Button(description=label, layout={"width": "auto"})
+            self.buttons[label].on_click(partial(self.perform, action))
+
+    def begin(self, schedule: str, arguments: tuple) -> None:
+        """Show a schedule or an example; or what was built before, if the cell ran with the same arguments."""
+        if self.former and self.former[0] == arguments:
             _, self.past, self.examples = self.former
-            self.did(partial(self.go, 0))
-            if isinstance(family, type):  # it may have changed
-                own = self.text.strip() and self.text not in self.examples
-                self.did(self.other if own else self.example)
+            self.go(0)
+            if isinstance(self.versions[0], type):  # it may have changed
+                is_built = self.text.strip() and self.text not in self.examples
+                self.perform(self.search_again if is_built else self.example)
+        elif schedule:
+            self.perform(partial(misread, schedule, self.draft.replicas, self.draft.family))
         else:
-            self.did(partial(misread, schedule, replicas, find(self.kind.value)) if schedule else self.example)
-        self.keeps = asked, self.past, self.examples
+            self.perform(self.example)
+        self.keeps = arguments, self.past, self.examples
 
     def stage(self, beside: Sequence[w.Widget]) -> w.VBox:
         """Return the phones, with some widgets next to them."""
@@ -167,85 +196,75 @@ class Playground(Panel):
         return [settings, self.stage(beside), self.page]
 
     def simple_form(self) -> list[w.Widget]:
-        """Return the parts of a simple playground. The controls that it does not show still hold its schedule."""
+        """Return the parts of a simple playground. It has the other controls too, but does not show them."""
         self.unseen = *self.controls, self.new_item, self.graph
         bar = w.HBox([*self.buttons.values()]).add_class("bar")
         return [self.stage([bar, self.says]).add_class("simple"), self.page]
 
+    # The draft, and how it is shown
+
     @property
     def text(self) -> str:
         """The schedule in the box, with `merge ana ben` where the box shows `ana -> ben`."""
-        return without_arrows(self.story.value)
+        return self.draft.text
 
     @text.setter
     def text(self, text: str) -> None:
-        self.story.value = with_arrows(text, find(self.kind.value))
+        self.change(story=with_arrows(text, self.draft.family))
 
-    def did(self, act: Callable[[], Any] | None, _: object = None) -> None:
-        """Run a user's action and show the schedule; or show the error if one of the two fails."""
-        if self.busy:  # the action changed a control, not the user
+    def change(self, **fields: Any) -> None:
+        """Change the draft. It is shown at once or, during an action, at its end."""
+        self.draft = self.draft._replace(**fields)
+        self.perform(None)
+
+    def edited(self, field: str, action: Callable, change: dict) -> None:
+        """Take what the user has entered in a control into a field of the draft, and then run an action."""
+        if not self.busy:
+            self.draft = self.draft._replace(**{field: change["new"]})
+            self.perform(action)
+
+    def perform(self, action: Callable | None, _: object = None) -> None:
+        """Run a user's action and show the draft; or show the error if one of the two fails."""
+        if self.busy:  # the action has changed the draft or a control, not the user
             return
-        self.busy, said = True, []
+        self.busy, messages = True, []
         try:
-            for part in filter(None, (act, self.show)):
+            for part in filter(None, (action, self.show)):
                 try:
-                    said.append(part())
+                    messages.append(part())
                     self.good = True
                 except ScheduleError as error:
-                    said.append("\n".join(f"✗ {isolate(problem)}" for problem in error.problems))
+                    messages.append("\n".join(f"✗ {isolate(problem)}" for problem in error.problems))
                     self.good = False
+            for control, field in zip(self.controls, SHOWN):
+                control.value = getattr(self.draft, field)
         finally:
             self.busy = False
-        self.past.add([*(control.value for control in self.controls), self.offered])
-        lines = dict.fromkeys([*reversed(said), self.report.value and about(self.report.value)])
+        self.past.add(self.draft)
+        report = self.draft.report
+        lines = dict.fromkeys([*reversed(messages), report and about(report)])
         self.says.value = f'<div style="line-height:1.4">{paragraphs([*filter(None, lines)])}</div>'
         self.page.value = FRAME.format(1 if self.good else 0.4, self.picture)
         if not self.good:
             self.phones.rest()
 
-    def people(self) -> list[str]:
-        """Return the names under "Who takes part", separated by commas or, if there are none, by spaces."""
-        separators = "," if "," in self.names.value else " \t\r\n"
-        replicas = split_words(self.names.value, "who takes part", separators)
-        return [name.strip() for name in replicas if name.strip()]
-
-    def told(self) -> tuple[list[Event], tuple[str, ...]]:
-        """Return the schedule in the controls, and its replicas; raises ScheduleError if they are invalid."""
-        return read(self.text, self.people(), find(self.kind.value))
-
     def player(self) -> tuple[Player, str]:
         """Return a Player of that schedule, and what stopped the user's own class, or ""."""
-        schedule, replicas = self.told()
+        schedule, replicas = self.draft.read()
         if len(schedule) > STEPS:
             what = f"The schedule has {steps(schedule)}, but a picture has room for only {STEPS}"
             remedy = "press Undo" if self.simple else "press Shrink to remove the steps that are not needed"
             raise ScheduleError(f"{what}: {remedy}.")
         graph = False if self.simple else self.graph.value or "offered"
-        return play(self.kind.value, schedule, replicas, self.versions, graph=graph)
+        return play(self.draft.kind, schedule, replicas, self.versions, graph=graph)
 
     def show(self) -> str:
-        """Draw the schedule, offer on each phone the events that can happen next, and return the verdict.
-
-        These events use all items so far and a new one, and the next time.
-        """
+        """Draw the schedule, offer on each phone the events that can happen next, and return the verdict."""
         player, trouble = self.player()
-        self.drawn = player.schedule
-        self.new_item.layout.display = None if player.family.item_roles else "none"
+        self.draft = self.draft._replace(events=player.schedule)
         self.picture = player.html() if player.schedule else ""
-        made = [event for event in player.schedule if event[0] in CHANGES]
-        items, times = [event[2] for event in made], [player.family.roles(event).get("timestamp", 0) for event in made]
-        items += self.offered
-        new = (item for item in endless(things(player.family)) if item not in items)
-        items = [*dict.fromkeys(items), *islice(new, 1 if items else 2)]
-        model = player.traces[0].model
-        able = [*following(model, player.family, items, [max(times, default=0) + 1])]
-        able += [("reset", name) for name in player.lanes if player.schedule and not gone(model[name])]
-        if self.phones.family != player.family or self.phones.names != [*player.lanes]:
-            old, self.phones = self.phones, Phones([*player.lanes], self.append, player.family)
-            self.floor.children = self.phones, *self.floor.children[1:]
-            close(old)
         own = isinstance(self.versions[0], type) and not trouble
-        self.phones.show(player, able, items, version=0 if own else -1)
+        self.show_phones(player, version=0 if own else -1)
         if self.simple:
             self.buttons["Undo"].disabled = not player.schedule
         if not player.schedule:
@@ -255,12 +274,30 @@ class Playground(Panel):
         right = f" The phones that you tap show {phones}." if result.wrong and not own else ""
         return f"✗ {trouble}." if trouble else f"{result}{right}"
 
+    def show_phones(self, player: Player, version: int) -> None:
+        """Show a version on the phones. Their events use all items so far and a new one, and the next time."""
+        family, schedule = player.family, player.schedule
+        self.new_item.layout.display = None if family.item_roles else "none"
+        items = [*filter(None, map(family.item, schedule)), *self.draft.offered]
+        new = (item for item in endless(things(family)) if item not in items)
+        items = [*dict.fromkeys(items), *islice(new, 1 if items else 2)]
+        model = player.traces[0].model
+        able = [*following(model, family, items, [latest(schedule, family) + 1])]
+        able += [("reset", name) for name in player.lanes if schedule and not gone(model[name])]
+        if self.phones.family != family or self.phones.names != [*player.lanes]:
+            old, self.phones = self.phones, Phones([*player.lanes], self.append, family)
+            self.floor.children = self.phones, *self.floor.children[1:]
+            close(old)
+        self.phones.show(player, able, items, version)
+
+    # Actions. Each may return a message.
+
     def search(self) -> Found:
         """Search for the shortest counterexample."""
-        version, replicas = self.versions[0], self.people()[:2]
-        elements = things(find(self.kind.value))[:3]
+        version, replicas = self.versions[0], self.draft.listed()[:2]
+        elements = things(self.draft.family)[:3]
         seconds = 2 * break_it.SECONDS
-        search = partial(hunt, self.kind.value, version, "shows", replicas, elements, seconds=seconds)
+        search = partial(hunt, self.draft.kind, version, "shows", replicas, elements, seconds=seconds)
         return guarded(search, quiet=True).value
 
     def example(self) -> str:
@@ -268,31 +305,30 @@ class Playground(Panel):
         found = self.search()
         self.text = show_schedule(found.schedule or ())
         self.examples.add(self.text)
-        if found.schedule:
-            return found.note
-        return f"✓ {found}" if found.outcome is Outcome.PASSED else str(found)
+        return found.note if found.schedule else without_find(found)
 
-    def other(self) -> str:
+    def search_again(self) -> str:
         """Say whether another schedule breaks the user's class, besides the one that they built."""
         found = self.search()
-        if found.schedule:
-            return f"✗ This breaks it: {found}"
-        return f"✓ {found}" if found.outcome is Outcome.PASSED else str(found)
+        return f"✗ This breaks it: {found}" if found.schedule else without_find(found)
 
     def retype(self) -> str | None:
         """Translate the schedule to the chosen data type, or replace an example by one for that data type."""
-        self.report.value = ""
+        self.change(report="")
         if self.text in self.examples:
             return self.example()
-        self.text = translate(self.text, find(self.kind.value))
+        self.text = translate(self.text, self.draft.family)
         return self.tidy()
 
     def regroup(self) -> None:
         """Rename replicas in the schedule as under "Who takes part". To add or remove a name changes no event."""
-        now, before = self.people(), self.phones.names
-        known = {*before, *named_replicas(self.text, find(self.kind.value).events)}
-        gone, new = [name for name in before if name not in now], [name for name in now if name not in known]
+        now, before = self.draft.listed(), self.draft.replicas
+        known = [*before, *replicas_in(self.text)]
+        gone = [name for name in before if name not in now]
+        new = [name for name in now if name not in known]
         self.text = rename(self.text, dict(zip(gone, new)))
+        in_use = replicas_in(self.text)
+        self.change(replicas=(*now, *(name for name in gone if name in in_use)))
 
     def write(self) -> str:
         """Deselect the report, because the schedule was edited, and write it in our format.
@@ -300,42 +336,48 @@ class Playground(Panel):
         If it names only unknown replicas, let them take part. A single unknown name is left alone: it may be a typing
         mistake. Returns warnings about lines that may have been misread and about step numbers, or "".
         """
-        self.report.value = ""
-        family, said = find(self.kind.value), [self.tidy()]
+        self.change(report="")
+        family, warnings = self.draft.family, [self.tidy()]
         replicas = named_replicas(self.text, family.events)
-        if len(replicas) > 1 and not set(replicas) & set(self.people()):
-            self.names.value = in_line(replicas)
+        if len(replicas) > 1 and not set(replicas) & set(self.draft.listed()):
+            self.take_part(replicas)
         with suppress(ScheduleError):  # `show` reports it
-            said.append(shifted(self.drawn, self.told()[0], family))
-        return "\n".join(filter(None, said))
+            events, _ = self.draft.read()
+            warnings.append(shifted(self.draft.events, events, family))
+        return "\n".join(filter(None, warnings))
+
+    def take_part(self, replicas: Sequence[str]) -> None:
+        """Replace who takes part, and rename nobody."""
+        self.change(names=in_line(replicas), replicas=replicas)
 
     def tidy(self) -> str:
         """Write the schedule in our format, and say which of its lines may have been misread."""
-        text, family = self.story.value, find(self.kind.value)
+        text, family = self.draft.story, self.draft.family
         self.text = tidied(text, family)
-        return misread(text, self.people(), family)
+        return misread(text, self.draft.listed(), family)
 
     def load(self) -> None:
         """Load the schedule of the chosen report."""
-        if report := self.report.value:
-            self.kind.value, self.names.value = report.family, in_line(report.replicas)
+        if report := self.draft.report:
+            self.change(kind=report.family)
+            self.take_part(report.replicas)
             self.text = "\n".join(report.schedule)
 
     def offer(self) -> None:
         """Give each phone a button that adds the typed item."""
         if item := self.item.value.strip():
-            self.offered = *self.offered, check_name(item, "name", "new item")
+            check_name(item, "name", "new item")
+            self.change(offered=(*self.draft.offered, item))
             self.item.value = ""
 
     def clear(self) -> None:
         """Start a new, empty schedule."""
-        self.report.value = self.text = ""
-        self.offered = ()
+        self.change(report="", story="", offered=())
 
     def take_back(self) -> None:
         """Remove the last step."""
-        schedule, _ = self.told()
-        self.tell(schedule[:-1])
+        schedule, _ = self.draft.read()
+        self.replace_events(schedule[:-1])
 
     def start_again(self) -> None:
         """Go back to the schedule with which the playground started."""
@@ -345,32 +387,30 @@ class Playground(Panel):
 
     def append(self, event: Event) -> None:
         """Add the event that was tapped to the schedule, and show it."""
-        self.did(partial(self.write_down, event))
+        self.perform(partial(self.write_down, event))
 
     def write_down(self, event: Event) -> None:
         """Write an event below the others, as text or JSON like them. Comments in text stay."""
         text = self.text.rstrip()
         if is_json(text):
-            schedule, _ = self.told()
+            schedule, _ = self.draft.read()
             self.text = as_json([*schedule, event])
         else:
             self.text = f"{text}\n{show_event(event)}".lstrip()
 
-    def tell(self, events: Sequence[Event], other: bool = False) -> None:
-        """Replace the schedule. It keeps its form, text or JSON, or gets the `other` one."""
-        in_json = is_json(self.text) != other
+    def replace_events(self, events: Sequence[Event], convert: bool = False) -> None:
+        """Replace the schedule. It keeps its form, text or JSON, unless `convert` is true."""
+        in_json = is_json(self.text) != convert
         self.text = as_json(events) if in_json else show_schedule(events)
 
     def go(self, by: int) -> None:
-        """Undo (-1) or redo (1) a change of the controls; 0 restores their state after the cell runs again."""
-        *values, self.offered = self.past.go(by)
-        for control, value in zip(self.controls, values):
-            control.value = value
+        """Undo (-1) or redo (1) a change of the draft; 0 restores it after the cell runs again."""
+        self.change(**self.past.go(by)._asdict())
 
     def shrink(self) -> str:
         """Remove the events that are not needed for the same versions to go wrong."""
-        family, (schedule, replicas) = self.kind.value, self.told()
-        result, trouble = run_versions(partial(Player, family, schedule, replicas, self.versions), self.versions)
+        player = partial(Player, self.draft.kind, *self.draft.read(), self.versions)
+        result, trouble = run_versions(player, self.versions)
         if result.timed_out:  # each shorter schedule could take as long
             return f"✗ {trouble}."
         for law in ("shows", "own"):
@@ -383,25 +423,26 @@ class Playground(Panel):
 
     def shrink_for(self, versions: Sequence[str | type], law: str) -> str:
         """Shrink the schedule as long as some versions violate a law, and say what has happened."""
-        schedule, replicas = self.told()
-        family = self.kind.value
+        schedule, replicas = self.draft.read()
+        family = self.draft.kind
         search = partial(shrink, family, versions, schedule, replicas, law, seconds=break_it.SECONDS)
         try:
             short = guarded(search, quiet=True).value
         except TimeoutError as error:
             return f"✗ A shorter schedule was tried, but it did not finish: {error}."
-        self.tell(short)
+        self.replace_events(short)
         return f"{steps(schedule)} before, {len(short)} now."
 
     def rewrite(self) -> None:
         """Convert the schedule from text to JSON, or back."""
-        schedule, _ = self.told()
-        self.tell(schedule, other=True)
+        schedule, _ = self.draft.read()
+        self.replace_events(schedule, convert=True)
 
     def compare(self) -> Markup:
         """Say for each other data type whether the schedule can happen there, and which versions go wrong."""
-        here = find(self.kind.value).base
-        found = zip(FAMILIES.values(), fits(self.text, self.people()))
+        here = self.draft.family.base
+        replicas = self.draft.listed()
+        found = zip(FAMILIES.values(), fits(self.text, replicas))
         return Markup("<br>").join(str(fit) for family, fit in found if family.base is not here)
 
     def save(self) -> str:

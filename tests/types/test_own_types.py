@@ -1,0 +1,107 @@
+"""Data types that are written outside the package, whatever their views are and their events are called."""
+
+from dataclasses import replace
+
+import pytest
+
+from crdtviz import FAMILIES, BreakIt, Family, Player, Playground, Trace, hunt, verify
+from crdtviz.schedules import grammar
+from crdtviz.search.swarm import BurstRun, Names
+from crdtviz.search.trial import Subject
+from tests import says
+from tests.cases import slow
+
+
+class Flag:
+    """An enable-wins flag: each enable gets a tag, and a disable cancels the tags that it sees."""
+
+    def __init__(self, me, members):
+        self.me, self.tags, self.cancelled = me, set(), set()
+
+    def enable(self):
+        self.tags.add(self.tag())
+
+    def disable(self):
+        self.cancelled |= self.tags
+
+    def merge(self, source):
+        self.tags |= source.tags
+        self.cancelled |= source.cancelled
+
+    def view(self):
+        return bool(self.tags - self.cancelled)
+
+    set = add = enable
+    rem = clear = disable
+
+
+class FlagBroken(Flag):
+    def tag(self):
+        return "on"
+
+
+class FlagAttempt(Flag):
+    def tag(self):
+        return len(self.tags)
+
+
+class FlagFixed(Flag):
+    def tag(self):
+        return self.me, len(self.tags)
+
+
+def own_tag(event, before, after):
+    if event[0] == "enable" and any(before[event[1]].tag() in replica.tags for replica in before.values()):
+        yield None, f"{event[1]} uses a tag again"
+
+
+def flag(on="enable", off="disable", **more):
+    events = grammar(f"{on}: replica; {off}: replica; merge: source, destination")
+    versions = {"broken": FlagBroken, "attempt": FlagAttempt, "fixed": FlagFixed}
+    return Family("Enable-wins flag", events, "tag", versions, own_tag, **more)
+
+
+@pytest.mark.parametrize("more", [{}, slow({"single": bool})])
+def test_a_flag_is_verified(more):
+    verify(flag(**more), FlagFixed)
+    with pytest.raises(AssertionError, match="shows False. Should be: True"):
+        verify(flag(**more), FlagAttempt)
+
+
+@pytest.mark.parametrize(("on", "off"), [("enable", "disable"), ("set", "clear"), ("add", "rem")])
+def test_a_flag_works_in_the_player_the_game_and_the_playground(on, off, monkeypatch):
+    monkeypatch.setitem(FAMILIES, "flag", flag(on, off))
+    schedule = [(on, "ana"), (off, "ana"), (on, "ana")]
+    player = Player("flag", schedule, ["ana", "ben"], graph=True, code=True)
+    assert [trace.view(3, "ana") for trace in player.traces] == [[False], [True], [True]]
+    assert "should be True" in player.html()
+    game, playground = BreakIt("flag", "broken", ["ana", "ben"]), Playground("flag")
+    playground.buttons["New schedule"].click()
+    for event in schedule:
+        game.phones.taps[event, 0].click()
+        playground.phones.taps[event, 0].click()
+    assert "You broke it" in game.says.value
+    assert playground.draft.events == schedule and says(playground.says.value, "✗ … broken")
+
+
+def test_a_number_is_no_view_of_a_flag():
+    counting = type("Counting", (FlagFixed,), {"view": lambda self: 0})
+    with pytest.raises(TypeError, match="bool"):
+        Trace(flag(), counting, [], ["a"])
+
+
+@pytest.mark.parametrize("order", [lambda items: items[::-1], set, iter])
+def test_the_fixed_view_need_not_be_sorted(order):
+    or_set = FAMILIES["or_set"]
+    fixed = type("Unsorted", (or_set.fixed,), {"view": lambda self: order(or_set.fixed.view(self))})
+    family = replace(or_set, versions=or_set.versions | {"fixed": fixed}, picture=None, stores=None)
+    assert hunt(family, "fixed", max_events=3).schedule is None
+    assert not Trace(family, "fixed", "add a x; add a y; add a z; a -> b", ["a", "b"]).fails()
+
+
+@pytest.mark.parametrize(("name", "kind"), [("or_set", "rem"), ("counter", "decrement"), ("text", "delete")])
+def test_some_long_runs_take_back_many_updates(name, kind):
+    family = FAMILIES[name]
+    subject, names = Subject(family, family.fixed, "shows"), Names([("a", "b")], [("x", "y")])
+    runs = [BurstRun(subject, names, seed).run(70) for seed in range(6)]
+    assert max(sum(event[0] == kind for event in run.schedule) for run in runs) > 25
