@@ -17,7 +17,7 @@ from .tables import COLUMNS, labelled
 from .tokens import Token, plain_text
 
 # Unless it is in quotes, such a cell is not taken literally: one letter with something around it, or a comment.
-DECORATED = re.compile(r"\s*\S[\s.;]+|\s+\S|\s*“.”\s*|.*\S\s+(?:#|//)(?:\s.*)?")
+DECORATED = re.compile(r"\s*\S[\s.;]+|\s+\S|\s*['“].['”]\s*|.*\S\s+(?:#|//)(?:\s.*)?")
 
 
 def literal_insert(

@@ -122,7 +122,9 @@ def test_after_a_cell_with_a_line_break_lines_keep_their_numbers():
     assert "line 5" in refusal('letter,op,replica,position\r\n"\r\n",insert,a,0\r\nx,insert,a,1\r\nx,jump,a,1', "text")
 
 
-@pytest.mark.parametrize("row", ["insert, a, 0, x", "insert,a,0,x ", "insert,a,0,x  # first", "insert,a,0,“x”"])
+@pytest.mark.parametrize(
+    "row", ["insert, a, 0, x", "insert,a,0,x ", "insert,a,0,x  # first", "insert,a,0,“x”", "a,insert,0,'x'"]
+)
 def test_what_stands_around_one_letter_is_still_no_part_of_it(row):
     assert read(row, "text", ["a"]) == (typed("x"), [])
 
