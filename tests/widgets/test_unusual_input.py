@@ -3,7 +3,6 @@
 import ast
 from html import unescape
 
-import numpy as np
 import pytest
 from matplotlib.figure import Figure
 
@@ -85,6 +84,8 @@ def test_a_folded_method_keeps_its_whole_signature(shown):
 
 
 def test_results_of_numpy_are_judged():
+    np = pytest.importorskip("numpy")  # it is no dependency of ours, but comes with matplotlib
+
     def entries(a, b):
         return np.array([a.get(name, 0) >= b.get(name, 0) for name in ("mia", "noah", "pia")])
 
