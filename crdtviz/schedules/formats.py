@@ -171,7 +171,8 @@ def own_lines(text: str, grammar: Grammar) -> Parsed | None:
             return None
         events += found
         numbers += [number] * len(found)
-    sentences = len(numbers) > 1 and all(lines[number - 1].rstrip().endswith(".") for number in numbers)
+    used = [lines[number - 1].rstrip() for number in set(numbers)]
+    sentences = len(used) > 1 and all(line.endswith(".") for line in used)
     return None if sentences else Parsed(events, None, numbers)
 
 

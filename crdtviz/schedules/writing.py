@@ -54,7 +54,8 @@ def sentence(event: tuple, *, at: str = "at position") -> str:
     has_position = len(parts) > 1 and isinstance(parts[1], int)
     if kind in EDITS and has_position:  # in a user's data type, an insert may have none
         return EDITS[kind].format(*parts, at=at)
-    words = parts[0], f"{kind}s", *parts[1:2]
+    names = [part for part in parts if isinstance(part, str)]
+    words = names[0], f"{kind}s", *names[1:2]
     said = filled(SAYS.get(kind, ""), parts) or " ".join(words)
     timed = kind != "delta" and isinstance(parts[-1], int)  # a delta ends with its number
     return f"{said} at time\xa0{parts[-1]}" if timed else said

@@ -27,6 +27,7 @@ def typed(word, start=0):
         ("a typed “to be” at position 3", typed("to be", 3)),
         ("a inserts abc at 1", typed("abc", 1)),
         ('a.insert(2, "hi")', typed("hi", 2)),
+        ("insert a 0 Hi.", typed("Hi.")),
         ("insert a 0 👍🏽", typed("👍🏽")),
         ("insert a 1 🇳🇴", typed("🇳🇴", 1)),
         ('[["insert", "a", 0, "a b"]]', typed("a b")),

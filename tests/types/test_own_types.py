@@ -6,6 +6,7 @@ import pytest
 
 from crdtviz import FAMILIES, BreakIt, Family, Player, Playground, Trace, hunt, verify
 from crdtviz.schedules import grammar
+from crdtviz.schedules.writing import sentence
 from crdtviz.search.swarm import BurstRun, Names
 from crdtviz.search.trial import Subject
 from tests import says
@@ -82,6 +83,10 @@ def test_a_flag_works_in_the_player_the_game_and_the_playground(on, off, monkeyp
         playground.phones.taps[event, 0].click()
     assert "You broke it" in game.says.value
     assert playground.draft.events == schedule and says(playground.says.value, "✗ … broken")
+
+
+def test_an_event_can_have_only_a_time():
+    assert says(sentence(("enable", "ana", 5)), "ana enables … time … 5")
 
 
 def test_a_number_is_no_view_of_a_flag():

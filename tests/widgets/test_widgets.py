@@ -86,7 +86,7 @@ def test_any_error_in_a_rule_is_reported(rule, expected):
 @pytest.mark.slow
 def test_an_endless_loop_is_stopped_and_does_not_pass(short_limits):
     answer = said(loops, seconds=1)
-    assert says(answer, "time limit … loop") and "✓" not in answer
+    assert says(answer, "does not finish … loop") and "✓" not in answer
 
 
 def test_an_interrupted_search_reports_how_far_it_came():
