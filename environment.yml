@@ -9,6 +9,7 @@ dependencies:
   - python=3.12
   - pip
   - pip:
+      - ipykernel==7.4.0
       - ipywidgets==8.1.9
       - Jinja2==3.1.6
       - jupyterlab==4.6.6

@@ -7,6 +7,7 @@ dependencies:
   - python=3.12
   - pip
   - pip:
+      - ipykernel==7.4.0  # Binder comes with 7.0.1, in which a cell now and then waits forever
       - ipywidgets==8.1.9
       - Jinja2==3.1.6
       - jupyterlab==4.6.6

@@ -26,7 +26,8 @@ from tests.tools import benchmark, faults, visits
 
 RUNTIME, SITE = GROUPS["pinned"], GROUPS["site"]
 TEST = [requirement for requirement in GROUPS["nbval"] + GROUPS["test"] if requirement != "crdtviz[nbval]"]
-OPTIONAL = {"pycrdt"}  # lessons use it where it is installed; the package never does
+# Lessons use pycrdt where it is installed, and a hub keeps its own kernel. The package imports neither.
+OPTIONAL = {"ipykernel", "pycrdt"}
 PUBLISHED = {"nexus", "xotl"}  # the tests find them, where make has put them
 BROWSER = {"pyodide", "pyodide_js"}  # Python in a browser has them
 JUPYTER = {"zmq"}  # JupyterLab chooses its version, and `crdtviz lab` only asks what it can do
