@@ -6,7 +6,7 @@ import os
 from pathlib import Path
 from traceback import FrameSummary, TracebackException, extract_tb
 
-from .messages import Message, combined
+from .messages import Message, combined, parts
 
 YOURS = "Your rule"  # the name of the class that contains a learner's function
 OURS = str(Path(__file__).parents[1]) + os.sep  # the folder of this package
@@ -19,10 +19,10 @@ def describe(error: BaseException) -> str:
     said = " ".join(f"{type(error).__name__}: {text}".removesuffix(": ").split())
     said = said.replace(f"'{YOURS}' object", "a replica")  # learners write no class
     line = users_line(error)
-    if isinstance(error, NotImplementedError):  # as in an adapter: the line only repeats the message
-        line = line.partition(": raise ")[0]
     if not line:
         return said
+    if isinstance(error, NotImplementedError):  # as in an adapter: the code only repeats the message
+        line, _ = parts(line)[0]
     return combined(said, " In " if said.endswith("?") else ", in ", line)
 
 
@@ -37,4 +37,4 @@ def place(frame: FrameSummary) -> str:
     if file.startswith((OURS, "<frozen")) or ("site-packages" not in file and file.startswith(PYTHON)):
         return ""
     where = f" of {Path(file).name}" if Path(file).exists() else ""  # a notebook's cell has a random file name
-    return combined(f"line {frame.lineno}{where}: ", Message(f"{frame.line}", "code"))
+    return combined(f"line {frame.lineno}{where}", Message(f"{frame.line}", "code"), separator=": ")

@@ -26,7 +26,7 @@ def capitalized(text: str) -> str:
 
 
 def filled(template: str, parts: Sequence) -> str:
-    """Fill in the parts of an event. Return "" if there are too few: a user's event may only have the name of ours."""
+    """Fill in the parts of an event. Return "" if it has too few, as a user's event of the same name may."""
     try:
         return template.format(*parts)
     except IndexError:

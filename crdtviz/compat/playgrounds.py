@@ -9,11 +9,20 @@ from typing import Any
 from ..schedules.events import Event
 
 
+def in_draft(field: str) -> property:
+    """Return an attribute that stands for a field of the playground's draft."""
+
+    def assign(self: Any, value: Any) -> None:
+        self.draft = self.draft._replace(**{field: value})
+
+    return property(attrgetter(f"draft.{field}"), assign)
+
+
 class FormerPlayground:
     """A base class of Playground."""
 
-    drawn = property(attrgetter("draft.events"))
-    offered = property(attrgetter("draft.offered"))
+    drawn = in_draft("events")
+    offered = in_draft("offered")
 
     def did(self: Any, act: Callable | None, _: object = None) -> None:
         """Run an action, and show the result."""

@@ -12,7 +12,7 @@ FORMER = {
     "check": "homework.score",
     "checks": "base.errors",
     "cli": "cli.commands cli.options cli.entry",
-    "clocks": "told=runs.clocks.with_clock runs.clocks schedules.clocks",
+    "clocks": "told=runs.clocks.sentence_with_clock runs.clocks schedules.clocks",
     "colours": "pictures.colours",
     "edits": "widgets.playground.edits",
     "exercises": "widgets.exercises",
@@ -72,15 +72,17 @@ FORMER = {
         runs.possible types.roles
     """,
     "runs.clocks": """
-        UNITS=schedules.clocks.UNITS parse_clocks=schedules.clocks.parse_clocks told=runs.clocks.with_clock
+        UNITS=schedules.clocks.UNITS parse_clocks=schedules.clocks.parse_clocks told=runs.clocks.sentence_with_clock
     """,
     "runs.texts": "types.text_judge",
+    "runs.world": "NO_RETURN=types.displays.NO_RETURN call_method=types.roles.call_method",
     "schedules": """
         STEPS=pictures.timeline.STEPS PEOPLE=pictures.timeline.PEOPLE check_picture=pictures.timeline.check_picture
         bounded=compat.wrappers.bounded check_list=compat.wrappers.check_list LETTERS=base.errors.CHARACTERS
         example=schedules.reading.as_list schedules.reading base.errors base.words schedules.formats schedules.phrases
         schedules.events schedules.writing schedules.spelling
     """,
+    "schedules.formats": "record=compat.wrappers.record schedules.tokens",
     "search.hunt": "seek=search.verify.seek seek_longer=compat.wrappers.seek_longer DEEP=search.judge.DEEP",
     "search.random_runs": """
         roam=compat.wrappers.roam SHRUNK=compat.wrappers.SHRUNK stories=compat.wrappers.stories

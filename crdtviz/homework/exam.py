@@ -102,4 +102,4 @@ def points(tests: Sequence[Test], results: Mapping[int, float], right: bool = Fa
 
 def not_marked(tests: Sequence[Test], reason: str) -> dict[str, Any]:
     """Return the result for a submission that could not be tested. Its points are never shown."""
-    return {"parts": points(tests, {}), "remarks": [f"Not marked: {reason}"], "unmarked": True}
+    return {"parts": points(tests, {}), "remarks": [f"Not marked: {reason}"], "unmarked": reason}

@@ -152,7 +152,7 @@ def mark(submission: Submission | Path, family: str, wanted: str, tests: Sequenc
 def other_program(place: str, result: dict[str, Any], best: str) -> str:
     """Return the remark about a file that may also be the program. Its `result` is empty if it was not tried."""
     if result.get("unmarked"):
-        return f"{best} counts, and {place} could not be run. {result['remarks'][0].removeprefix('Not marked: ')}"
+        return f"{best} counts, and {place} could not be run. {result['unmarked']}"
     return f"{best} counts, because {place} would not earn more."
 
 

@@ -9,7 +9,7 @@ from typing import Any
 
 from ..base.errors import ScheduleError, bounded
 from ..base.words import filled, series, visible
-from ..runs.clocks import stamped, with_clock
+from ..runs.clocks import sentence_with_clock, stamped
 from ..runs.trace import LONG, Trace
 from ..schedules.events import Event
 from .colours import replica_colours
@@ -169,7 +169,7 @@ class Timeline:
         """Return event k as a sentence. For a delta, it names the change and any earlier ones that are missing."""
         event = self.schedule[k - 1]
         if event[0] != "delta":
-            return with_clock(event, self.family)
+            return sentence_with_clock(event, self.family)
         _, source, at, number = event
         known = self.traces[0].received[k - 1][at]
         missing = [str(earlier) for earlier in range(1, number) if (source, earlier) not in known]

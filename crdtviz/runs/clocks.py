@@ -47,7 +47,7 @@ def stamped(event: tuple, family: Family) -> tuple:
     return event[0], *roles.values()
 
 
-def with_clock(event: tuple, family: Family) -> str:
+def sentence_with_clock(event: tuple, family: Family) -> str:
     """Describe an event, and what its replica's clock says if that is wrong."""
     made = stamped(event, family)
     return sentence(event) + (f" (its clock says {family.roles(made)['timestamp']})" if made != event else "")

@@ -8,7 +8,7 @@ from math import inf
 from typing import NamedTuple
 
 from ..base.words import series
-from .clocks import with_clock
+from .clocks import sentence_with_clock
 from .trace import LONG, Trace
 from .wording import contrast
 from .wording import items as items
@@ -79,10 +79,6 @@ class WrongView(NamedTuple):
         """Return the same as a part of a sentence, for the first of the replicas."""
         return f"{self.names[0]} shows {self.seen} but should show {self.right}"
 
-    def correction(self) -> str:
-        """Return only what they should show, for a picture that has the rest."""
-        return f"{series(self.names)} should show {self.right}"
-
 
 def wrong_views(trace: Trace, k: int, replicas: Sequence = ()) -> list[WrongView]:
     """Put the wrong screens after k events into words, or those of some replicas. Equal ones share an entry."""
@@ -101,10 +97,18 @@ def wrong_screens(trace: Trace, k: int, *, replicas: Sequence = ()) -> str:
     return " ".join(map(str, wrong_views(trace, k, replicas)))
 
 
+def corrections(trace: Trace, k: int) -> str:
+    """Say only what the wrong screens should show, for a picture that has the rest."""
+    alike: dict[str, list[str]] = {}
+    for view in wrong_views(trace, k):
+        alike.setdefault(view.right, []).extend(view.names)
+    return "; ".join(f"{series(names)} should show {right}" for right, names in alike.items()) + "."
+
+
 def shown_step(trace: Trace, k: int) -> str:
     """Describe event k, and what the replica shows where it happened."""
     _, at = trace.parties(k)
-    return f"{with_clock(trace.schedule[k - 1], trace.family)}. {at} shows {items(trace.view(k, at))}."
+    return f"{sentence_with_clock(trace.schedule[k - 1], trace.family)}. {at} shows {items(trace.view(k, at))}."
 
 
 def shown_steps(trace: Trace) -> Iterator[str]:

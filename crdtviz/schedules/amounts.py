@@ -31,7 +31,7 @@ def single_steps(
     before: int,
     amount: Any = 1,
 ) -> list[list]:
-    """Return the events that one with a word or an amount stands for. Any other event is the only one.
+    """Return the single steps that an event with a word or an amount stands for. Any other event is one step.
 
     before: how many events come before it.
 

@@ -78,4 +78,4 @@ def how_to_write(events: Grammar, first: str = "") -> str:
     """Give an example of each kind of event, beginning with the kind `first`."""
     kinds = sorted(events, key=lambda kind: kind != first)
     examples = listed(example({kind: events[kind]}) for kind in kinds)
-    return f'write steps as in {examples}, with "…" around anything that has a space or could be misread'
+    return f'write steps as in {examples}, with "…" around anything that has a space or punctuation'

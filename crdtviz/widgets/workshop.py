@@ -106,23 +106,23 @@ class Workshop:
         self.hints: list[str] = []
         self.answered: tuple = ()
         self.report = Report()
-        if not callable(rule):
-            self.refuse(f"Pass the function itself, as in Workshop({family!r}, {find(family).rule}).")
-            return
         self.tally = Tally()  # how far the search has come
         result = guarded(self.test, rule, replicas or ("a", "b"), elements, seconds, quiet=True)
         if result.failed:  # in the player, after the search
             self.report = Report(reason=reasons.crash(describe(result.error)))
         if result.printed.strip():
             self.report.notes.append(printed(result.printed))
-        if elsewhere(rule):
+        if callable(rule) and elsewhere(rule):
             remark = f"(This cell does not define `{rule.__name__}`: the one from another cell was tested.)"
             self.report.remarks.append(remark)
+        self.said = self.score + self.report.summary()
 
     def test(self, rule: Callable, replicas: Sequence, elements: Sequence, seconds: float) -> None:
         """Judge a rule. Report it if it cannot be tested, or if the user interrupts the search."""
         try:
-            if not isinstance(rule, type) and (problem := misfit(find(self.family), rule)):
+            if not callable(rule):
+                self.refuse(f"Pass the function itself, as in Workshop({self.family!r}, {find(self.family).rule}).")
+            elif not isinstance(rule, type) and (problem := misfit(find(self.family), rule)):
                 self.refuse(problem)
             else:
                 self.judge(self.version(rule), replicas, elements, seconds)
@@ -138,11 +138,6 @@ class Workshop:
         """Report why the code cannot be tested."""
         reason, *advice = reasons.sentences(message)
         self.report = Report(reason=reason, remarks=advice)
-
-    @property
-    def said(self) -> list[str]:
-        """The result of the tests and of the search, as paragraphs."""
-        return self.score + self.report.summary()
 
     @property
     def solved(self) -> bool:
@@ -213,6 +208,7 @@ class Workshop:
             self.report_crashed_test(describe(errors[0]))
         self.report.hints = self.hints
         self.mark = solved(self.exercise(version), now=self.solved)
+        self.said = self.score + self.report.summary()
 
     def search(
         self,

@@ -8,7 +8,7 @@ from pkgutil import resolve_name
 
 import pytest
 
-from crdtviz import FAMILIES, BreakIt, Family, Player, Playground, Trace
+from crdtviz import FAMILIES, BreakIt, Family, Player, Playground, Trace, Workshop
 from tests.earlier.surface import arguments, public_members
 
 HERE = Path(__file__).parent
@@ -127,3 +127,16 @@ def test_a_trace_still_limits_the_time_of_a_block():
     trace.seconds = 0.05
     with pytest.raises(TimeoutError, match="0.05 seconds"), trace.time_limit():
         time.sleep(30)
+
+
+def test_released_attributes_of_widgets_can_still_be_assigned():
+    playground = Playground("or_set", "add ana milk")
+    playground.offered += ("oat milk",)
+    playground.drawn = []
+    playground.show()
+    assert ("add", "ana", "oat milk") in playground.phones.events
+    assert playground.drawn == [("add", "ana", "milk")]
+
+    workshop = Workshop("or_set", lambda self, replica, element, counter: counter)
+    workshop.said += ["Ask your tutor."]
+    assert "tests pass" in workshop.said[0] and workshop.said[-1] == "Ask your tutor."

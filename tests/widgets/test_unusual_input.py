@@ -103,3 +103,8 @@ def test_the_merge_graph_of_the_site_takes_an_ax():
 def test_a_page_without_phones_has_no_style_for_them():
     for page in (Quiz("later-time").html(), Exercise("numbers", {"mia": 1}).report.html()):
         assert ".phone" not in page and len(page) < 6000
+
+
+def test_a_text_has_no_field_for_new_items_even_while_its_schedule_is_invalid():
+    playground = Playground("text", "ana dances")
+    assert not playground.good and playground.new_item.layout.display == "none"

@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from ...base.words import series
 from ...runs.trace import Trace
-from ...runs.verdicts import items, verdict, violated, wrong_views
+from ...runs.verdicts import corrections, items, verdict, violated
 from ...schedules.writing import predicate, sentence
 from ...types.notation import Notation, initials
 from ...types.roles import gone
@@ -159,7 +159,7 @@ def captions(graph: StateGraph, faults: bool = True) -> list[Caption]:
     blamed = root_faults(trace) if faults else [(0, "")] * len(graph.places)
     for k, (step, cause) in enumerate(blamed):
         if trace.wrong(k):
-            result = "; ".join(view.correction() for view in wrong_views(trace, k)) + "."
+            result = corrections(trace, k)
         elif step:
             result = "No screen is wrong."
         else:

@@ -260,6 +260,7 @@ class Playground(FormerPlayground, Panel):
 
     def show(self) -> str:
         """Draw the schedule, offer on each phone the events that can happen next, and return the verdict."""
+        self.new_item.layout.display = None if self.draft.family.item_roles else "none"
         player, trouble = self.player()
         self.draft = self.draft._replace(events=player.schedule)
         self.picture = player.html() if player.schedule else ""
@@ -277,7 +278,6 @@ class Playground(FormerPlayground, Panel):
     def show_phones(self, player: Player, version: int) -> None:
         """Show a version on the phones. Their events use all items so far and a new one, and the next time."""
         family, schedule = player.family, player.schedule
-        self.new_item.layout.display = None if family.item_roles else "none"
         items = [*filter(None, map(family.item, schedule)), *self.draft.offered]
         new = (item for item in endless(things(family)) if item not in items)
         items = [*dict.fromkeys(items), *islice(new, 1 if items else 2)]

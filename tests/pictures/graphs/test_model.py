@@ -125,6 +125,16 @@ def test_nothing_is_claimed_about_what_a_users_class_stores():
     assert captions(StateGraph(run("or_set", Union, schedule)))[-1].step == 4
 
 
+def test_different_wrong_screens_that_should_be_equal_share_one_correction():
+    class Deaf(Union):
+        def merge(self, source):
+            pass
+
+    trace = run("or_set", Deaf, "add a milk; add b eggs; merge a b; merge b a")
+    assert trace.wrong(4) == ["a", "b"] and trace.view(4, "a") != trace.view(4, "b")
+    assert captions(StateGraph(trace))[-1].result.count("milk") == 1
+
+
 def test_a_wrong_clock_is_blamed_on_its_step():
     trace = run("lww_element_set", "fixed", "add a x 5; merge a b; rem b x 6; merge b a", clocks={"b": -3})
     last = captions(StateGraph(trace))[-1]
