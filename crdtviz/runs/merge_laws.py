@@ -33,8 +33,8 @@ def violated_law(trace: Trace) -> str:
 
     It is a Message, whose kind is the violation without the evidence.
     """
-    known = trace.family.knows(trace.version)
-    ours, fixed = Experiments(trace, known), Experiments(trace.twin, known)
+    ours = Experiments(trace, trace.is_known)
+    fixed = Experiments(trace.twin, trace.is_known)
 
     def refutation(law: str, k: int) -> str:
         for claim, reference in zip(getattr(ours, law)(k), getattr(fixed, law)(k)):

@@ -62,9 +62,10 @@ class Run:
     ) -> None:
         self.family = family
         self.version = version
+        self.is_known = family.knows(version)  # whether it is the data type's own class, with any rule
         self.replicas = tuple(replicas)
         self.members = self.replicas  # the names that each replica is told
-        if not family.rejoin and not family.knows(version):
+        if not family.rejoin and not self.is_known:
             # a user's class may have room only for the names that it gets at the start
             self.members += tuple(identities(planned))
         elif family.rejoin and not issubclass(version, family.base) and identities(planned):

@@ -17,7 +17,7 @@ def states(trace: Trace) -> list[dict[str, str]]:
 
     Raises ScheduleError for your own class, because it is not known which of its states are equal.
     """
-    if not trace.family.knows(trace.version):
+    if not trace.is_known:
         raise ScheduleError(f"the states of {trace.name} cannot be compared; draw its timeline instead")
     known: list[dict[str, str]] = []  # the different states, in the order of their letters
     letters: list[dict[str, str]] = []

@@ -80,7 +80,7 @@ class Trace(Run):
 
     def beside(self, k: int, name: str) -> list:
         """Return only what a picture adds."""
-        if not self.family.knows(self.version):
+        if not self.is_known:
             return []
         return list(self.family.beside(self.worlds[k][name]))
 
@@ -154,7 +154,7 @@ class Trace(Run):
         for name in replicas or self.wrong(k):
             for at, text in self.causes_of_screen(k, name, effort):
                 causes.setdefault(at, {})[text] = None
-        if not causes and not self.family.knows(self.version):
+        if not causes and not self.is_known:
             return self.changed_sources(k)
         return {at: ", and ".join(causes[at]) for at in sorted(causes)}
 
@@ -186,7 +186,7 @@ class Trace(Run):
                 del blamed[found]
             for clock, at in blamed.items():
                 yield at, wrong_clock(clock, *family.clocks[clock])
-        elif family.knows(self.version):
+        elif self.is_known:
             if at := self.too_late(k, name, item, count):
                 yield at, self.fault(at, element)
             elif family.clocks:  # the rule and a clock would each be enough to cause it

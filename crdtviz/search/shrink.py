@@ -24,9 +24,16 @@ def with_distinct_values(
     law: str = "shows",
 ) -> tuple[Event, ...]:
     """Let each write of a schedule write another value, which is easier to follow, if it still fails then."""
-    new, schedule = endless(elements), tuple(schedule)
-    told = tuple((*event[:2], next(new)) if event[0] == "write" else event for event in schedule)
-    return told if told != schedule and Trace(family, version, told, replicas).fails(law) else schedule
+    values, schedule = endless(elements), tuple(schedule)
+    writes = find(family).writes
+
+    def with_new_value(event: Event) -> Event:
+        return (*event[:2], next(values)) if event[0] in writes else event
+
+    distinct = tuple(map(with_new_value, schedule))
+    if distinct != schedule and Trace(family, version, distinct, replicas).fails(law):
+        return distinct
+    return schedule
 
 
 def endless(names: Sequence[str]) -> Iterator[str]:

@@ -106,7 +106,7 @@ def fewer_replicas(family: Family, case: Case) -> Iterator[Case]:
 def fewer_elements(family: Family, case: Case) -> Iterator[Case]:
     """Yield the case with one of its last elements replaced by one of the first two, if it has more than two."""
     elements = arguments(family, case, "element")
-    if "write" in family.events:
+    if family.writes:
         return  # different values are easier to follow
     for late, early in product(elements[2:][-5:], elements[:2]):
         yield replaced(family, case, "element", {late: early})

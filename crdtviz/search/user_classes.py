@@ -32,7 +32,7 @@ def signatures(family: Family) -> dict[str, list[str]]:
     needs = {
         kind: [role.split()[-1] for role in roles if role not in IMPLICIT] for kind, roles in family.events.items()
     }
-    changes = {kind: ["change"] for kind, roles in family.events.items() if "number" in roles}  # a delta, not a replica
+    changes = {kind: ["change"] for kind in family.kinds_with("number")}  # a delta, not a replica
     return needs | changes | {"view": []}
 
 

@@ -1,4 +1,7 @@
-"""What runs and searches need to know about a data type that purges tombstones."""
+"""What runs and searches need to know about a data type that purges tombstones.
+
+They also rely on the names of its events, which are those of `tombstone_gc`.
+"""
 
 from __future__ import annotations
 

@@ -105,9 +105,11 @@ class BreakIt(Panel):
         check_picture([], check_replicas(replicas))
         check_replicas(elements, "elements")
         self.case, self.elements, self.law = (family, version, replicas), elements, law
-        data_type, made = find(family), find(family).version(version)
+        data_type = find(family)
+        made = data_type.version(version)
         if not data_type.knows(made):
             check_own_class(data_type, made, replicas, elements, law)
+        self.subject = Subject(data_type, made, law)
         self.converge = made is data_type.fixed
         self.exercise = "converge" if self.converge else "game"
         self.past: list[Event] = []
@@ -202,8 +204,7 @@ class BreakIt(Panel):
         """Return whether fewer steps would do, as far as a short search can tell; or why the win may not count."""
         (family, version, replicas), deep = self.case, min(len(self.past) - 1, 5)
         search = partial(hunt, family, version, self.law, replicas, self.elements, deep, SECONDS)
-        subject = Subject(find(family), find(family).version(version), self.law)
-        confirm = partial(check_copies, subject, Case(self.past, replicas), seconds=1)
+        confirm = partial(check_copies, self.subject, Case(self.past, replicas), seconds=1)
         try:
             guarded(confirm, quiet=True)
             found = guarded(search, quiet=True).value

@@ -91,7 +91,7 @@ def attributes(replica: object) -> set[str]:
 
 def clue(trace: Trace) -> str:
     """Return where to look for the mistake of a whole class, whose player cannot name a cause; or return ""."""
-    if trace.family.knows(trace.version):
+    if trace.is_known:
         return ""
     if issubclass(trace.version, Logged):
         return unsent_update(trace) or guarded(users_call, last_operation, trace, seconds=2).value or ""

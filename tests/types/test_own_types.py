@@ -110,3 +110,32 @@ def test_some_long_runs_take_back_many_updates(name, kind):
     subject, names = Subject(family, family.fixed, "shows"), Names([("a", "b")], [("x", "y")])
     runs = [BurstRun(subject, names, seed).run(70) for seed in range(6)]
     assert max(sum(event[0] == kind for event in run.schedule) for run in runs) > 25
+
+
+class TimedRegister:
+    def __init__(self, me, members):
+        self.latest = []
+
+    def write(self, value, time):
+        self.latest = max(self.latest, [time, value])
+
+    def view(self):
+        return self.latest[1:]
+
+
+class RegisterBroken(TimedRegister):
+    def merge(self, source):
+        self.latest = source.latest
+
+
+class RegisterFixed(TimedRegister):
+    def merge(self, source):
+        self.latest = max(self.latest, source.latest)
+
+
+def test_a_write_keeps_its_other_arguments_in_a_counterexample():
+    events = grammar("write: replica, value, timestamp; merge: source, destination")
+    versions = {"broken": RegisterBroken, "attempt": RegisterBroken, "fixed": RegisterFixed}
+    family = Family("Timed register", events, "merge", versions, lambda *_: ())
+    found = hunt(family, "broken")
+    assert len(found.schedule) == 2 and Trace(family, "broken", *found.case).fails()

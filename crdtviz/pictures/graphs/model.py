@@ -9,7 +9,7 @@ from typing import Any, NamedTuple
 
 from ...base.copies import Freezer
 from ...base.words import shown
-from ...runs.states import state_of, states, steady
+from ...runs.states import state_of, steady
 from ...runs.trace import Trace
 from ...types import Family
 from ...types.notation import Notation
@@ -41,6 +41,7 @@ class StateGraph:
     exact: whether stored data was compared. That is impossible for a user's own class: there, a state is the updates
         that a replica has received together with what it shows, and it includes the states with fewer updates.
     states: the different states.
+    contents: for each of them, a value that is equal for equal states, also in the graphs of different versions.
     places: the state of each replica after 0, 1, … steps.
     moves: one for the replica where each step happens, and one for any other replica that the step changes.
     inputs: for each merge whose result differs from both states, a Move from the state that was sent to the result.
@@ -48,7 +49,7 @@ class StateGraph:
 
     def __init__(self, trace: Trace):
         self.trace, self.exact = trace, False
-        if trace.family.knows(trace.version):
+        if trace.is_known:
             with suppress(Exception):  # a learner's rule can store data that the fixed version cannot read
                 self.compare_stored_data()
                 self.exact = True
@@ -74,8 +75,16 @@ class StateGraph:
 
     def compare_stored_data(self) -> None:
         """Find the states from what replicas store. Raises an exception if the fixed version cannot merge them."""
-        trace, letters = self.trace, states(self.trace)
-        self.collect(lambda k, name: letters[k][name], lambda k, name: stored(trace.family, trace.worlds[k][name]))
+        trace = self.trace
+
+        def data(k: int, name: str) -> frozenset:
+            state = state_of(trace.worlds[k][name], trace.family)
+            return frozenset(state.items())
+
+        def lines(k: int, name: str) -> list[str]:
+            return stored(trace.family, trace.worlds[k][name])
+
+        self.collect(data, lines)
         self.freezer = Freezer()
         self.frozen = [self.freezer.freeze(trace.worlds[state.step][state.replica]) for state in self.states]
         self.sources = [*map(self.freezer.thaw, self.frozen)]
@@ -84,7 +93,7 @@ class StateGraph:
 
     def collect(self, identity: Callable[[int, str], Hashable], describe: Callable[[int, str], list[str]]) -> None:
         """Find the states and places. Both arguments are functions of a step and the name of a replica."""
-        numbers: dict[Hashable, int] = {}
+        numbers: dict[tuple, int] = {}
         self.states: list[State] = []
         self.places: list[dict[str, int]] = [{} for _ in self.trace.worlds]
         for k, places in enumerate(self.places):
@@ -93,6 +102,7 @@ class StateGraph:
                 places[name] = numbers.setdefault((identity(k, name), *view), len(numbers))
                 if places[name] == len(self.states):
                     self.states.append(State(view, describe(k, name), k, name))
+        self.contents = list(numbers)
 
     def received(self, k: int, name: str) -> str:
         """Name the updates that a replica has after k steps: "steps 1, 3"."""
@@ -161,18 +171,6 @@ class StateGraph:
             rows.align(move.start, move.end)
         found = rows.lowest(numbers)
         return [found[number] for number in numbers]
-
-    @cached_property
-    def contents(self) -> list[tuple]:
-        """For each state, a value that is equal for equal states, also in the graphs of different versions."""
-        found = []
-        for shows, _, step, name in self.states:
-            identity: Hashable = self.trace.received[step][name]
-            if self.exact:
-                stores = state_of(self.trace.worlds[step][name], self.trace.family)
-                identity = tuple(stores.items())
-            found.append((identity, *shows))
-        return found
 
 
 def same_data(one: Any, other: Any) -> bool:

@@ -12,7 +12,7 @@ from ...base.errors import pick
 from ...base.words import series, shown
 from ...types.causal_context import FAMILY, dot_field
 from ...types.notation import Field
-from .pages import PAGES, css
+from .pages import PAGES, CellOutput, css
 
 SENDER, RECEIVER = "ana", "ben"
 NOTES = {1: "pills", 2: "food", 3: "water", 4: "brush"}  # by the number of their dot
@@ -44,7 +44,7 @@ class Moment(NamedTuple):
         return {"vector": shown(vector) if vector else "{}", "cloud": f"{{{shown(cloud)}}}" if cloud else "{}"}
 
 
-class Dots:
+class Dots(CellOutput):
     """A page on which the reader delivers Ana's four deltas in any order, and sees Ben's vector, gaps and cloud.
 
     It needs no kernel. For example, `Dots("fixed")`.
@@ -71,9 +71,6 @@ class Dots:
                 change = what_happened(number, receiver, after)
                 later[number] = self.moment((*order, number), after, change)
         return Moment(order, receiver, caption, later)
-
-    def _repr_mimebundle_(self, **_: Any) -> dict[str, str]:
-        return {"text/html": self.html(), "text/plain": str(self)}
 
     def __str__(self) -> str:
         return "\n".join(self.words())

@@ -6,10 +6,10 @@ laws.html contains the routes for several ways to merge a shopping list; laws.cs
 from __future__ import annotations
 
 from collections.abc import Callable
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from ...types.notation import Field, item
-from .pages import PAGES, css
+from .pages import PAGES, CellOutput, css
 
 State = list[Field]  # the items of a list, in alphabetical order; a removed one may stay, struck through
 MILK, EGGS, TEA = [item("milk")], [item("eggs")], [item("tea")]
@@ -118,7 +118,7 @@ def laws(design: Design) -> list[Law]:
     ]
 
 
-class Laws:
+class Laws(CellOutput):
     """A page that draws each of the four laws as two routes. The reader chooses how a shopping list is merged.
 
     It needs no kernel: `Laws()`.
@@ -126,9 +126,6 @@ class Laws:
 
     def __init__(self) -> None:
         self.designs = [(design, laws(design)) for design in DESIGNS]
-
-    def _repr_mimebundle_(self, **_: Any) -> dict[str, str]:
-        return {"text/html": self.html(), "text/plain": str(self)}
 
     def __str__(self) -> str:
         lines = []

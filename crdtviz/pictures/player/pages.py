@@ -105,3 +105,14 @@ PAGES.filters["grouped"] = grouped
 def css(*names: str) -> Markup:
     """Return some of the style sheets as one text for a page."""
     return Markup("").join(Markup(re.sub(r"\bcz\b", SCOPE, SHEETS[name])) for name in names)
+
+
+class CellOutput:
+    """Something that a notebook shows as its `html`, and a terminal as its `str`."""
+
+    def html(self) -> str:
+        """Return it as HTML, with its style, for use in any page."""
+        raise NotImplementedError
+
+    def _repr_mimebundle_(self, **_: object) -> dict[str, str]:
+        return {"text/html": self.html(), "text/plain": str(self)}

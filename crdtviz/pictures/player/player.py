@@ -18,7 +18,7 @@ from ...types import Family
 from ...types.roles import gone
 from ..timeline import LABEL, Timeline, check_picture, neighbours
 from .graph import graph_view
-from .pages import PAGES, css
+from .pages import PAGES, CellOutput, css
 from .quiz import question
 from .rules import Rules
 from .screens import attributes, screen, storage, transfer
@@ -61,7 +61,7 @@ class Page:
         return min(max(most, 2), 6)
 
 
-class Player:
+class Player(CellOutput):
     """A page that steps through a schedule and shows what each replica displays, for several versions side by side.
 
     A notebook displays it as the result of a cell; `print` writes the run as text. The page needs no kernel, script or
@@ -133,7 +133,7 @@ class Player:
         self.ask, self.end, self.explain = asked, end or bool(asked), pick(explain, EXPLAINS, "explanation")
         self.faults = explain in ("faults", "storage")
         self.schedule, self.family = self.traces[0].schedule, self.traces[0].family
-        known = all(self.family.knows(trace.version) for trace in self.traces)
+        known = all(trace.is_known for trace in self.traces)
         self.open = explain == "storage" and self.family.open and known  # else, storage is one click away
         self.letters = [states(trace) for trace in self.traces] if explain == "convergence" else []
         letters = self.letters[0] if len(self.letters) == 1 else ()
@@ -142,9 +142,6 @@ class Player:
         self.judged: dict[tuple[Trace, int], Verdict] = {}
         mentioned = [part for event in self.schedule for part in event[2:]]  # the first part is a replica
         self.order = {part: place for place, part in reversed([*enumerate(mentioned)])}  # of the first mention
-
-    def _repr_mimebundle_(self, **_: Any) -> dict[str, str]:
-        return {"text/html": self.html(), "text/plain": str(self)}
 
     def __str__(self) -> str:
         return "\n".join(f"{k}. {line}" for k, line in enumerate(self.words(), 1))

@@ -13,7 +13,7 @@ from typing import Any
 
 from ...base.errors import ScheduleError, pick
 from ...base.words import short
-from .pages import PAGES, css
+from .pages import PAGES, CellOutput, css
 
 
 @cache
@@ -41,7 +41,7 @@ def question(asked: str | dict[str, Any]) -> dict[str, Any]:
     return asked
 
 
-class Quiz:
+class Quiz(CellOutput):
     """Multiple-choice questions with a reply to each answer, as a page that needs no kernel.
 
     >>> options = [("Ana's", "No, a merge only reads her copy."), ("Ben's", "Correct.")]
@@ -55,9 +55,6 @@ class Quiz:
 
     def __init__(self, *questions: str | dict[str, Any]):
         self.questions = [question(asked) for asked in questions]
-
-    def _repr_mimebundle_(self, **_: Any) -> dict[str, str]:
-        return {"text/html": self.html(), "text/plain": str(self)}
 
     def __str__(self) -> str:
         return "\n".join(f"{asked['question']} {', '.join(self.right(asked))}" for asked in self.questions)

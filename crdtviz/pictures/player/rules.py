@@ -91,7 +91,7 @@ def calls_as_text(trace: Trace) -> list[Calls]:
     """Return the calls of each step. Those of a user's own class are not known."""
     rule = trace.family.rule
     found: list[Calls] = [[] for _ in trace.worlds]
-    if not trace.family.knows(trace.version):
+    if not trace.is_known:
         return found
     if rule == "merge":
         for k in range(1, len(found)):

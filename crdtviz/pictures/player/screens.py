@@ -135,7 +135,7 @@ def confirmation(trace: Trace, k: int, source: str, at: str) -> str:
 
 def storage(trace: Trace, k: int) -> list[list[tuple[str, list]]]:
     """Return what each replica stores after k events, as rows (label, [(text, state, note), …]); see Family.picture."""
-    if trace.family.picture and trace.family.knows(trace.version):
+    if trace.family.picture and trace.is_known:
         return [[*trace.family.picture(trace.worlds[: k + 1], name)] for name in trace.replicas]
     return [
         [(label, [(text, "yes" if new else "", "")]) for label, text, new in attributes(trace, k, name)]

@@ -81,9 +81,9 @@ def tidied(text: str, family: Family) -> str:
     text = own_or_typed(text, family)
     try:
         (events, _, numbers, _), doubts, _ = parse_with_doubts(text, family.events)
-        replicas = [*dict.fromkeys(name for event in events for name in named_replicas([event], family.events))]
+        replicas = named_replicas(events, family.events)
         read_schedule(events, replicas or ["a"], family.events)
-    except (ScheduleError, TypeError):
+    except ScheduleError:
         return text
     if is_json(text) and not numbers:
         return text if parse_text(text, {}) == events else as_json(events)
