@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import sys
 from collections.abc import Callable, Collection, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor, as_completed
 from pathlib import Path
@@ -11,19 +12,15 @@ from typing import Any
 
 from ..base.errors import ScheduleError
 from ..base.words import amount, series
+from ..compat.importer import restore_names
 from .archives import is_archive
 from .downloads import NO_STUDENT, REPLACED, Download, Submission, single, why_no_submission
 from .exam import Test, exam, not_marked, shares
 from .feedback import write_page
-from .files import CODE, IGNORED, Files, contents
-from .process import ATTEMPTS, SECONDS, SETTINGS, ending, mark_file, run
-from .programs import candidates, fit
-from .results import REMARK, EarlierRun, kept, page_names, text, write_table, write_unused
-
-__all__ = ["mark", "mark_folder"]
-# what earlier releases had in this module
-__all__ += ["ATTEMPTS", "CODE", "IGNORED", "REMARK", "SECONDS", "SETTINGS", "ending", "fit", "kept", "page_names"]
-__all__ += ["run", "submissions", "text", "write_table"]
+from .files import CODE, Files, contents
+from .process import mark_file
+from .programs import candidates
+from .results import EarlierRun, page_names, write_table, write_unused
 
 TRIED = 5  # files of one submission, if nothing says which is the program
 NAMED = 10  # students or files in a sentence; the tables have all
@@ -192,3 +189,6 @@ def submissions(folder: Path) -> list[Path]:
     if not found:
         raise ScheduleError(f"{folder} has no submissions: put .py files, notebooks, folders or archives there")
     return found
+
+
+restore_names(sys.modules[__name__])

@@ -104,7 +104,7 @@ class Workshop:
         self.score: list[str] = []  # a sentence on how many tests pass, if there are any
         self.words: list[str] = []
         self.hints: list[str] = []
-        self.answered: tuple = ()
+        self.answered: Any = None  # what the rule returned last
         self.report = Report()
         self.tally = Tally()  # how far the search has come
         result = guarded(self.test, rule, replicas or ("a", "b"), elements, seconds, quiet=True)
@@ -169,8 +169,8 @@ class Workshop:
         family = find(self.family)
 
         def kept(*arguments: Any) -> Any:
-            self.answered = (rule(*arguments),)
-            return self.answered[0]
+            self.answered = rule(*arguments)
+            return self.answered
 
         if isinstance(rule, type):
             return family.version(rule)
@@ -219,13 +219,21 @@ class Workshop:
     ) -> Found:
         """Search for a counterexample, and show how far that has come."""
         with meanwhile(self.score, "Now searching for a counterexample …") as progress:
-            options: dict[str, Any] = {"seconds": seconds, "progress": progress, "omit_advice": ["intended"]}
-            judge = Judge(self.family, version, "shows", replicas, elements, **options)
+            judge = Judge(
+                self.family,
+                version,
+                "shows",
+                replicas,
+                elements,
+                seconds=seconds,
+                progress=progress,
+                omit_advice=["intended"],
+            )
             self.tally = judge.tally
             found = judge.verdict()
-        if found.outcome is Outcome.ERROR and not found.line:  # our code failed, because of what the rule returned
-            because = [f", after your function returned {short(one)}" for one in self.answered if one is not None]
-            found = found._replace(error=combined(found.error, *because))
+        if found.outcome is Outcome.ERROR and not found.line and self.answered is not None:
+            because = f", after your function returned {short(self.answered)}"  # our code failed because of that
+            found = found._replace(error=combined(found.error, because))
         return found
 
     def report_tests(self, count: int, failing: list) -> None:

@@ -32,16 +32,11 @@ STYLE, GRAPH_STYLE = ("page", "phones", "steps"), ("graph", "plot")  # the secon
 
 @dataclass
 class Page:
-    """What page.html shows."""
+    """What page.html shows of a player."""
 
-    versions: Sequence[str]  # their names
-    lanes: Mapping[str, dict]
+    player: Player
     steps: Sequence[dict]  # what `Player.step` returns after 0, 1, … events
-    words: Sequence[str]  # the text version
-    ask: Mapping[str, Any]
-    end: bool  # whether it opens at the last step
     below: str | None  # the label of the checkbox that shows more below the phones
-    open: bool  # whether that is checked
     rules: Rules | None
     graphs: Mapping[str, Any]  # what `graph_view` returns
     graphs_first: bool  # whether it opens with the graphs instead of the phones
@@ -156,14 +151,9 @@ class Player(CellOutput):
         if self.graph:
             graphs = graph_view(self.traces, self.faults, lines_above=lines)
         page = Page(
-            versions=self.versions,
-            lanes=self.lanes,
+            player=self,
             steps=[self.step(k) for k in range(len(self.schedule) + 1)],
-            words=self.words(),
-            ask=self.ask,
-            end=self.end,
             below=BELOW.get(self.explain),
-            open=self.open,
             rules=rules,
             graphs=graphs,
             graphs_first=self.graph != "offered",

@@ -19,9 +19,9 @@ def data_type_of(version: type) -> str:
     If several fit, the one with the most kinds of events is chosen. Raises ScheduleError for a tie, or if none fits.
     """
     missing = {name: lacking(version, family) for name, family in FAMILIES.items()}
-    fit = sorted((name for name in missing if not missing[name]), key=lambda name: -len(FAMILIES[name].events))
-    most = [name for name in fit if len(FAMILIES[name].events) == len(FAMILIES[fit[0]].events)]
-    if not fit:
+    sizes = {name: len(FAMILIES[name].events) for name in missing if not missing[name]}  # of those that fit
+    most = [name for name in sizes if sizes[name] == max(sizes.values())]
+    if not most:
         what = f"{version.__name__} does not fit any data type"
         near = min(missing, key=lambda name: len(missing[name]))
         if all(len(lacks) == len(calls(FAMILIES[name])) for name, lacks in missing.items()):
