@@ -24,6 +24,8 @@ def with_clocks(family: Family, clocks: Mapping[str, Any] | None, replicas: Sequ
         return family
     if not family.timed:
         raise ScheduleError(f"clocks: the events of this data type ({family.title}) have no times")
+    if not hasattr(clocks, "items"):
+        raise ScheduleError(f'clocks must be a dictionary such as {{"phone": -5}}, not {short(clocks)}')
     wrong = {}
     for name, given in clocks.items():
         ahead, since = given if isinstance(given, (tuple, list)) and len(given) == 2 else (given, 0)

@@ -76,14 +76,12 @@ class Mention(NamedTuple):
 
 def doubts(evidence: Evidence, grammar: Grammar) -> list[Doubt]:
     """Return the doubts about a text: at most one for each step, name and column."""
-    mentions = [[*mentions_of(step, grammar)] for step in evidence.steps]
-    names = Names([mention for of_step in mentions for mention in of_step], grammar)
+    names = Names([mention for step in evidence.steps for mention in mentions_of(step, grammar)], grammar)
     found: list[Doubt] = []
     reported: set[str] = set()
-    for step, of_step in zip(evidence.steps, mentions):
-        about_names = [(mention, why) for mention in of_step if (why := names.doubt(mention))]
-        for mention, why in about_names:
-            if mention.name not in reported:
+    for step in evidence.steps:
+        for mention in mentions_of(step, grammar):
+            if mention.name not in reported and (why := names.doubt(mention)):
                 reported.add(mention.name)
                 remedy = remedy_for(mention)
                 replica = mention.name if mention.role in REPLICA_ROLES else ""

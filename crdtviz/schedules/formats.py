@@ -157,11 +157,11 @@ def own_lines(text: str, grammar: Grammar) -> Parsed | None:
         code = without_comment(line)
         try:
             words = split_words(code, "")
-            roles = grammar[words[0]] if words else ()
-            plain = QUOTED.sub("_", code)
-            linking = LINKS if keyed(roles) else WHOSE if roles[:1] == ("source",) else set()
             if not words:
                 continue
+            roles = grammar[words[0]]
+            plain = QUOTED.sub("_", code)
+            linking = LINKS if keyed(roles) else WHOSE if roles[:1] == ("source",) else set()
             if len(words) != len(roles) + 1 or "" in words:
                 return None
             if ODD.search(plain) or linking & {*plain.split()}:
@@ -320,7 +320,7 @@ def line_steps(code: str, reader: Reader) -> list[Step]:
 
 def malformed(code: str, row: Row, reader: Reader) -> list:
     """Return the words of a line if `check_event` can say what they lack. Otherwise, raise ScheduleError."""
-    written = reader.record(row) if row else [""]
+    written = reader.record(row)  # [""] if the line is no row
     words = written
     if not written[0]:
         written = code.split()

@@ -85,17 +85,20 @@ def named_replicas(schedule: Any, grammar: Grammar) -> list[str]:
     (events, given, lines, _), doubts, _ = readable(schedule, grammar)
     if given:
         return [*check_replicas(given)]
+    if not isinstance(events, (list, tuple)):
+        events = []
+    events = [event if isinstance(event, (list, tuple)) else () for event in events]
     uses: dict[str, list[int]] = {}  # the events that name a replica
     idle: set[str] = set()
-    for number, event in enumerate(events if isinstance(events, (list, tuple)) else ()):
-        if isinstance(event, (list, tuple)) and event and isinstance(event[0], str):
+    for number, event in enumerate(events):
+        if event and isinstance(event[0], str):
             for role, name in zip(with_common(grammar).get(event[0], ()), event[1:]):
                 if role in REPLICA_ROLES and isinstance(name, str):
                     if role == "source" and name not in uses:
                         idle.add(name)
                     uses.setdefault(name, []).append(number)
     if isinstance(schedule, (str, Parsed, Reading)) and len(uses) <= NAMES:
-        check_names([event if isinstance(event, (list, tuple)) else () for event in events or ()], uses, idle, lines)
+        check_names(events, uses, idle, lines)
     for doubt in doubts:
         if doubt.replica:
             warn(doubt.message)

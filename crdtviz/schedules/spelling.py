@@ -19,20 +19,32 @@ def folded(name: str) -> str:
     return unicodedata.normalize("NFKC", name[: CHARACTERS + 1]).casefold().strip(" .")
 
 
+def common_start(one: str, other: str) -> int:
+    """Return how many letters two names have in common at their start."""
+    count = 0
+    for x, y in zip(one, other):
+        if x != y:
+            break
+        count += 1
+    return count
+
+
 def same_name(one: str, other: str, idle: bool) -> bool:
     """Return whether `one` is probably a typing error for `other`. If it is `idle`, a weaker likeness is enough."""
     if folded(one) == folded(other):
         return len(one + other) > 2  # a and A are two letters
-    start = next((at for at, (x, y) in enumerate(zip(one, other)) if x != y), min(len(one), len(other)))
-    end = next((at for at, (x, y) in enumerate(zip(one[start:][::-1], other[start:][::-1])) if x != y), None)
-    end = min(len(one), len(other)) - start if end is None else end
+    start = common_start(one, other)
+    backwards = [name[start:][::-1] for name in (one, other)]
+    end = common_start(*backwards)
+    shorter = min(len(one), len(other))
     wrong, right = one[start : len(one) - end], other[start : len(other) - end]
-    if not (wrong + right).islower() or not one[:start][-1:].isalpha() or min(len(one), len(other)) < 4:
+    follows_a_letter = one[:start][-1:].isalpha()
+    if not (wrong + right).islower() or not follows_a_letter or shorter < 4:
         return False  # node-a and node-b, phone1 and phone2
     if len(wrong) == len(right) == 2:
         return wrong == right[::-1]
     if {len(wrong), len(right)} == {0, 1}:  # a letter is missing
-        return idle or (end > 0 and min(len(one), len(other)) > 4)
+        return idle or (end > 0 and shorter > 4)
     if len(wrong) == len(right) == 1 and wrong in KEYS and right in KEYS:
         (row, place), (its_row, its_place) = KEYS[wrong], KEYS[right]
         near = abs(row - its_row) < 2 and abs(place - its_place) < 2 and len(one) > 4
@@ -47,7 +59,7 @@ def doubtful(uses: Mapping[str, int], idle: set[str]) -> tuple[str, str] | None:
     idle: the replicas that send their state before they have done or received anything.
     """
     for one, other in combinations(uses, 2):
-        for rare, often in sorted([(one, other), (other, one)], key=lambda pair: uses[pair[0]]):
+        for rare, often in (one, other), (other, one):
             if (uses[rare] == 1 or folded(one) == folded(other)) and same_name(rare, often, rare in idle):
                 return one, other
     return None

@@ -64,7 +64,7 @@ def columns(line: str, separator: str) -> list[str]:
 def header(codes: Sequence[str]) -> tuple[int, list[str], str]:
     """Find the header of a table: the place of the first row, the names of the columns, and what separates them."""
     for place, code in enumerate(codes, 1):
-        for separator in (mark for mark in SEPARATORS if mark in code):
+        for separator in SEPARATORS:
             names = [column(name) for name in columns(code, separator)]
             if {*names} & {*EVENT.split()} and {*names} & {*COLUMNS["source"].split()}:
                 return place, names, separator

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import re
 import unicodedata
+from itertools import pairwise
 from typing import Literal, NamedTuple
 
 from .dates import CLOCK, MOMENT
@@ -127,5 +128,7 @@ def tokens_of(text: str) -> list[Token]:
 
 def joined(tokens: list[Token]) -> str:
     """Return the text of some tokens, with a space between those that do not touch."""
-    gaps = ["" if one.end == other.start else " " for one, other in zip(tokens, tokens[1:])]
-    return "".join(gap + token.text for gap, token in zip(["", *gaps], tokens))
+    text = tokens[0].text
+    for before, token in pairwise(tokens):
+        text += token.text if before.end == token.start else f" {token.text}"
+    return text

@@ -60,6 +60,25 @@ def test_the_command_line_prints_a_line_for_each_bad_one(tmp_path, capsys, flags
     assert not output and "\x07" not in errors
 
 
+@pytest.mark.parametrize("value", ["5", "true", '["a"]'])
+@pytest.mark.parametrize(
+    "form", ['{"steps": %s}', '{"steps": [["add", "a", "x", 1]], "clocks": %s}', '[[%s, "a", "x", 1]]']
+)
+def test_json_with_a_value_of_the_wrong_type_is_refused(tmp_path, capsys, form, value):
+    (tmp_path / "report.json").write_text(form % value, encoding="utf-8")
+    assert main(["run", "lww_element_set", "fixed", str(tmp_path / "report.json")]) == 2
+    assert len(capsys.readouterr().err.splitlines()) == 1
+
+
+@pytest.mark.parametrize("kind", ['["add"]', '{"op": "add"}', "5"])
+def test_an_event_without_a_kind_stays_when_the_data_type_changes(kind):
+    playground = Playground("or_set", "add ana tea")
+    playground.story.value = f'[[{kind}, "ana", "tea"]]'
+    playground.buttons["Which data types fit?"].click()
+    playground.kind.value = "lww_map"
+    assert kind in playground.story.value and "✗" in playground.says.value
+
+
 def test_the_playground_shows_each_bad_line_once_and_as_text():
     playground = Playground("or_set", "add ana tea")
     playground.story.value = "ana adds <b>tea</b> to the <i>list\nben goes offline\nadd ana"

@@ -108,6 +108,13 @@ def misread(text: str, replicas: Sequence[str], family: Family) -> str:
     return "\n".join(f"⚠ {isolate(doubt.message)}." for doubt in doubts if doubt.replica not in replicas)
 
 
+def kind_of(event: Any) -> str:
+    """Return the kind of an event that was parsed, or "" if it is too malformed to have one."""
+    if event and isinstance(event, list) and isinstance(event[0], str):
+        return event[0]
+    return ""
+
+
 def edit(text: str, change: Callable[[list], list]) -> str:
     """Apply `change` to every event in the text of a schedule. Comments and malformed parts stay as they are."""
     if is_json(text):
@@ -117,7 +124,7 @@ def edit(text: str, change: Callable[[list], list]) -> str:
             return text
         if not isinstance(events, list):
             return text
-        return as_json([change(event) if event and isinstance(event, list) else event for event in events])
+        return as_json([change(event) if kind_of(event) else event for event in events])
     return "\n".join(edit_line(line, change) for line in text.split("\n"))
 
 
@@ -153,7 +160,7 @@ def edit_replicas(text: str, change: Callable) -> str:
     """Apply `change` to every replica in the text of a schedule."""
 
     def change_event(event: list) -> list:
-        roles = ("kind", *GRAMMAR.get(str(event[0]), ("replica",)))
+        roles = ("kind", *GRAMMAR.get(event[0], ("replica",)))
         places = [place for place, role in enumerate(roles) if role in REPLICA_ROLES]
         return [change(part) if place in places else part for place, part in enumerate(event)]
 
@@ -173,11 +180,11 @@ def translate(text: str, family: Family) -> str:
         if kind == "set" and "set" not in family.events and len(parts) in (3, 4):
             kind = "add" if "add" in family.events else "write"
             del parts[AS_SET[kind][0]]
-        elif kind in [*AS_SET] and "set" in family.events and len(parts) in (2, 3):
+        elif kind in AS_SET and "set" in family.events and len(parts) in (2, 3):
             place, name = AS_SET[kind]
             kind, *parts = change(["rem", *parts])
             return ["set", *parts[:place], name, *parts[place:]]
-        kind = kind if kind in family.events else SAME.get(str(kind), kind)
+        kind = kind if kind in family.events else SAME.get(kind, kind)
         if kind not in CHANGES or kind not in family.events or len(parts) not in (2, 3):
             return event
         time = int(parts[2]) if len(parts) == 3 and str(parts[2]).isdecimal() and len(str(parts[2])) < 20 else None
@@ -239,8 +246,8 @@ def read(text: str, replicas: Sequence[str], family: Family) -> tuple[list[Event
 
 def check_fit(event: Any, step: int, replicas: frozenset[str], family: Family) -> None:
     """Raise Mismatch if a step needs another data type, or a replica that does not take part."""
-    kind = event[0] if event and isinstance(event, list) else None
-    if isinstance(kind, str) and kind not in with_common(family.events):
+    kind = kind_of(event)
+    if kind and kind not in with_common(family.events):
         remedy = f"use {series([*family.events], 'or')} instead, or choose another data type"
         if titles := [one.title for one in FAMILIES.values() if kind in one.events]:
             remedy += f", such as “{titles[0]}”"
