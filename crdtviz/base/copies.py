@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import sys
 from functools import lru_cache
 from io import BytesIO
 from pickle import Pickler, Unpickler
@@ -16,6 +17,8 @@ REMEDY = (
     "Define both __getstate__, which returns its data without locks, connections and native objects, "
     "and __setstate__, which restores the object from that data"
 )
+FLATTEN = "Let __getstate__ return its data as a flat list, and let __setstate__ restore the object from that"
+DEPTH = 6000  # pickle needs five levels for each node of a tree, and a schedule has up to 1,000 steps
 
 
 class Freezer:
@@ -36,9 +39,22 @@ class Freezer:
         """Return an object as bytes. Raises TypeError if it cannot be copied."""
         try:
             self.pickler(file := BytesIO(), protocol=5).dump(held)
+        except RecursionError:
+            return self.freeze_deep(held)
         except Exception as error:
             raise TypeError(f"the object cannot be copied ({error}). {REMEDY}") from None
         return file.getvalue()
+
+    def freeze_deep(self, held: Any) -> bytes:
+        """Freeze an object that is nested too deeply for Python's usual limit, such as a tree of letters."""
+        usual = sys.getrecursionlimit()
+        if usual >= DEPTH:
+            raise TypeError(f"the object cannot be copied, because it is nested too deeply. {FLATTEN}")
+        sys.setrecursionlimit(DEPTH)
+        try:
+            return self.freeze(held)
+        finally:
+            sys.setrecursionlimit(usual)
 
     def thaw(self, frozen: bytes) -> Any:
         """Return a new object made from bytes. Raises TypeError if it cannot be restored."""

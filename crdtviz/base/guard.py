@@ -10,10 +10,9 @@ from collections.abc import Callable, Sequence
 from contextlib import nullcontext
 from enum import Enum
 from math import inf
-from time import monotonic
 from typing import Any, Generic, NamedTuple, TypeVar
 
-from .limits import TooLong, at_most, captured
+from .limits import TooLong, at_most, captured, now
 
 Value = TypeVar("Value")
 
@@ -73,7 +72,7 @@ def guarded(
         own_limit = type("TooLong", (TooLong,), {})
     value: Any = None
     error = None
-    began = monotonic()
+    began = now()
     with captured() if quiet else nullcontext() as output:
         try:
             with at_most(seconds, error=own_limit):
@@ -85,7 +84,7 @@ def guarded(
     interrupted = seconds < inf and isinstance(error, own_limit)
     if isinstance(error, KeyboardInterrupt) and not interrupted:
         raise error
-    if interrupted or monotonic() - began > seconds:
+    if interrupted or now() - began > seconds:
         value = None
         return Result(Outcome.UNFINISHED, value, error, origin or Case(), printed)
     if error is None:

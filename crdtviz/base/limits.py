@@ -6,6 +6,7 @@ import builtins
 import signal
 import sys
 import threading
+import time
 from _thread import interrupt_main
 from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager, redirect_stderr, redirect_stdout
@@ -13,6 +14,12 @@ from io import BytesIO, TextIOWrapper
 from typing import Any
 
 AGAIN = 0.5  # seconds after which an interrupt is repeated: one can get lost, as in a __del__
+clock = time.monotonic  # for all time limits; marking counts only the time in which its own process computes
+
+
+def now() -> float:
+    """Return the time in seconds, as time limits count it."""
+    return clock()
 
 
 class TooLong(KeyboardInterrupt):
@@ -47,7 +54,7 @@ class Alarm(threading.Thread):
 
     def __init__(self, seconds: float, error: type[TooLong]) -> None:
         super().__init__(daemon=True)
-        self.seconds = seconds
+        self.end = now() + seconds
         self.error = error
         self.target = threading.get_ident()
         self.uses_signal = threading.current_thread() is threading.main_thread()
@@ -71,7 +78,8 @@ class Alarm(threading.Thread):
                 signal.signal(signal.SIGINT, self.former_handler)
 
     def run(self) -> None:
-        self.cancelled.wait(self.seconds)
+        while self.armed and now() < self.end:
+            self.cancelled.wait(self.end - now())
         while self.armed:
             self.late = True
             self.interrupt()

@@ -171,7 +171,7 @@ def go_on(
     """Try longer and longer schedules after a search that `found` nothing. Return what is `known` from both."""
     known = known or Tally(found.most, found.tried)
     tally = Tally()
-    search = partial(hunt, family, version, found.law, max_events=None)
+    search = partial(hunt, family, version, found.law, max_events=None, omit_advice=["reliance"])  # it was said
     try:
         longer = search(seconds=seconds, progress=progress, tally=tally)
     finally:  # also after a Ctrl+C
@@ -188,7 +188,8 @@ def do_new(options: argparse.Namespace) -> tuple[str, int]:
 def do_marks(options: argparse.Namespace) -> tuple[str, int]:
     with progress_bar(options.terminal) as progress:
         jobs = options.jobs or os.cpu_count() or 1
-        return mark_folder(options.family, options.folder, options.out, options.wanted, jobs, progress), 0
+        what = options.family, options.folder, options.out, options.wanted
+        return mark_folder(*what, jobs, progress, seconds=options.seconds), 0
 
 
 def do_draw(options: argparse.Namespace) -> tuple[str, int]:

@@ -10,6 +10,7 @@ from typing import NoReturn, TypeAlias
 from .. import __version__
 from ..base.errors import ScheduleError
 from ..base.words import capitalized, short
+from ..homework import exam
 from ..runs.laws import LAWS
 from ..schedules.clocks import parse_clocks
 from ..types import KNOWN
@@ -118,6 +119,8 @@ def add_marks(commands: Commands) -> None:
     says = "where to write the marks (default: %(default)s)"
     command.add_argument("--out", type=Path, metavar="FOLDER", default="marks", help=says)
     command.add_argument("--jobs", type=count, metavar="N", help="how many to mark at once (default: one per core)")
+    says = "how long the search may compute for one submission (default: %(default)s)"
+    command.add_argument("--seconds", type=count, metavar="S", default=exam.SECONDS, help=says)
 
 
 def add_draw(commands: Commands) -> None:

@@ -12,7 +12,7 @@ from ..runs.trace import Trace
 from ..schedules.events import Event
 from ..search.random_runs import random_schedules, until_wrong
 from ..search.user_classes import calls
-from ..types import Family, find
+from ..types import Family, find, without_network
 from ..types.roles import refusal
 
 # What a class has to do, and its weight. Most of it needs merges, because these are what the homework is about. The
@@ -31,6 +31,8 @@ RANDOM = (  # part, number of schedules, replicas, and how many steps they have 
     ("together", 200, NAMES[:2], range(1, 8)),
     ("long", 100, NAMES, range(11, 21)),
 )
+SECONDS = 50  # of computing for the search in one submission, unless the teacher gives more; the tests get a fifth
+BUSY = 10  # on a busy machine, computing may take so many times as long
 CHANGED = 0.75  # of a point, if all is right except that a merge changes its source: on a network, that is only a copy
 
 
@@ -64,8 +66,9 @@ def candidates(family: str) -> Iterator[Test]:
     for part, number, replicas, lengths in RANDOM:
         for k, schedule in enumerate(islice(random_schedules(data_type, replicas, ELEMENTS), number)):
             yield Test(part, replicas, exchanged(data_type, schedule[: lengths[k % len(lengths)]], replicas))
-    if family in RECORDS and family not in SOLVES:
-        for case in fixtures(family):
+    name = without_network(family)
+    if name in RECORDS and name not in SOLVES:
+        for case in fixtures(name):
             yield Test("published", case.args[1], case.args[0], case.case)
 
 

@@ -13,7 +13,7 @@ from markupsafe import Markup
 
 from ..base.errors import ScheduleError
 from ..base.guard import Outcome, guarded
-from ..base.messages import kinds, message_of, without_kinds
+from ..base.messages import Message, kinds, message_of, without_kinds
 from ..base.tracebacks import describe
 from ..base.words import printed
 from ..compat.importer import restore_names
@@ -27,15 +27,21 @@ from ..search.judge import Judge
 from ..search.shrink import shrink
 from ..types import Family, find
 from ..types.playlist import task
-from .exam import ELEMENTS, NAMES, PARTS, Test
+from .exam import ELEMENTS, NAMES, PARTS, SECONDS, Test
 
 TEMPLATES = PAGES.overlay(loader=FileSystemLoader(Path(__file__).parent))
-FOR_ENGINEERS = "intended", "package", "other-type"  # advice for those who test a package or choose a data type
+FOR_ENGINEERS = "intended", "package", "other-type", "fewer-events", "reliance"  # students do not get this advice
+SLOW = Message("The class is slow: the search was cut short, and had found nothing until then.", "slow")
 MADE = '<meta name="generator" content="crdtviz marks">'  # in pages that the next run moves out of the way
 
 
 def explain(
-    family: Family, version: type, failed: Sequence[tuple[Any, Test]], renew: Callable[[], None]
+    family: Family,
+    version: type,
+    failed: Sequence[tuple[Any, Test]],
+    renew: Callable[[], None],
+    *,
+    seconds: float = SECONDS,
 ) -> tuple[list[dict[str, Any]], str, bool]:
     """Return the examples for a page, a hint or "", and whether the search has found nothing.
 
@@ -43,6 +49,7 @@ def explain(
 
     failed: the tests that the class did not pass, each with its steps up to the first mistake.
     renew: removes data that is stored in the class itself.
+    seconds: the time limit for the search. If it is reached, the hint has the kind "slow".
     """
     failed, hint = sorted(failed, key=lambda one: (len(one[0]), one[1].title)), ""
     schedule: Sequence[Any] = ()
@@ -53,11 +60,12 @@ def explain(
         if failed:  # only a short example is needed
             found = hunt(family, version, replicas=replicas, elements=ELEMENTS, seconds=10, omit_advice=FOR_ENGINEERS)
         else:
-            found = Judge(
-                family, version, "shows", replicas, ELEMENTS, seconds=15, total=50, omit_advice=FOR_ENGINEERS
-            ).verdict()
+            limits: dict[str, Any] = {"seconds": 0.3 * seconds, "total": seconds}
+            found = Judge(family, version, "shows", replicas, ELEMENTS, **limits, omit_advice=FOR_ENGINEERS).verdict()
         if found.schedule is None:  # a slow class keeps its points, with a remark
-            right, hint = True, "" if failed else found.error
+            right = True
+            if found.error and not failed:
+                hint = SLOW
         elif not found.schedule:
             hint = str(found)
         elif found.law != "shows" or found.outcome is Outcome.ENDLESS_LOOP or len(found.schedule) > STEPS:
@@ -65,7 +73,7 @@ def explain(
         else:
             schedule, replicas, hint = found.schedule, found.replicas, found.note
     except ScheduleError as error:  # the class fails at once, or not every time
-        hint = without_kinds(message_of(error), "untested")
+        hint = without_kinds(message_of(error), "untested", "fewer-events")
         told = kinds(message_of(error)).isdisjoint({"shared-data", "random"})  # then the example says the same
     if failed and not schedule:
         replicas = failed[0][1].replicas
@@ -104,7 +112,7 @@ def example(family: Family, version: type, schedule: Sequence[Any], replicas: Se
         "player": Markup(player.html()) if player.schedule else "",
         "words": player.words(),
         "error": error,
-        "remark": error or f"{plot(steps)}. {result}",
+        "remark": error or f"{plot(player.schedule)}. {result}",
         "steps": show_schedule(steps),
         "printed": printed(said) if said.strip() else "",
     }

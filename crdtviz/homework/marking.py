@@ -5,6 +5,7 @@ from __future__ import annotations
 import sys
 from collections.abc import Callable, Collection, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor, as_completed
+from functools import partial
 from pathlib import Path
 from tempfile import TemporaryDirectory
 from threading import Event
@@ -15,7 +16,7 @@ from ..base.words import amount, series
 from ..compat.importer import restore_names
 from .archives import is_archive
 from .downloads import NO_STUDENT, REPLACED, Download, Submission, single, why_no_submission
-from .exam import Test, exam, not_marked, shares
+from .exam import SECONDS, Test, exam, not_marked, shares
 from .feedback import write_page
 from .files import CODE, Files, contents
 from .process import mark_file
@@ -27,7 +28,14 @@ NAMED = 10  # students or files in a sentence; the tables have all
 
 
 def mark_folder(
-    family: str, folder: Path, out: Path, wanted: str, jobs: int, progress: Callable[[int, int], object]
+    family: str,
+    folder: Path,
+    out: Path,
+    wanted: str,
+    jobs: int,
+    progress: Callable[[int, int], object],
+    *,
+    seconds: float = SECONDS,
 ) -> str:
     """Mark all submissions in a folder, write the tables and the feedback pages to `out`, and return a summary.
 
@@ -35,6 +43,7 @@ def mark_folder(
     wanted: the name of the class.
     jobs: how many processes run at once.
     progress: called with the numbers of submissions that are marked, and of all.
+    seconds: of computing, for the search in one submission.
 
     After Ctrl+C, the table has the submissions that were marked until then.
     """
@@ -49,7 +58,8 @@ def mark_folder(
         (out / "feedback").mkdir(parents=True, exist_ok=True)
         earlier = EarlierRun(out, pages.values())
         write_table(out, [], tests)  # fails now, and not after all the work, if the file cannot be written
-        running = {pool.submit(mark, each, family, wanted, tests, stop): number for number, each in enumerate(found)}
+        mark_one = partial(mark, family=family, wanted=wanted, tests=tests, stop=stop, seconds=seconds)
+        running = {pool.submit(mark_one, each): number for number, each in enumerate(found)}
         try:
             for future in as_completed(running):
                 number, result = running[future], future.result()
@@ -75,6 +85,8 @@ def mark_folder(
         lines = [summary_of_one(rows[0], out)]
     else:
         lines = summary(rows, unused, out)
+    if slow := [row["name"] or row["id"] for row in rows if row.get("slow")]:
+        lines.append(f"Testing was cut short for {some(slow)}: to give it more time, add --seconds {4 * seconds:g}")
     if earlier.places():
         lines.append(f"The earlier marks are in {series(earlier.places())}")
     return "\n".join(lines)
@@ -114,7 +126,15 @@ def total(result: dict[str, Any]) -> int:
     return int(sum(result["parts"].values()))
 
 
-def mark(submission: Submission | Path, family: str, wanted: str, tests: Sequence[Test], stop: Event) -> dict[str, Any]:
+def mark(
+    submission: Submission | Path,
+    family: str,
+    wanted: str,
+    tests: Sequence[Test],
+    stop: Event,
+    *,
+    seconds: float = SECONDS,
+) -> dict[str, Any]:
     """Return the result for a submission: the points of each part, remarks, and what its page shows.
 
     It also has the `file` that was marked, the `upload` with that file in it, and the files that are `unused`.
@@ -130,7 +150,7 @@ def mark(submission: Submission | Path, family: str, wanted: str, tests: Sequenc
         code = {file: file.read_bytes() for file in programs}
         results = {}
         for file in programs:
-            results[file] = mark_file(folder, file, family, wanted, tests, stop)
+            results[file] = mark_file(folder, file, family, wanted, tests, stop, seconds=seconds)
             if total(results[file]) == 100:
                 break
     best = max(results, key=lambda file: (total(results[file]), not results[file].get("unmarked")))

@@ -16,22 +16,39 @@ from time import monotonic
 from typing import Any
 
 from ..base.words import series
+from . import exam
 from .exam import Test, not_marked
 
-SECONDS = 120  # for one process; usually it takes a few
+SECONDS = 120  # for one process, besides its search; usually it takes a few
 ATTEMPTS = 5  # each leaves out what ended those before
 SETTINGS = {"PYTHONHASHSEED": "0", "PYTHONSAFEPATH": "1", "MPLBACKEND": "agg", "OPENBLAS_NUM_THREADS": "1"}
 
 
-def mark_file(folder: Path, file: Path, family: str, wanted: str, tests: Sequence[Test], stop: Event) -> dict[str, Any]:
+def mark_file(
+    folder: Path,
+    file: Path,
+    family: str,
+    wanted: str,
+    tests: Sequence[Test],
+    stop: Event,
+    *,
+    seconds: float = exam.SECONDS,
+) -> dict[str, Any]:
     """Return the result for one of the student's files, which are in the folder "files" inside `folder`."""
     for name in ("result.json", "running"):  # of another file
         (folder / name).unlink(missing_ok=True)
     ended: dict[str, str] = {}
     while len(ended) < ATTEMPTS and not stop.is_set():
-        job = {"family": family, "class": wanted, "file": str(file), "tests": tests, "ended": ended}
+        job = {
+            "family": family,
+            "class": wanted,
+            "file": str(file),
+            "tests": tests,
+            "ended": ended,
+            "seconds": seconds,
+        }
         (folder / "job.json").write_text(json.dumps(job), encoding="utf-8")
-        run(folder, stop)
+        run(folder, stop, more=exam.BUSY * seconds)
         if (folder / "result.json").exists():
             return dict(json.loads((folder / "result.json").read_text(encoding="utf-8")))
         what, why = ending(folder)
@@ -41,7 +58,7 @@ def mark_file(folder: Path, file: Path, family: str, wanted: str, tests: Sequenc
     return not_marked(tests, series([*ended.values()] or ["the run was stopped"]))
 
 
-def run(folder: Path, stop: Event) -> None:
+def run(folder: Path, stop: Event, *, more: float = 0) -> None:
     """Run the process that marks the submission in a folder, until it ends, takes too long, or has to stop."""
     path = os.pathsep.join(filter(None, [str(Path(__file__).parents[2]), os.environ.get("PYTHONPATH")]))
     process = subprocess.Popen(
@@ -53,7 +70,7 @@ def run(folder: Path, stop: Event) -> None:
         stderr=subprocess.DEVNULL,
         start_new_session=True,  # a group of its own, with all processes that the student's code starts
     )
-    end = monotonic() + SECONDS
+    end = monotonic() + SECONDS + more
     while process.poll() is None and monotonic() < end and not stop.wait(0.02):
         pass
     # On macOS, a group whose processes have all ended can raise PermissionError.

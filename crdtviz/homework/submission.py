@@ -12,9 +12,10 @@ from pathlib import Path
 from types import ModuleType
 from typing import Any
 
+from ..base import limits
 from ..base.errors import ScheduleError
 from ..base.guard import guarded, users_call
-from ..base.limits import captured
+from ..base.messages import kinds
 from ..base.tracebacks import describe
 from ..base.words import capitalized, listed, series
 from ..runs.trace import Trace
@@ -23,12 +24,11 @@ from ..search.advice import other_semantics
 from ..search.random_runs import until_wrong
 from ..search.user_classes import calls, lacking
 from ..types import Family, find
-from .exam import CHANGED, Test, not_marked, points
+from .exam import BUSY, CHANGED, SECONDS, Test, not_marked, points
 from .feedback import explain
 from .guard import Guard
 from .score import growth
 
-TIME = 10  # seconds of computing after which a slow class is given no more tests
 IMPORTS, DEFINITIONS = (ast.Import, ast.ImportFrom), (ast.FunctionDef, ast.ClassDef, ast.Assign, ast.AnnAssign)
 ANNOTATED = ast.FunctionDef, ast.ClassDef, ast.AnnAssign
 UNEVALUATED = annotations.compiler_flag  # for a second try: annotations may name what does not exist
@@ -108,11 +108,11 @@ def defined_by(statement: ast.stmt) -> Iterator[str]:
 
 def choose(names: dict[str, Any], family: Family, wanted: str) -> type:
     """Return the class to mark: the one with the wanted name, or else the only suitable one. Or raise ScheduleError."""
-    kinds = family.updates
+    updates = family.updates
     found = {
         name: held
         for name, held in names.items()
-        if isinstance(held, type) and any(hasattr(held, kind) for kind in kinds) and "crdtviz" not in held.__module__
+        if isinstance(held, type) and any(hasattr(held, kind) for kind in updates) and "crdtviz" not in held.__module__
     }
     for same in (str, lambda name: name.casefold().replace("_", "")):
         if alike := [held for name, held in found.items() if same(name) == same(wanted)]:
@@ -127,11 +127,16 @@ def choose(names: dict[str, Any], family: Family, wanted: str) -> type:
     return found[best[0]]
 
 
-def take(tests: Sequence[Test], family: Family, version: type, guard: Guard) -> tuple[dict[int, float], dict[int, Any]]:
-    """Return what each test earned, from 0 to 1; and for each failed one, its steps up to the first mistake."""
+def take(
+    tests: Sequence[Test], family: Family, version: type, guard: Guard, *, seconds: float = SECONDS / 5
+) -> tuple[dict[int, float], dict[int, Any]]:
+    """Return what each test earned, from 0 to 1; and for each failed one, its steps up to the first mistake.
+
+    seconds: of computing, after which a slow class is given no more tests.
+    """
     earned: dict[int, float] = {}
     failed: dict[int, Any] = {}
-    end = time.process_time() + TIME
+    end = time.process_time() + seconds
     for number, test in enumerate(tests):
         # only at powers of two, so that every run stops at the same one
         if not number & (number - 1) and time.process_time() > end:
@@ -148,6 +153,7 @@ def take(tests: Sequence[Test], family: Family, version: type, guard: Guard) -> 
 def mark(job: dict[str, Any], guard: Guard) -> dict[str, Any]:
     """Mark a student's file. Return the points of each part, and what the feedback page shows."""
     family, tests = find(job["family"]), [Test(*test) for test in job["tests"]]
+    seconds = job.get("seconds", SECONDS)
     names, error = run(Path(job["file"]), guard)
     try:
         version = choose(names, family, job["class"])
@@ -156,14 +162,14 @@ def mark(job: dict[str, Any], guard: Guard) -> dict[str, Any]:
     if family.for_version(family.version(version)) is not family:
         return not_marked(tests, f"{version.__name__} is operation-based, but this task needs a class with merge")
     guard.limit(version, ["__init__", "apply", *calls(family)], display=family.display)
-    earned, failed = take(tests, family, version, guard)
+    earned, failed = take(tests, family, version, guard, seconds=seconds / 5)
     if failed and guard.needed:
         return not_marked(tests, guard.needed)
     guard.copies = False  # from here on, the class runs as it does for the student
     guard.counts = bool(failed)  # the full search has long runs, which need more lines, and time limits of its own
-    guard.within(90)
+    guard.within(BUSY * seconds)
     wrong = [(steps, tests[number]) for number, steps in failed.items()]
-    examples, hint, right = explain(family, version, wrong, guard.renew)
+    examples, hint, right = explain(family, version, wrong, guard.renew, seconds=seconds)
     guard.counts = True
     parts, remarks = points(tests, earned, right), []
     if family.bounded and (why := no_solution(tests, family, version, guard)):
@@ -183,7 +189,8 @@ def mark(job: dict[str, Any], guard: Guard) -> dict[str, Any]:
         remarks.append(f"The class is slow: {len(earned)} of {len(tests)} tests were run.")
     if error:
         remarks.append(f"An error outside the class, which costs no points: {error}")
-    return {"parts": parts, "remarks": remarks, "examples": examples, "class": version.__name__}
+    slow = len(earned) < len(tests) or "slow" in kinds(hint)
+    return {"parts": parts, "remarks": remarks, "examples": examples, "class": version.__name__, "slow": slow}
 
 
 def no_solution(tests: Sequence[Test], family: Family, version: type, guard: Guard) -> str:
@@ -217,9 +224,10 @@ def main() -> None:
     """Mark the submission that job.json describes, in the folder that the command line names."""
     folder = Path(sys.argv[1])
     job = json.loads((folder / "job.json").read_text(encoding="utf-8"))
+    limits.clock = time.process_time  # so that marks do not depend on what else the machine does
     sleep: Any = time.sleep
     time.sleep = lambda *given: sleep(min(*given, 0.0001))  # a class that waits loses nothing, but takes no time
-    with captured():
+    with limits.captured():
         result = mark(job, Guard(folder, job["ended"]))
     result["imported"] = imported(folder)
     (folder / "result.json").write_text(json.dumps(result), encoding="utf-8")

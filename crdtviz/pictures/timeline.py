@@ -12,8 +12,9 @@ from ..base.words import filled, series, visible
 from ..runs.clocks import sentence_with_clock, stamped
 from ..runs.trace import LONG, Trace
 from ..schedules.events import Event
+from ..types.operations import sends_operations
 from .colours import replica_colours
-from .messages import departure, lost_deltas
+from .messages import departure, is_merge, lost_deltas
 
 STEPS, PEOPLE = LONG, 8  # most events and replicas in a picture: drawing time grows with the square
 LABEL = 14  # most characters that a page shows of an event's short form
@@ -148,6 +149,8 @@ class Timeline:
         if event[0] == "delta":
             sign, text = self.change(event[1], event[3])
             return "", f"gets {text}" if sign == "+" else f"gets {sign} {text}"
+        if sends_operations(self.traces[0].version) and is_merge(self.traces[0], k):
+            return "", "receive"
         if self.family.is_late(event):
             return "", "old copy"
         sign, text = self.label(event)

@@ -11,7 +11,7 @@ from ..base.guard import Result, guarded, users_call
 from ..base.tracebacks import describe
 from ..runs.trace import Trace
 from ..runs.world import views
-from ..types import find
+from ..types import find, without_network
 from .arguments import check_arguments
 
 RECORDS = {  # family -> name of its record, in the order of the lessons
@@ -85,9 +85,10 @@ def solve(family: str, version: str | type, *arguments: Any) -> Any:
     Raises ScheduleError for invalid arguments. Errors of your own class are passed on unchanged.
     """
     runner = find(family).version(version)
-    check_arguments(family, arguments)
-    if family in SOLVES:
-        return SOLVES[family](runner, *arguments)
+    name = without_network(family) if isinstance(family, str) else family
+    check_arguments(name, arguments)
+    if name in SOLVES:
+        return SOLVES[name](runner, *arguments)
     trace = Trace(family, version, *arguments)
     return trace.views(len(trace))
 
@@ -119,11 +120,12 @@ def run_cases(
     version = data_type.version(version)
     if variant is not None:
         pick(variant, range(1, 6), "variant")
-    if family not in RECORDS or (family in SOLVES and not issubclass(version, data_type.base)):
+    name = without_network(family) if isinstance(family, str) else family
+    if name not in RECORDS or (name in SOLVES and not issubclass(version, data_type.base)):
         return []
     results = []
     result = None
-    for case in fixtures(family):
+    for case in fixtures(name):
         if variant in (None, case.variant):
             if result is None or not result.timed_out:
                 result = run_case(family, version, case)

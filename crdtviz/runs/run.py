@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+import random
 from collections.abc import Sequence
+from contextlib import ExitStack
 from functools import partial
 from typing import Any, NamedTuple, Self
 
@@ -117,12 +119,21 @@ class Run:
 
     def run_schedule(self) -> Self:
         """Start, and play all planned events. Raises ScheduleError for one that cannot happen."""
-        self.start()
-        for k, event in enumerate(self.network.planned, 1):
-            if reason := refusal(event, self.model, self.family):
-                raise ScheduleError(f"event {k} ({sentence(event)}): {reason}")
-            self.play(event)
+        with self.same_chances():
+            self.start()
+            for k, event in enumerate(self.network.planned, 1):
+                if reason := refusal(event, self.model, self.family):
+                    raise ScheduleError(f"event {k} ({sentence(event)}): {reason}")
+                self.play(event)
         return self
+
+    def same_chances(self) -> ExitStack:
+        """Return a block in which a text gets the same random numbers in every run: they may decide its order."""
+        block = ExitStack()
+        if self.judge:
+            block.callback(random.setstate, random.getstate())
+            random.seed(0)
+        return block
 
     def record(self, world: World, model: World, *, changed: Sequence = ()) -> None:
         """Store a world, and what each replica shows and should show. `changed` lists who took part, if known."""

@@ -6,6 +6,7 @@ Each function takes a trace, and describes the mistake or returns "".
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
+from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from ..base.copies import stored_size
@@ -39,6 +40,21 @@ def shared_memory(trace: Trace) -> str:
     if result.failed:
         return f"If all replicas are objects in one program, step {len(live)} stops: {describe(result.error)}"
     return ""
+
+
+def needs_views(trace: Trace) -> str:
+    """Run a schedule that is right again, without calling `view` on the replicas themselves. Describe any mistake."""
+    if trace.fails():
+        return ""
+    family = replace(trace.family, views_copies=True)
+    run = Run(family, trace.version, trace.replicas, trace.schedule, copies=True)
+    result = guarded(run.run_schedule)
+    without = "If view is not called between the steps"
+    for k in range(len(run.screens)):
+        for name in run.wrong(k):
+            seen, right = contrast(*run.screens[k][name])
+            return f"{without}, {name} shows {seen} instead of {right} after step {k}."
+    return f"{without}, step {len(run)} stops: {describe(result.error)}" if result.failed else ""
 
 
 def repeated_merge(trace: Trace) -> str:
@@ -102,4 +118,4 @@ def endless_growth(trace: Trace, repetition: Callable[[int], Sequence[Event]]) -
     return f"what {name} stores is still growing after {done:,} repetitions"
 
 
-STORAGE_LAWS = {"isolated": shared_memory, "repeats": repeated_merge, "frees": nothing_freed}
+STORAGE_LAWS = {"isolated": shared_memory, "unwatched": needs_views, "repeats": repeated_merge, "frees": nothing_freed}

@@ -15,11 +15,13 @@ from typing import Any
 
 from ..base.errors import ScheduleError, pick
 from ..base.guard import in_time
-from ..schedules.events import with_common
+from ..schedules.events import Event, with_common
 from ..schedules.reading import read_schedule
-from ..schedules.writing import sentence
+from ..schedules.writing import sentence, worded
 from ..types import Family, find
+from ..types.operations import Logged, sends_operations
 from .clocks import stamped, with_clocks, wrong_clock
+from .deliveries import arrivals
 from .laws import LAWS
 from .network import Network
 from .run import Run
@@ -72,7 +74,34 @@ class Trace(Run):
         self.repairs: dict[int, Network] = {}  # runs with the fixed rule, by the first event that uses it
         self.clock_runs: dict[tuple, Trace] = {}  # by the clocks that are still wrong
         self.effort = 0  # how many events were played again, and how many states copied or viewed, to find causes
+        self.operation_steps: dict[tuple, int] = {}  # for an operation-based class: the step that made each operation
+        self.unsent: dict[int, str] = {}  # and the updates that changed a screen, but returned no operation
         in_time(self.seconds, self.run_schedule)
+
+    def play(self, event: Event) -> None:
+        """Apply the next event. For an operation-based class, it gets a sentence that says which operations arrive."""
+        source, at = self.family.parties(event)
+        if not issubclass(self.version, Logged):
+            super().play(worded(event) if sends_operations(self.version) else event)
+        elif source:
+            sent = event[3] if self.family.is_late(event) else len(self)
+            sender = self.worlds[sent][source]
+            remark = arrivals(self.family, sender, self.worlds[-1][at], self.operation_steps)
+            super().play(worded(event, remark))
+        else:
+            super().play(event)
+            self.note_operation(event, at)
+
+    def note_operation(self, event: Event, at: str) -> None:
+        """Note which operation the last event has made, or that it should have made one."""
+        k = len(self)
+        before, after = self.worlds[k - 1][at], self.worlds[k][at]
+        for key in after.log.keys() - before.log.keys():
+            self.operation_steps[key] = k
+        changed = self.view(k - 1, at) != self.view(k, at)
+        if changed and before.log == after.log and self.family.is_update(event):
+            self.unsent[k] = f"{event[0]} returned nothing, so nothing was sent"
+            self.schedule[-1] = worded(event, self.unsent[k])
 
     def drawn(self, k: int, name: str) -> list:
         """Return what `name` shows after k events, plus what a picture adds, such as †lamp for a tombstone."""
@@ -95,9 +124,10 @@ class Trace(Run):
     def fails(self, law: str = "shows") -> bool:
         """Return whether the version ever violates `law`: "shows", "own" or "agrees", as in `hunt`.
 
-        Three more laws are about how data is stored. "isolated": the views are the same if replicas are not copied
-        between events. "repeats": repeating the last merge does not make a state grow without end. "frees": neither
-        does repeating the steps from the last add to a final purge.
+        Four more laws are about how data is stored. "isolated": the views are the same if replicas are not copied
+        between events. "unwatched": they stay right if `view` is not called between events. "repeats": repeating the
+        last merge does not make a state grow without end. "frees": neither does repeating the steps from the last add
+        to a final purge.
         """
         if pick(law, [*LAWS, *STORAGE_LAWS], "law") in STORAGE_LAWS:
             return bool(in_time(self.seconds, STORAGE_LAWS[law], self))
@@ -160,6 +190,10 @@ class Trace(Run):
 
     def causes_of_screen(self, k: int, name: str, effort: float) -> Iterator:
         """Yield why the screen of `name` is wrong after k events, as (number of an event, sentence)."""
+        for at, cause in self.unsent.items():
+            if self.parties(at)[1] != name and at in self.received_steps(k, name):
+                yield at, cause
+                return
         if self.judge:
             mistake = self.mistakes[k].get(name)
             if mistake and mistake.step:

@@ -39,7 +39,7 @@ SYNONYMS = {
     "decrement": "dec decr decrease",
 }
 IRREGULAR = {"sent": "send", "got": "get", "wrote": "write", "written": "write", "copies": "copy", "copied": "copy"}
-STATE = "copy|state|list|set|map|data|changes|updates|edits|notes"  # all that a replica has
+STATE = "copy|state|list|set|map|data|changes|updates|operations|edits|notes"  # all that a replica has
 NO_NAMES = WHOSE | {*"this that these those it them again also then now all both everything to from with and".split()}
 NO_NAMES |= {*"changes notes data files successfully completely automatically manually".split()}
 REPLICA = "replica device node actor who client user peer site machine host"

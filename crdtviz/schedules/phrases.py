@@ -19,6 +19,9 @@ from .forms import LINKS, NO_DIRECTION, NO_NAMES, SYNONYMS, VERBS, Form, Name, S
 from .tokens import ARROWS, CALL, Token, as_sentence, tokens_of, undecorated
 
 BEFORE_A_TIME = [words.split() for words in ("at time", "at t =", "at", "time", "@", "t =", "ts =", "time =")]
+OUR_REMARK = re.compile(  # in our own output for an operation-based class
+    r"('s operations(?: from step \d+)?) \((?:step \d|none)[^()]*\)| \(\w+ returned nothing, so nothing was sent\)"
+)
 LONGEST = 500  # most tokens in a sentence; a name such as x=1 has several
 POSITION = re.compile(r"\d{1,8}")  # a longer number is a time
 NEXT_TO_AN_ARROW = Form("merge", ("source",), ("{0}!",))
@@ -153,6 +156,7 @@ class Reader:
 
     def steps(self, line: str) -> list[Step]:
         """Return the events of a line as `events` does, each with what is known about how it was written."""
+        line = OUR_REMARK.sub(r"\1", line)
         if steps := self.statement(line):
             return steps
         ends = [token.start for token in tokens_of(line) if token.keyword == ";"]

@@ -19,11 +19,26 @@ SAYS = {  # an event that is not here is described by its name: ana adds milk
     "reset": "{0} loses its data and starts again",
     "observe": "{0} reports to {1}, but has no list",
 }
+RECEIVES = "{1} receives {0}'s operations"  # in place of a merge, for an operation-based class
 EDITS = {"insert": "{0} inserts {2} {at}\xa0{1}", "delete": "{0} deletes {at}\xa0{1}"}  # in a text
 WHOSE = {*"the my your his her its our their".split()}  # these stand before a name
 LINKS = {"to", "as", "="}  # in `set note to text`
 KEYWORDS = WHOSE | LINKS | {"at"}  # without quotes, they would be read as parts of a sentence
 LINE_BREAKS = str.maketrans({mark: json.dumps(mark).strip('"') for mark in "\x85\u2028\u2029"})  # JSON may keep these
+
+
+class Worded(tuple):
+    """An event with a sentence of its own, its `text`. It is equal to the plain event."""
+
+    text: str
+
+
+def worded(event: Event, remark: str = "") -> Worded:
+    """Return an event in the words for an operation-based class, with a remark in brackets."""
+    text = sentence(tuple(event), merge=RECEIVES)
+    result = Worded(event)
+    result.text = f"{text} ({remark})" if remark else text
+    return result
 
 
 def show_event(event: Event) -> str:
@@ -46,17 +61,20 @@ def show_schedule(schedule: str | Sequence[Event]) -> str:
     return "\n".join(show_event(event) for event in schedule)
 
 
-def sentence(event: tuple, *, at: str = "at position") -> str:
-    """Describe an event: who does what. `at` stands before a position in a text."""
+def sentence(event: tuple, *, at: str = "at position", merge: str = SAYS["merge"]) -> str:
+    """Describe an event: who does what. `at` stands before a position in a text, and `merge` is as in SAYS."""
+    if isinstance(event, Worded):
+        return event.text
     kind, *parts = map(visible, event)
     if kind == "deliver" and len(parts) == 3:  # a user's data type may have another event of this name
-        return f"{SAYS['merge'].format(*parts)} from step {parts[2]}"
+        return f"{merge.format(*parts)} from step {parts[2]}"
     has_position = len(parts) > 1 and isinstance(parts[1], int)
     if kind in EDITS and has_position:  # in a user's data type, an insert may have none
         return EDITS[kind].format(*parts, at=at)
     names = [part for part in parts if isinstance(part, str)]
     words = names[0], f"{kind}s", *names[1:2]
-    said = filled(SAYS.get(kind, ""), parts) or " ".join(words)
+    template = merge if kind == "merge" else SAYS.get(kind, "")
+    said = filled(template, parts) or " ".join(words)
     timed = kind != "delta" and isinstance(parts[-1], int)  # a delta ends with its number
     return f"{said} at time\xa0{parts[-1]}" if timed else said
 

@@ -7,6 +7,5 @@ fails, `simplify` and `shrink` make it short. `replay` confirms every counterexa
 
 `stopping` handles a search that ends early. The result is a `found.Found`, which `regression` writes as a test. For a
 user's class, `adapters` writes an outline, `loading` imports it, `user_classes` and `class_data` check that it can be
-judged, and `advice` says why it fails.
-
+judged, and `advice` says why it fails. `reliance` says what a class that passes relies on.
 """

@@ -92,7 +92,8 @@ ARGUMENTS = {  # what is not obvious about an argument
     "outsider": "`outsider` is the name of a device that is not a member.",
     "leaver": "`leaver` is the name of a replica that leaves the group.",
     "position": "`position` counts the visible letters of this replica, from 0.",
-    "operation": "`operation` is what an update of another replica returned. Each arrives once, in causal order.",
+    "operation": "`operation` is what an update of another replica returned.\n"
+    "Each arrives once and in causal order, unless you add :repeated or :reordered to the data type.",
 }
 
 

@@ -28,8 +28,8 @@ from ..runs.trace import Trace
 from ..runs.world import call_parts, new_world
 from ..schedules.events import Event
 from ..schedules.writing import sentence
-from ..types import KNOWN, Family, find
-from ..types.operations import Logged, assumption
+from ..types import KNOWN, Family, find, name_of_type
+from ..types.operations import Logged
 from .found import Found
 from .simplify import arguments, circumstances
 from .swarm import Names, more_replicas, short_runs
@@ -42,7 +42,7 @@ MEANT = Message(
 )
 IGNORED = "A method must change self: if the package returns a new object, store it, as in self.set = self.set.add(…)"
 SHARED = Message("Store all data in self, not in the class or a default argument", "shared-data")
-RANDOM = Message("What it shows must depend only on the steps, not on random numbers or data outside self.", "random")
+RANDOM = Message("To be tested, it must depend only on the steps: not on chance, time or data outside self.", "random")
 SHARING = (
     "After a merge, the replicas share data: when {event}, {name} changes as well. "
     "That is harmless only if replicas live on different machines."
@@ -94,8 +94,18 @@ def with_advice(
                 notes.append(other_reason(trace, "" if any(notes) else intended(trace)))
 
     guarded(users_call, experiment, seconds=min(seconds, SECONDS))  # whatever goes wrong, the find must not get lost
-    notes.append(assumption(subject.version))
+    if own:
+        notes.append(without_event(family, found.schedule[-1][0]))
     return found._replace(note=without_kinds(combined(*notes, separator=" "), *omit))
+
+
+def without_event(family: Family, kind: str) -> str:
+    """Name the semantics that do not have a kind of event, such as `counter:grow-only`; or return ""."""
+    for semantics in family.promises:
+        if kind in family.left_out(semantics):
+            name = f"{name_of_type(family)}:{semantics}"
+            return Message(f"If the class needs no {kind}, test it as {name}.", "fewer-events")
+    return ""
 
 
 def violated_property(trace: Trace) -> str:
@@ -191,7 +201,8 @@ def shared_state(
 def other_reason(trace: Trace, note: str) -> str:
     """Return a likely reason why a schedule fails though a package is right, and the remedy; or else `note`."""
     family, version, schedule, replicas = trace.family, trace.version, trace.schedule, trace.replicas
-    if (clock := clock_use(family, version, schedule, replicas)) and depends_on_real_time(trace):
+    clock = clock_use(family, version, schedule, replicas)
+    if clock and not trace.judge and depends_on_real_time(trace):  # in a text, time may decide the order
         return clock
     if family.clocks and trace.fails() and not trace.punctual.fails():
         clocks = trace.why(len(trace)).values()
@@ -250,6 +261,7 @@ def other_semantics(trace: Trace) -> list[str]:
         for semantics, fixed in family.promises.items()
         if family.base is trace.family.base
         and fixed is not trace.family.fixed
+        and not family.left_out(semantics)
         and not Trace(f"{name}:{semantics}", trace.version, *trace.case, trace.family.clocks).fails()
     ]
 
@@ -267,8 +279,8 @@ def same_identity(family: Family, version: type, replicas: Sequence[str]) -> boo
     return changes(family, version, case)[2:] == [[], [], [first]]
 
 
-def clock_use(family: Family, version: type, schedule: Sequence[Event], replicas: Sequence[str]) -> str:
-    """Return a message that names the line in which a class reads the clock during a schedule, or else ""."""
+def clock_line(family: Family, version: type, schedule: Sequence[Event], replicas: Sequence[str]) -> str:
+    """Return the line in which a class reads the clock during a schedule, or else ""."""
     lines: list[str] = []
 
     def watch(frame: Any, kind: str, called: Any) -> None:
@@ -284,12 +296,17 @@ def clock_use(family: Family, version: type, schedule: Sequence[Event], replicas
         sys.setprofile(before)
         if collects:
             gc.enable()
-    if not any(lines):
+    return next(filter(None, lines), "")
+
+
+def clock_use(family: Family, version: type, schedule: Sequence[Event], replicas: Sequence[str]) -> str:
+    """Return a message that names this line, with a remedy; or else ""."""
+    where = clock_line(family, version, schedule, replicas)
+    if not where:
         return ""
     if family.timed:
         remedy = "use `timestamp` instead; in a package, replace the clock with unittest.mock.patch"
     else:
         other = Message(", or choose a data type whose methods get a `timestamp`", "other-type")
         remedy = combined("count in self instead", other)
-    where = next(filter(None, lines))
     return combined(f"{version.__name__} reads the clock ({where}). If that decides what it shows, ", remedy, ".")

@@ -13,7 +13,8 @@ from ..runs.verdicts import shown_steps, wrong_screens
 from ..runs.wording import contrast, items
 from ..schedules.events import Event
 from ..schedules.writing import plot, sentence
-from .regression import name_of_type, name_of_version, regression_test
+from ..types import name_of_type
+from .regression import name_of_version, regression_test
 from .trial import Subject
 
 

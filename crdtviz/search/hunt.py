@@ -10,15 +10,16 @@ from ..base.aliases import formerly
 from ..base.callbacks import with_four_arguments
 from ..base.errors import ScheduleError, check_integer, check_seconds, pick
 from ..base.guard import Outcome
+from ..base.messages import combined
 from ..base.words import amount
 from ..runs.clocks import with_clocks
 from ..runs.laws import LAWS
 from ..schedules.reading import check_replicas
 from ..types import Family, find
-from ..types.operations import assumption
-from .advice import shared_state
+from ..types.operations import Logged
 from .exhaustive import Progress, deepest, shortest
 from .found import Found, nothing_found
+from .reliance import reliance
 from .replay import report
 from .stopping import Tally, within_limits
 from .swarm import Names
@@ -60,7 +61,8 @@ def hunt(
     clocks: which replicas have a wrong clock, as for `Trace`. A timestamp is then the number of its event, and what a
         replica shows is right if it would also be so with right clocks.
     omit_advice: kinds of advice to leave out of `note`: "intended" (the class may have other semantics), "other-type"
-        (it may fit another data type) and "package" (an adapter may ignore what a package returns).
+        (it may fit another data type), "package" (an adapter may ignore what a package returns), "fewer-events" (it may
+        need no decrement) and "reliance" (what a class that passes relies on).
     tally: a new Tally, in which the hunt records how far it has come. It can be read after a Ctrl+C.
 
     An exception or an infinite loop in your class counts as a counterexample. Raises ScheduleError for a class that
@@ -84,13 +86,13 @@ def hunt(
     if found.outcome is not Outcome.PASSED:
         return found
     names = bounds(family, replicas, elements)
-    tried = f"(Tried with {names}, without late states.)"
+    tried = f"(Tried with {names}.)" if issubclass(version, Logged) else f"(Tried with {names}, without late states.)"
     if unbounded:
         steps = amount(found.most, "step")
         schedules = amount(found.tried, "schedule")
         tried = f"{schedules} with {names} were tried, which covers every such schedule of up to {steps}."
-    notes = tried, found.note, assumption(version), shared_state(family, version, replicas, elements)
-    return found._replace(note=" ".join(filter(None, notes)))
+    relies = "" if "reliance" in omit_advice else reliance(subject, replicas, elements)
+    return found._replace(note=combined(tried, found.note, relies, separator=" "))
 
 
 def try_all(

@@ -4,29 +4,37 @@ from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterator, Sequence
 from math import inf
-from time import monotonic
 from typing import NamedTuple
 
 from ..base.callbacks import with_four_arguments
 from ..base.errors import check_seconds
 from ..base.guard import Case, Outcome, guarded
+from ..base.limits import now
+from ..base.messages import combined
 from ..base.words import amount, series
+from ..runs.possible import first_schedule
+from ..schedules.events import Event
 from ..schedules.reading import check_replicas
 from ..types import Family, find
-from ..types.operations import assumption
-from .advice import shared_state
+from ..types.operations import Logged
 from .exhaustive import Progress, shortest
 from .found import Found, nothing_found
 from .hunt import bounds, check_law, try_all
+from .reliance import reliance
 from .replay import report
 from .simplify import simpler_finds, violates
 from .stopping import Tally, within_limits
 from .swarm import (
+    BEYOND_ASCII,
+    PLACES,
+    AlphabetRun,
     BurstRun,
     CountingRun,
     Names,
+    OfflineRun,
     PurgeRun,
     RandomRun,
+    TypingRun,
     more_replicas,
     short_runs,
     varied_elements,
@@ -35,16 +43,19 @@ from .swarm import (
 from .trial import Subject
 
 # Up to so many steps, every schedule is tried: with the given names; with two replicas and one element; with three
-# replicas and one element; and after a tombstone was made.
-SHORT, DEEP, WIDE, AFTER_REMOVAL = 5, 7, 5, 4
+# replicas and one element; and after a fixed start.
+SHORT, DEEP, WIDE, CONTINUED = 5, 7, 5, 4
 # Random runs for a rule; a whole class gets twice as many.
 RUNS = {12: 120, 30: 100, 80: 20}  # by length
 BURSTS = {12: 16, 70: 6, 270: 1}  # by the number of adds or writes in a row
+OFFLINE = 100  # runs, on a network that reorders operations
+TYPED = 120  # letters in a row at one place of a text
 PURGES = {10: 100}  # by the number of steps before the purge
 COUNT = 12  # how far one replica counts, in one more run for each group of names
 SITUATIONS = 5000  # after the first stage, schedules are not extended once they lead to more different situations
 SECONDS = 60  # for each stage, unless a limit is given
 REPEATED = 10  # short runs whose merges are repeated
+UNWATCHED = 10  # short runs in which `view` is called only on copies
 RANDOM = "A random schedule, reduced to the steps it needs, breaks it"  # … after 8 steps:
 
 
@@ -106,11 +117,13 @@ class Judge:
         if keep_names and elements:
             self.names = self.names._replace(elements=[self.elements])
         self.seconds = seconds or total or SECONDS
-        self.end = monotonic() + (total or inf)
+        self.end = now() + (total or inf)
         self.progress = with_four_arguments(progress)
         self.omit_advice = omit_advice
         self.nothing = nothing_found(self.subject, self.replicas)
         self.tally = Tally()
+        # of the network; a late state is a repeated message too
+        self.faults = self.version.network if issubclass(self.version, Logged) else ["repeated"]
 
     def verdict(self) -> Found:
         """Return the first find. Without one, `note` says what was tried, and `error` what could not be finished."""
@@ -118,7 +131,7 @@ class Judge:
         unfinished: list[str] = []
         reason = ""
         for stage in self.stages():
-            if unfinished and monotonic() > self.end:
+            if unfinished and now() > self.end:
                 unfinished.append(stage.tries)
                 continue
             limits = self.nothing, self.time_limit()
@@ -133,11 +146,10 @@ class Judge:
         notes = [f"Tried: {'; '.join(finished)}."] if finished else []
         if self.family.purging:
             notes.append(f"The search assumes that {self.family.purging.assumption}.")
-        notes.append(assumption(self.version))
-        if not unfinished:
-            notes.append(shared_state(self.family, self.version, self.replicas, self.elements))
+        if not unfinished and "reliance" not in self.omit_advice:
+            notes.append(reliance(self.subject, self.replicas, self.elements))
         error = f"{reason} Not finished: {'; '.join(unfinished)}." if unfinished else ""
-        note = " ".join(filter(None, notes))
+        note = combined(*notes, separator=" ")
         return self.nothing._replace(most=self.tally.done, tried=self.tally.tried, error=error, note=note)
 
     def stages(self) -> Iterator[Stage]:
@@ -158,16 +170,22 @@ class Judge:
             hidden = self.exhaustive("own", two, one, deep, how)
             yield hidden._replace(tries="the same for mistakes that no screen shows")
         if purging:
-            yield Stage(f"all ways to go on for {AFTER_REMOVAL} steps after a removal", self.after_removal)
+            start = purging.opening(self.three, one[0])
+            yield self.continued(start, self.three, "a removal")
+        if self.family.edits and "reordered" in self.faults:
+            yield self.continued(first_schedule(self.family, two), two, "a shared letter")
         # before the long runs, in which a state that doubles with each merge would fill the memory
-        yield Stage("whether repeated merges make a state grow", self.repeated_merges)
+        if "repeated" in self.faults:
+            yield Stage("whether repeated merges make a state grow", self.repeated_merges)
         yield Stage(self.describe_runs(), self.random_runs)
+        if self.law == "shows" and not self.family.knows(self.version):
+            yield Stage("some without calls of view between the steps", self.without_views)
         if purging and self.law == "shows" and self.names.elements[1:]:
             yield Stage("whether purges free memory", self.repeated_purges)
 
     def time_limit(self) -> float:
         """Return the seconds for a stage that begins now."""
-        return max(min(self.seconds, self.end - monotonic()), 0.001)
+        return max(min(self.seconds, self.end - now()), 0.001)
 
     def exhaustive(
         self,
@@ -200,6 +218,19 @@ class Judge:
 
         return Stage(tries(most), search, is_hunt=True)
 
+    def continued(self, start: Sequence[Event], replicas: tuple[str, ...], after: str) -> Stage:
+        """Return a stage that tries all ways to go on from some events. `after` says what these are."""
+
+        def search() -> Found:
+            scope = *self.subject[:3], replicas, self.elements[:1]
+            path, tried = shortest(*scope, CONTINUED, self.progress, start=start)
+            self.tally.tried += tried
+            if path is None:
+                return self.nothing
+            return self.find(Case(path, replicas), self.law, "A longer schedule breaks it")
+
+        return Stage(f"all ways to go on for {CONTINUED} steps after {after}", search)
+
     def explain(self, found: Found, is_hunt: bool) -> Found:
         """Return a find as it is shown. A hunt's is the shortest; any other is simplified first."""
         finds, omit = [found], [*self.omit_advice]
@@ -217,16 +248,6 @@ class Judge:
 
     # The searches of the other stages
 
-    def after_removal(self) -> Found:
-        assert self.family.purging
-        start = self.family.purging.opening(self.three, self.elements[0])
-        scope = *self.subject[:3], self.three, self.elements[:1]
-        path, tried = shortest(*scope, AFTER_REMOVAL, self.progress, start=start)
-        self.tally.tried += tried
-        if path is None:
-            return self.nothing
-        return self.find(Case(path, self.three), self.law, "A longer schedule breaks it")
-
     def repeated_merges(self) -> Found:
         for trial in short_runs(self.subject, Names([self.three], [self.elements]), REPEATED):
             self.tally.tried += 1
@@ -236,6 +257,14 @@ class Judge:
             for k in ends.values():
                 if violates(self.subject, "repeats", case := Case(trial.case.schedule[:k], self.three)):
                     return self.find(case, "repeats", "Repeating a merge makes the state grow without end")
+        return self.nothing
+
+    def without_views(self) -> Found:
+        model = self.subject._replace(version=self.family.fixed)
+        for trial in short_runs(model, self.names, UNWATCHED):
+            self.tally.tried += 1
+            if violates(self.subject, "unwatched", trial.case):
+                return self.find(trial.case, "unwatched", "Without calls of view between the steps, it goes wrong")
         return self.nothing
 
     def repeated_purges(self) -> Found:
@@ -256,11 +285,16 @@ class Judge:
                 # the fixed version of a project goes through the whole history for each view
                 if not self.family.bounded or length < 50:
                     runs += [(kind, length)] * number * times
+        if "reordered" in self.faults:
+            runs += [(OfflineRun, 80)] * OFFLINE
+        if self.family.edits and not self.family.knows(self.version):
+            runs += [(TypingRun, TYPED)] * len(PLACES)
+            runs.append((AlphabetRun, len(BEYOND_ASCII)))
         return runs
 
     def describe_runs(self) -> str:
         features = [f"up to {amount(max(map(len, self.names.replicas)), 'replica')}"]
-        if len(self.three) > 1 and "merge" in self.family.events:
+        if len(self.three) > 1 and "merge" in self.family.events and "repeated" in self.faults:
             features.append("late states")
         if self.names.replicas[1:] or self.names.elements[1:]:
             features.append("similar names")

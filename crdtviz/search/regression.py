@@ -11,16 +11,8 @@ from pathlib import Path
 from ..base.words import printable
 from ..schedules.events import Event
 from ..schedules.writing import show_schedule
-from ..types import KNOWN, Family
-
-
-def name_of_type(family: Family) -> str:
-    """Return the name by which `find` returns a data type, or "" for one that is not in KNOWN."""
-    for name, known in KNOWN.items():
-        for semantics, fixed in {"": known.fixed, **known.promises}.items():
-            if family.fixed is fixed and family.events.items() <= known.events.items():
-                return f"{name}:{semantics}" if semantics else name
-    return ""
+from ..types import Family
+from ..types import name_of_type as name_of_type  # it was released with this module
 
 
 def name_of_version(version: type, family: Family) -> str:

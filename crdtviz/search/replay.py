@@ -11,7 +11,8 @@ from ..base.guard import Case, Outcome, goes_wrong, guarded
 from ..base.messages import Message, combined
 from ..runs.trace import Trace
 from ..schedules.events import Event
-from ..schedules.writing import plot
+from ..schedules.writing import plot, worded
+from ..types.operations import sends_operations
 from .advice import with_advice
 from .found import Found, explained
 from .shrink import with_distinct_values
@@ -41,6 +42,8 @@ def report(
     Raises ScheduleError if the find is not confirmed.
     """
     family, version, _, _ = subject
+    if sends_operations(version):  # also if it cannot be run again
+        found = found._replace(schedule=tuple(map(worded, found.case.schedule)))
     schedule, replicas = case = found.case
     elements = names.elements[0]
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from functools import partial
-from itertools import count, islice, product
+from itertools import count, cycle, islice, product
 from typing import Any
 
 from ..base.guard import Case, guarded, users_call
@@ -82,6 +82,10 @@ def circumstances(family: Family, case: Case, names: Names, fails: Fails) -> Ite
     used = {*arguments(family, case, "element"), *arguments(family, case, "value")}
     if not used <= usual and not fails(plain_elements(family, case, names)):
         yield f"The spelling matters: these steps fail with {listed(sorted(used)[:5])}, but not with plain names."
+    letters = arguments(family, case, "letter")
+    unusual = [letter for letter in letters if not (letter.isascii() and letter.isalnum())]
+    if unusual and not fails(plain_letters(family, case, names)):
+        yield f"The letters matter: these steps fail with {listed(unusual[:5])}, but not with plain ones."
     if not fails(plain_times(family, case, names)):
         yield "The exact times matter: with times in the same order, but counted from 1, these steps do not fail."
 
@@ -127,7 +131,8 @@ def plain_elements(family: Family, case: Case, names: Names) -> Case:
 
 def plain_letters(family: Family, case: Case, names: Names) -> Case:
     """Return the case with letters that do not look like the names of replicas."""
-    return replaced(family, case, "letter", zip(arguments(family, case, "letter"), "".join(ALPHABETS)))
+    plain = cycle("".join(ALPHABETS))
+    return replaced(family, case, "letter", zip(arguments(family, case, "letter"), plain))
 
 
 def plain_times(family: Family, case: Case, names: Names) -> Case:

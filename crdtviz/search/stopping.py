@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
-from time import monotonic
 from typing import Any
 
 from ..base.guard import guarded
+from ..base.limits import now
 from ..base.messages import Message, combined
 from ..base.tracebacks import describe, users_line
 from ..base.words import amount
@@ -104,7 +104,7 @@ def ends(
         run = Run(family, version, replicas, events, copies)
         return guarded(run.run_schedule, seconds=seconds).timed_out
 
-    began = monotonic()
+    began = now()
     if schedule and times_out(schedule[:-1], ALONE):
         return True  # the class is slow
-    return not times_out(schedule, 2 * (monotonic() - began) + ALONE)
+    return not times_out(schedule, 2 * (now() - began) + ALONE)

@@ -38,14 +38,15 @@ CLOCKS = (  # the first time, and the step to the next
     (1_700_000_000 * 10**9, 1),
     (1_700_000_000 * 10**9, 10**15),
 )
-LETTERS = ascii_letters + digits, ascii_letters + digits, "xy"  # of a text, typed in turn
-CURSORS = (  # the positions at which a run edits a text; with only one, the same gap fills up
-    *[slice(None)] * 3,  # anywhere
+LETTERS = ascii_letters + digits, f" \n\t{punctuation}{ascii_letters}", "xy"  # of a text, typed in turn
+BEYOND_ASCII = "é\xa0茶\u0301\u2028🍵"
+PLACES = (  # single positions in a text; if a run edits only one of them, the same gap fills up
     slice(1),  # at the start
     slice(1, 2),  # after the first letter
     slice(-2, -1),  # before the last letter
     slice(-1, None),  # at the end
 )
+CURSORS = *[slice(None)] * 3, *PLACES  # the positions at which a run edits a text: anywhere, or one
 FREQUENCIES = 0, 1, 1, 4  # of a kind of event
 ATTEMPTS = 4  # to draw an event that can happen, for each step of a run
 
@@ -84,7 +85,7 @@ class RandomRun:
     """The choices for one run."""
 
     def __init__(self, subject: Subject, names: Names, seed: int, copies: bool = False) -> None:
-        self.family, self.chance = subject.family, Random(seed)
+        self.family, self.seed, self.chance = subject.family, seed, Random(seed)
         self.replicas = names.replicas[seed % len(names.replicas)]  # in turn, so that a few runs try all
         self.elements = self.chance.choice(names.elements)
         self.clock = self.chance.choice(CLOCKS)
@@ -230,6 +231,45 @@ class BurstRun(RandomRun):
         for _ in range(12 if self.family.has_deltas else 0):  # far out of order, before a merge fills the gaps
             yield from self.draw("delta", self.replicas[:2])
         yield from self.phases(18)
+
+
+class OfflineRun(RandomRun):
+    """A run in which the last replica is offline until the end, and then receives everything in one step."""
+
+    def events(self, length: int) -> Iterator[Event]:
+        offline = self.replicas[-1]
+        self.replicas = self.replicas[:-1] or self.replicas
+        self.elements = self.elements[:1]
+        yield from self.phases(length)
+        yield "merge", self.replicas[0], offline
+
+
+class TypingRun(RandomRun):
+    """A run in which one replica types a long passage at one place, and deletes half of it while another one types."""
+
+    def events(self, length: int) -> Iterator[Event]:
+        self.replicas = self.replicas[:2]
+        self.cursor = PLACES[self.seed % len(PLACES)]
+        insert, delete = self.kinds[0], self.family.opposite
+        for _ in range(length):
+            yield from self.draw(insert, self.replicas[:1])
+        yield from self.exchange()
+        self.cursor = PLACES[1]
+        yield from self.draw(insert, self.replicas[1:])  # next to the first letter that is deleted
+        self.cursor = PLACES[0]
+        for _ in range(length // 2 if delete else 0):
+            yield from self.draw(delete, self.replicas[:1])
+        yield from self.exchange()
+
+
+class AlphabetRun(RandomRun):
+    """A run with letters beyond ASCII. It types only at the start, because libraries count them in different units."""
+
+    def events(self, length: int) -> Iterator[Event]:
+        self.letters, self.cursor = cycle(BEYOND_ASCII), PLACES[0]
+        for _ in range(length):
+            yield from self.draw(self.kinds[0], self.replicas)
+        yield from self.exchange()
 
 
 class PurgeRun(RandomRun):

@@ -83,7 +83,8 @@ class Trial(Run):
 
     def run(self, events: Iterable[Event]) -> Self:
         """Play events until the first failure. Each is taken from `events` only after those before it were played."""
-        self.failed = goes_wrong(self.finds_violation, events)
+        with self.same_chances():
+            self.failed = goes_wrong(self.finds_violation, events)
         return self
 
     def finds_violation(self, events: Iterable[Event]) -> bool:

@@ -19,7 +19,7 @@ from ..schedules.events import Event
 from ..schedules.writing import plot, sentence
 from ..types import Family
 from ..types.operations import Logged, original
-from .advice import IGNORED, RANDOM, SHARED, clock_use
+from .advice import IGNORED, RANDOM, SHARED, without_event
 from .class_data import shared_container
 from .trial import Subject
 
@@ -69,13 +69,16 @@ def check_class(
     """
     version = family.version(version)
     family = family.for_version(version)
-    if missing := [call for name, call in calls(family).items() if not callable(getattr(version, name, None))]:
-        remedy = f"add {', '.join(missing)}"
+    needed = calls(family)
+    if missing := [name for name in needed if not callable(getattr(version, name, None))]:
+        remedy = f"add {', '.join(needed[name] for name in missing)}"
         if not hasattr(version, "view"):  # the class was probably not written for crdtviz
             remedy += ", or write an adapter class that has them and calls yours"
         if not hasattr(version, "merge"):
             remedy += "; an operation-based class has apply(operation) instead of merge"
-        raise ScheduleError(f"{version.__name__} lacks methods of this data type: {remedy}")
+        message = f"{version.__name__} lacks methods of this data type: {remedy}."
+        others = [without_event(family, kind) for kind in missing]
+        raise ScheduleError(combined(message, *others, separator=" "))
     for _ in range(2):
         if problem := first_problem(family, version, replicas, elements, law):
             raise ScheduleError(combined(Message(f"{version.__name__} was not tested: ", "untested"), problem))
@@ -178,5 +181,4 @@ def check_repeatable(
     failed_first = not has_passed and fails(simplest)
     for _ in range(5):
         if fails(simplest) != failed_first or not fails(case):
-            why = clock_use(family, version, path, replicas) or RANDOM
-            raise ScheduleError(combined(what, why, once, separator=" "))
+            raise ScheduleError(combined(what, RANDOM, once, separator=" "))

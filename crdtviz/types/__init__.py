@@ -6,6 +6,7 @@ compares its views; `text_judge` judges those of a text, which has more than one
 say how pictures show it. `operations` wraps an operation-based class, so that it can be run like the others.
 """
 
+import re
 from collections import ChainMap
 from dataclasses import replace
 from importlib import import_module
@@ -13,6 +14,7 @@ from importlib import import_module
 from ..base.errors import pick
 from . import playlist
 from .family import Family
+from .operations import NETWORKS
 from .replica import Replica
 
 __all__ = ["FAMILIES", "Family", "Replica", "find"]
@@ -30,19 +32,41 @@ FILES = [  # first the five failure families, in the order of the lessons
 FAMILIES: dict[str, Family] = {name: import_module(f".{name}", __name__).FAMILY for name in FILES}
 # also a project for students, with no version to study; and what a program adds to FAMILIES
 KNOWN: ChainMap[str, Family] = ChainMap({"playlist": playlist.FAMILY}, FAMILIES)
+NETWORK = re.compile(rf"[:,+]({'|'.join(NETWORKS)})(?=[:,+]|$)")  # in the name of a data type
 
 
 def find(family: str | Family) -> Family:
-    """Return a data type by its name; `lww_element_set:remove-wins` selects other semantics for the fixed version.
+    """Return a data type by its name. Raises ScheduleError for an unknown name.
 
-    Raises ScheduleError for an unknown name.
+    `lww_element_set:remove-wins` selects other semantics for the fixed version. `counter:repeated`, `text:reordered`
+    and `text:repeated:reordered` select a network for operation-based classes; they can follow other semantics.
     """
     if isinstance(family, Family):
         return family
-    name, _, semantics = family.partition(":") if isinstance(family, str) else (family, "", "")
+    if not isinstance(family, str):
+        pick(family, KNOWN, "data type")  # it is none of them
+    name, _, semantics = without_network(family).partition(":")
     found = KNOWN[pick(name, KNOWN, "data type")]
-    if not semantics:
-        return found
-    return replace(
-        found, versions=found.versions | {"fixed": found.promises[pick(semantics, found.promises, "semantics")]}
-    )
+    if semantics:
+        pick(semantics, [*found.promises, *NETWORKS], "semantics")
+        events = dict(found.events)
+        for kind in found.left_out(semantics):
+            del events[kind]
+        versions = found.versions | {"fixed": found.promises[semantics]}
+        found = replace(found, events=events, versions=versions)
+    networks = NETWORK.findall(family)
+    return found.on(*networks) if networks else found
+
+
+def without_network(name: str) -> str:
+    """Return the name of a data type without the part that selects a network."""
+    return NETWORK.sub("", name)
+
+
+def name_of_type(family: Family) -> str:
+    """Return the name by which `find` returns a data type, or "" for one that is not in KNOWN."""
+    for name, known in KNOWN.items():
+        for semantics, fixed in {"": known.fixed, **known.promises}.items():
+            if family.fixed is fixed and family.events.items() <= known.events.items():
+                return ":".join(filter(None, [name, semantics, *family.network]))
+    return ""

@@ -60,6 +60,10 @@ class CounterFixed(Counter):
             self.down[self.me] += 1
 
 
+class GrowOnly(CounterFixed):
+    decrement = None  # type: ignore[assignment]
+
+
 def reaches_a_new_high(event: Event, before: World, after: World) -> Iterator[tuple]:
     """Yield each violation of the invariant.
 
@@ -123,6 +127,7 @@ FAMILY = Family(
     rule="count",
     versions={"broken": CounterBroken, "attempt": CounterAttempt, "fixed": CounterFixed},
     law=reaches_a_new_high,
+    promises={"grow-only": GrowOnly},
     picture=partial(picture_of, tables),
     telling=True,
     stores=Notation(stores, rows, "A number is up minus down; {initial}1 means {{{name}: 1}}."),

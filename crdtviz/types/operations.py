@@ -1,18 +1,23 @@
 """Operation-based classes. They have `apply(operation)` instead of `merge`, and each update returns its operation.
 
 The rest of the package knows only states. So such a class runs inside a replica that keeps a log of operations, and
-whose merge applies those that it lacks.
+whose merge is the network: by default, it delivers the operations that are missing, once and in causal order.
 """
 
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Sequence
 from functools import wraps
+from random import Random
 from typing import Any, Self
 
 from ..base.copies import Freezer
 
-ASSUMPTION = "The class is operation-based: a merge step delivers the missing operations, once and in causal order."
+NETWORKS = {  # the other networks, and what a class needs if it fails there
+    "repeated": "each operation exactly once",
+    "reordered": "its operations in causal order",
+}
+REVERSED = 3  # so many operations are reordered by reversing them; more are shuffled
 
 
 class Logged:
@@ -22,7 +27,9 @@ class Logged:
     higher number than all that happened before it.
     """
 
+    sends_operations = True
     original: type
+    network: Sequence[str]  # some of the NETWORKS
     freezer: Freezer  # operations are stored as bytes, as a network would carry them
 
     def __init__(self, me: str, members: Sequence[str]) -> None:
@@ -30,10 +37,24 @@ class Logged:
         self.replica = self.original(me, members)
         self.log: dict[tuple[int, str], bytes] = {}
 
+    def arriving(self, source: Self) -> list[tuple[int, str]]:
+        """Return the keys of the operations that one step delivers from `source`, in the order of their arrival."""
+        sent = source.log.keys() - self.log.keys()
+        if "repeated" in self.network:
+            sent = {key for key in source.log if key[1] != self.me}
+        keys = sorted(sent, reverse=len(self.log) % 2 == 1)  # to vary the order of concurrent operations
+        keys.sort(key=lambda key: key[0])
+        if "reordered" not in self.network or len(keys) < 2:
+            return keys
+        keys.reverse()
+        if len(keys) > REVERSED:
+            Random(len(self.log)).shuffle(keys)
+        if "repeated" in self.network:  # a repeat can also arrive while the original still waits for earlier ones
+            keys.insert(0, keys[0])
+        return keys
+
     def merge(self, source: Self) -> None:
-        missing = source.log.keys() - self.log.keys()
-        by_origin = sorted(missing, reverse=len(self.log) % 2 == 1)  # to vary the order of concurrent operations
-        for key in sorted(by_origin, key=lambda key: key[0]):
+        for key in self.arriving(source):
             self.replica.apply(self.freezer.thaw(source.log[key]))
         self.log = dict(sorted({**self.log, **source.log}.items()))  # sorted, so that equal logs are equal bytes
 
@@ -53,9 +74,9 @@ def logged(kind: str, method: Callable) -> Callable:
     return update
 
 
-def with_log(version: type, updates: Iterable[str]) -> type:
+def with_log(version: type, updates: Iterable[str], *, network: Sequence[str] = ()) -> type:
     """Return an operation-based class as a state-based one with these `updates`."""
-    attributes = {"original": version, "freezer": Freezer()}
+    attributes = {"original": version, "network": network, "freezer": Freezer()}
     attributes["__module__"] = version.__module__
     attributes["__qualname__"] = version.__qualname__
     for kind in updates:
@@ -66,7 +87,16 @@ def with_log(version: type, updates: Iterable[str]) -> type:
 
 def assumption(version: type) -> str:
     """Return what a verdict on a class assumes about the network, if it is operation-based; or ""."""
-    return ASSUMPTION if issubclass(version, Logged) else ""
+    if not issubclass(version, Logged):
+        return ""
+    how_often = "once or more" if "repeated" in version.network else "once"
+    order = "also out of" if "reordered" in version.network else "in"
+    return f"Each operation arrived {how_often}, and {order} causal order."
+
+
+def sends_operations(version: type) -> bool:
+    """Return whether a class is operation-based. One whose own merge stands for the network can say so."""
+    return getattr(version, "sends_operations", False)
 
 
 def without_log(replica: Any) -> Any:

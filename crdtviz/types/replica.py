@@ -14,7 +14,7 @@ class Replica(Protocol):
     receives. A replica is copied with pickle, and what it shows must depend only on the events.
 
     An operation-based class has no `merge`. Each update applies itself and returns an operation, or None if there is
-    nothing to send. The other replicas get it through `apply(operation)`, once and in causal order.
+    nothing to send. The other replicas get it through `apply(operation)`; by default, once and in causal order.
     """
 
     def __init__(self, me: str, members: Sequence[str], /) -> None:

@@ -67,7 +67,7 @@ def call_method(replica: Replica, kind: str, arguments: Sequence, family: Family
     """
     if kind in family.edits:
         position, *letter = arguments
-        length = len(replica.view())
+        length = len("".join(family.view(replica)))
         if not letter and position >= length:
             return None
         arguments = min(position, length), *letter

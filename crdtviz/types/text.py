@@ -31,6 +31,8 @@ class Delete(NamedTuple):
 class Text:
     """A text in which each edit becomes an operation, which every replica applies once."""
 
+    sends_operations = True  # for the words in the pictures
+
     def __init__(self, me, members):
         self.me, self.clock = me, 0
         self.letters = []  # the inserts in the order of the text, also those of deleted letters

@@ -13,8 +13,9 @@ from ..pictures.colours import REPLICAS
 from ..pictures.player import Player
 from ..pictures.player.pages import PAGES, css
 from ..schedules.events import Event
-from ..schedules.writing import sentence
+from ..schedules.writing import sentence, worded
 from ..types import Family
+from ..types.operations import sends_operations
 from .panel import focus
 
 TAPS = {  # the label of a button, by kind of event, in the order on a phone; an item is removed by a tap on it
@@ -114,7 +115,10 @@ class Phones(w.Box):
         for event in sorted(self.events, key=lambda event: kinds.index(event[0]) if event[0] in kinds else -1):
             if not is_tap_on_screen(event, player.family):
                 does = untimed(self.events[event], player.family)
-                self.label(player, (event, 0), label(does), sentence(does))
+                text = label(does)
+                if does[0] == "merge" and sends_operations(player.traces[version].version):
+                    text, does = f"Receive from {visible(does[1])}", worded(does)
+                self.label(player, (event, 0), text, sentence(does))
         on_screen = {key for screen in world["phones"] for key in self.fill(player, screen)}
         if player.family.edits:
             on_screen.update(self.fill_letters(player, version))

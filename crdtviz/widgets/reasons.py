@@ -8,6 +8,7 @@ from difflib import get_close_matches
 from ..base.guard import Outcome, guarded, users_call
 from ..base.messages import kinds, parts
 from ..base.words import series, short, steps
+from ..pictures.messages import source_step
 from ..runs.merge_laws import violated_law
 from ..runs.storage import STORAGE_LAWS
 from ..runs.trace import Trace
@@ -106,14 +107,11 @@ def clue(trace: Trace) -> str:
 
 def unsent_update(trace: Trace) -> str:
     """Name the first update that changed a screen but returned no operation, or return ""."""
-    for k, (kind, name, *_) in enumerate(trace.schedule, 1):
-        if kind not in trace.family.updates:
-            continue
-        before, after = trace.worlds[k - 1][name], trace.worlds[k][name]
-        changed = trace.view(k - 1, name) != trace.view(k, name)
-        if changed and before.log == after.log:
-            return f"In step {k}, `{kind}` returned None, so no operation was sent. Is a return missing?"
-    return ""
+    if not trace.unsent:
+        return ""
+    k = min(trace.unsent)
+    kind = trace.schedule[k - 1][0]
+    return f"In step {k}, `{kind}` returned None, so no operation was sent. Is a return missing?"
 
 
 def last_operation(trace: Trace) -> str:
@@ -121,9 +119,9 @@ def last_operation(trace: Trace) -> str:
     source, at = trace.parties(len(trace))
     if not source:
         return ""
-    before, after = trace.worlds[-2][at], trace.worlds[-1][at]
-    new = sorted(after.log.keys() - before.log.keys())
-    arrived = [after.freezer.thaw(after.log[key]) for key in new]
+    sender = trace.worlds[source_step(trace, len(trace))][source]
+    keys = trace.worlds[-2][at].arriving(sender)
+    arrived = [sender.freezer.thaw(sender.log[key]) for key in keys]
     if not arrived:
         return ""
     calls = series([f"`apply({short(operation)})`" for operation in arrived])

@@ -14,6 +14,7 @@ EXERCISES = {  # -> the heading of its part in a lesson
     "game": "Break-it",
     "counter": "Build-a-counter",
     "operations": "Count-with-operations",
+    "repeats": "Survive-repeats",
     "or_set": "Write-a-set",
     "mv_register": "Write-a-register",
 }

@@ -13,7 +13,7 @@ from markupsafe import Markup
 
 from ..base.errors import ScheduleError
 from ..base.guard import Outcome, guarded, origin_of, users_call
-from ..base.messages import combined
+from ..base.messages import combined, message_of, parts, without_kinds
 from ..base.tracebacks import YOURS, describe
 from ..base.words import capitalized, printed, short
 from ..pictures.timeline import STEPS
@@ -27,7 +27,7 @@ from ..search.found import Found
 from ..search.judge import Judge
 from ..search.random_runs import random_schedules
 from ..search.stopping import LOOP, Tally
-from ..types import Family, find
+from ..types import Family, find, without_network
 from ..types.operations import Logged
 from . import reasons
 from .counterexamples import player_of, report_stop
@@ -132,7 +132,7 @@ class Workshop:
             if origin := origin_of(interrupt):
                 self.report.notes = [f"It was trying: {plot(origin.schedule)}. {LOOP}"]
         except ScheduleError as error:
-            self.refuse(str(error))
+            self.refuse(without_kinds(message_of(error), "fewer-events"))
 
     def refuse(self, message: str) -> None:
         """Report why the code cannot be tested."""
@@ -162,7 +162,7 @@ class Workshop:
     @property
     def name(self) -> str:
         """The name under which hints and marks know the data type."""
-        return self.family if isinstance(self.family, str) else self.family.title
+        return without_network(self.family) if isinstance(self.family, str) else self.family.title
 
     def version(self, rule: Callable) -> type:
         """Return the class to test: `rule` if it is one, or else the data type with this function as its rule."""
@@ -180,7 +180,9 @@ class Workshop:
         """Return the name of the exercise that a version is an answer to, for its mark."""
         if find(self.family).knows(version):
             return "rule"
-        return "operations" if self.name == "counter" and issubclass(version, Logged) else self.name
+        if self.name == "counter" and issubclass(version, Logged):
+            return "repeats" if "repeated" in version.network else "operations"
+        return self.name
 
     def judge(self, version: type, replicas: Sequence[str], elements: Sequence[str], seconds: float) -> None:
         """Report how many cases pass, then the result of the search, with a player of the counterexample."""
@@ -227,7 +229,7 @@ class Workshop:
                 elements,
                 seconds=seconds,
                 progress=progress,
-                omit_advice=["intended"],
+                omit_advice=["intended", "fewer-events"],
             )
             self.tally = judge.tally
             found = judge.verdict()
@@ -256,7 +258,7 @@ class Workshop:
     def report_pass(self, version: type, found: Found, tests: int) -> None:
         """Report a search that ran to its end and found nothing."""
         report = self.report
-        report.more[TRIED] = found.note
+        report.more[TRIED] = without_kinds(found.note, "network")
         if report.failed:
             report.reason = f"Your code fails the test “{report.failed[0].name}”, which you can open below."
         elif mistake := replay_story(report, self.family, version):
@@ -264,7 +266,8 @@ class Workshop:
         else:
             all_tests = f"all {tests} tests pass, and " if tests else ""
             report.reason = capitalized(f"{all_tests}the search found no counterexample.")
-            report.solved, report.remarks = True, []
+            report.solved = True
+            report.remarks = [text for text, kind in parts(found.note) if kind == "network"]
 
     def report_violation(self, version: type, found: Found, replicas: Sequence[str]) -> None:
         """Report a counterexample, in a player if one can show it."""

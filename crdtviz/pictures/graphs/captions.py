@@ -10,6 +10,7 @@ from ...runs.trace import Trace
 from ...runs.verdicts import corrections, items, verdict, violated
 from ...schedules.writing import predicate, sentence
 from ...types.notation import Notation, initials
+from ...types.operations import sends_operations
 from ...types.roles import gone
 from ..messages import is_merge, source_step
 from .model import Move, StateGraph
@@ -57,6 +58,8 @@ def action(trace: Trace, move: Move) -> str:
     _, at = trace.parties(move.step)
     if move.replica != at:
         return f"moves {move.replica}"
+    if sends_operations(trace.version) and is_merge(trace, move.step):
+        return f"receives from {event[1]}"
     if kind in ACTIONS:
         return ACTIONS[kind].format(*event[1:])
     if trace.family.is_late(event):

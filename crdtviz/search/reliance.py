@@ -1,0 +1,57 @@
+"""Say what a user's class relies on, after a search has found no mistake in it."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from ..base.guard import guarded
+from ..base.messages import Message, combined
+from ..runs.deliveries import network_name
+from ..runs.trace import Trace
+from ..schedules.events import Event
+from ..schedules.writing import plot
+from ..types.operations import NETWORKS, Logged, assumption, original
+from .advice import SECONDS, clock_line, shared_state
+from .exhaustive import shortest
+from .swarm import Names, short_runs
+from .trial import Subject
+
+SHORT = 4  # on another network, every schedule of up to so many steps is tried
+
+
+def reliance(subject: Subject, replicas: Sequence[str], elements: Sequence[str]) -> Message:
+    """Return the remarks on a pass. Those about other networks have the kind "network"."""
+    family, version, _, _ = subject
+    notes = [assumption(version)]
+    for network in NETWORKS:
+        if issubclass(version, Logged) and network not in version.network:
+            text = on_network(subject, network, replicas[:2], elements[:1])
+            notes.append(Message(text, "network"))
+    if not family.knows(version):
+        model = subject._replace(version=family.fixed)
+        (sample,) = short_runs(model, Names([replicas], [elements]), 1)
+        if line := clock_line(family, version, *sample.case):
+            notes.append(f"{version.__name__} reads the clock ({line}), and wrong clocks were not tried.")
+    notes.append(shared_state(family, version, replicas, elements))
+    return combined(*notes, separator=" ")
+
+
+def on_network(subject: Subject, network: str, replicas: Sequence[str], elements: Sequence[str]) -> str:
+    """Say whether an operation-based class fails in a short search on a network that has one more fault."""
+    family = subject.family.on(network)
+    version = family.version(original(subject.version))
+
+    def counterexample() -> Sequence[Event]:
+        path, _ = shortest(family, version, subject.law, replicas, elements, SHORT, lambda *_: None)
+        return path or ()
+
+    name = network_name(family, network)
+    hunted = guarded(counterexample, seconds=SECONDS)
+    if hunted.timed_out:
+        return f"On {name}, a short search did not finish."
+    path = hunted.origin.schedule if hunted.failed else hunted.value
+    if not path:
+        return f"On {name}, nothing found in up to {SHORT} steps."
+    traced = guarded(Trace, family, version, path, replicas, seconds=SECONDS)  # for the sentences of its steps
+    steps = traced.origin.schedule if traced.failed else traced.value.schedule
+    return f"{version.__name__} needs {NETWORKS[network]}, because these steps break it on {name}: {plot(steps)}."
