@@ -32,7 +32,7 @@ class Network:
 
     def __post_init__(self) -> None:
         self.schedule: list[Event] = []
-        self.sent: World = {}  # by (sender, step)
+        self.sent: dict[tuple[str, int], bytes] = {}  # frozen states, by (sender, step)
         self.senders: dict[int, list[str]] = {}  # by step
         for _, source, _, step in filter(self.family.is_late, self.planned):
             self.senders.setdefault(step, []).append(source)
@@ -44,7 +44,7 @@ class Network:
     def send(self, name: str) -> None:
         """Keep a copy of the present state of a replica."""
         step = len(self.schedule)
-        self.sent[name, step] = self.freezer.copy(self.world[name])
+        self.sent[name, step] = self.freezer.freeze(self.world[name])
 
     def advance(self, event: Event) -> None:
         """Send the states that leave before an event, and add it to the schedule without applying it."""
@@ -71,7 +71,7 @@ class Network:
                 world[next_delta(world, name)] = made  # an update: the loop ran once
         elif family.is_late(event):
             _, source, destination, step = event
-            state = self.freezer.copy(self.sent[source, step])  # it may arrive again
+            state = self.freezer.thaw(self.sent[source, step])
             world[destination].merge(state)
         else:
             self.reset(event[1], identities(self.schedule))
@@ -85,7 +85,9 @@ class Network:
         members = dict.fromkeys([*replicas, *self.members, *new_names])
         self.world[name] = version(new_names[-1], tuple(members))
         if family.rejoin:
-            family.rejoin(self.world | self.sent, name, before)
+            sent = {key: self.freezer.thaw(state) for key, state in self.sent.items()}
+            family.rejoin(self.world | sent, name, before)
+            self.sent = {key: self.freezer.freeze(state) for key, state in sent.items()}
 
     def last_step(self, before: World) -> tuple[Event, World, World]:
         """Return the last step as an invariant needs it: a late state becomes a merge from a source with this state."""
@@ -93,5 +95,5 @@ class Network:
         if not self.family.is_late(event):
             return stamped(event, self.family), before, self.world
         _, source, destination, step = event
-        old = {source: self.sent[source, step]}
+        old = {source: self.freezer.thaw(self.sent[source, step])}
         return ("merge", source, destination), before | old, self.world | old

@@ -6,7 +6,6 @@ Each function takes a trace, and describes the mistake or returns "".
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
-from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from ..base.copies import stored_size
@@ -46,8 +45,7 @@ def needs_views(trace: Trace) -> str:
     """Run a schedule that is right again, without calling `view` on the replicas themselves. Describe any mistake."""
     if trace.fails():
         return ""
-    family = replace(trace.family, views_copies=True)
-    run = Run(family, trace.version, trace.replicas, trace.schedule, copies=True)
+    run = Run(trace.family.unwatched(), trace.version, trace.replicas, trace.schedule, copies=True)
     result = guarded(run.run_schedule)
     without = "If view is not called between the steps"
     for k in range(len(run.screens)):

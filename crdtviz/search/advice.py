@@ -287,13 +287,15 @@ def clock_line(family: Family, version: type, schedule: Sequence[Event], replica
         if kind == "c_call" and called in CLOCKS:
             lines.extend(map(place, StackSummary.extract([(frame, frame.f_lineno)])))
 
-    before, collects = sys.getprofile(), gc.isenabled()
+    if sys.getprofile():  # a profiler is running, and could not be restored
+        return ""
+    collects = gc.isenabled()
     gc.disable()  # other packages may look at the clock while it collects garbage
     sys.setprofile(watch)
     try:
         guarded(Trace, family, version, schedule, replicas)
     finally:
-        sys.setprofile(before)
+        sys.setprofile(None)
         if collects:
             gc.enable()
     return next(filter(None, lines), "")

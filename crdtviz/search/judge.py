@@ -260,10 +260,10 @@ class Judge:
         return self.nothing
 
     def without_views(self) -> Found:
-        model = self.subject._replace(version=self.family.fixed)
-        for trial in short_runs(model, self.names, UNWATCHED):
+        subject = self.subject._replace(family=self.family.unwatched())
+        for trial in short_runs(subject, Names([self.replicas], [self.elements]), UNWATCHED):
             self.tally.tried += 1
-            if violates(self.subject, "unwatched", trial.case):
+            if trial.failed and violates(self.subject, "unwatched", trial.case):
                 return self.find(trial.case, "unwatched", "Without calls of view between the steps, it goes wrong")
         return self.nothing
 

@@ -7,13 +7,13 @@ from collections.abc import Sequence
 from ..base.guard import guarded
 from ..base.messages import Message, combined
 from ..runs.deliveries import network_name
+from ..runs.possible import first_schedule
 from ..runs.trace import Trace
 from ..schedules.events import Event
 from ..schedules.writing import plot
 from ..types.operations import NETWORKS, Logged, assumption, original
 from .advice import SECONDS, clock_line, shared_state
 from .exhaustive import shortest
-from .swarm import Names, short_runs
 from .trial import Subject
 
 SHORT = 4  # on another network, every schedule of up to so many steps is tried
@@ -28,9 +28,8 @@ def reliance(subject: Subject, replicas: Sequence[str], elements: Sequence[str])
             text = on_network(subject, network, replicas[:2], elements[:1])
             notes.append(Message(text, "network"))
     if not family.knows(version):
-        model = subject._replace(version=family.fixed)
-        (sample,) = short_runs(model, Names([replicas], [elements]), 1)
-        if line := clock_line(family, version, *sample.case):
+        simplest = first_schedule(family, replicas, elements)
+        if line := clock_line(family, version, simplest, replicas):
             notes.append(f"{version.__name__} reads the clock ({line}), and wrong clocks were not tried.")
     notes.append(shared_state(family, version, replicas, elements))
     return combined(*notes, separator=" ")

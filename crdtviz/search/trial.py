@@ -77,6 +77,7 @@ class Trial(Run):
 
     def send(self, name: str) -> None:
         """Keep the present state of a replica, so that it can be delivered later."""
+        self.model_network.freezer = self.network.freezer  # to make a second one takes as long as several steps
         self.model_network.send(name)
         with self.users_code:
             self.network.send(name)

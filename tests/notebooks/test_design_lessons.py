@@ -11,7 +11,7 @@ from itertools import islice
 import nbformat
 import pytest
 
-from binder.shared.lessons import printed, run
+from binder.shared.lessons import run
 from crdtviz import FAMILIES, Player, Trace, hunt, merge_graph
 from crdtviz.search.random_runs import random_schedules
 from crdtviz.types.text import Insert, TextFixed
@@ -138,11 +138,19 @@ def test_07_a_missing_method_gets_a_sentence():
 
 
 def test_07_only_an_operation_counts_twice():
-    assert printed(COUNTER["repeated-message"]).splitlines() == [
-        "state-based: south shows 1",
-        "delta-state: south shows 1",
-        "operation-based: south shows 2",
-    ]
+    (starter,) = re.findall(r"^class .*?\n\n\n", COUNTER["operations"], flags=re.S | re.M)
+    for own, shown in [("", [2]), (starter, [2, 1]), (solution(COUNTER["operations-fix"]), [2, 2])]:
+        player = run(own + COUNTER["repeated-message"])
+        assert [last_screens(trace)[1] for trace in player.traces] == shown
+    assert last_screens(Trace("counter:repeated", "fixed", player.schedule, DOORS)) == [1, 1]
+
+
+@pytest.mark.slow
+def test_07_tags_with_the_name_of_the_door_survive_repeats():
+    first = run(COUNTER["repeats"])
+    assert not first.solved and len(first.words) == 3
+    fixed = run(COUNTER["repeats"].replace("operation = (self.made, change)\n", solution(COUNTER["further"])))
+    assert fixed.solved and re.findall(r"href\$='#(.*?)'", fixed.mark) == ["Survive-repeats"]
 
 
 class SendsCommands:

@@ -61,3 +61,24 @@ class Loro:
 class YjsWithOneId(Yjs):
     def __init__(self, me, members):
         super().__init__(me, [me])
+
+
+class LoroUpdates:
+    """Loro's text, with its updates as operations."""
+
+    __init__, __getstate__, __setstate__, view = Loro.__init__, Loro.__getstate__, Loro.__setstate__, Loro.view
+
+    def update_of(self, edit, *arguments):
+        before = self.doc.oplog_vv
+        edit(self, *arguments)
+        self.doc.commit()
+        return self.doc.export(loro.ExportMode.Updates(before))
+
+    def insert(self, position, letter):
+        return self.update_of(Loro.insert, position, letter)
+
+    def delete(self, position):
+        return self.update_of(Loro.delete, position)
+
+    def apply(self, update):
+        self.doc.import_(update)

@@ -103,10 +103,10 @@ def test_an_operation_is_what_it_was_when_it_was_returned():
 
 
 @pytest.mark.parametrize("search", [hunt, slow(seek)])
-def test_every_verdict_states_the_assumption(search):
+def test_a_pass_states_the_assumption_and_a_counterexample_names_the_operations(search):
     passed, found = search("counter", Sum), search("counter", SendsItsTotal)
     assert passed.schedule is None and says(passed.note, ASSUMPTION)
-    assert len(found.schedule) == 3 and says(found.note, ASSUMPTION) and "merge is not" not in found.note
+    assert len(found.schedule) == 3 and says(str(found), "receives a's operations … step") and "merge" not in str(found)
     assert not says(search("counter", "fixed").note, ASSUMPTION)
 
 
