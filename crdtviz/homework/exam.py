@@ -31,8 +31,7 @@ RANDOM = (  # part, number of schedules, replicas, and how many steps they have 
     ("together", 200, NAMES[:2], range(1, 8)),
     ("long", 100, NAMES, range(11, 21)),
 )
-SECONDS = 50  # of computing for the search in one submission, unless the teacher gives more; the tests get a fifth
-BUSY = 10  # on a busy machine, computing may take so many times as long
+SECONDS = 50  # of computing for the search in one submission, unless the teacher gives more
 CHANGED = 0.75  # of a point, if all is right except that a merge changes its source: on a network, that is only a copy
 
 

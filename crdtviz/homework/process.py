@@ -19,7 +19,7 @@ from ..base.words import series
 from . import exam
 from .exam import Test, not_marked
 
-SECONDS = 120  # for one process, besides its search; usually it takes a few
+SECONDS = 600  # for one process, also on a busy machine; usually it takes a few
 ATTEMPTS = 5  # each leaves out what ended those before
 SETTINGS = {"PYTHONHASHSEED": "0", "PYTHONSAFEPATH": "1", "MPLBACKEND": "agg", "OPENBLAS_NUM_THREADS": "1"}
 
@@ -48,7 +48,7 @@ def mark_file(
             "seconds": seconds,
         }
         (folder / "job.json").write_text(json.dumps(job), encoding="utf-8")
-        run(folder, stop, more=exam.BUSY * seconds)
+        run(folder, stop, patience=max(seconds / exam.SECONDS, 1))
         if (folder / "result.json").exists():
             return dict(json.loads((folder / "result.json").read_text(encoding="utf-8")))
         what, why = ending(folder)
@@ -58,7 +58,7 @@ def mark_file(
     return not_marked(tests, series([*ended.values()] or ["the run was stopped"]))
 
 
-def run(folder: Path, stop: Event, *, more: float = 0) -> None:
+def run(folder: Path, stop: Event, *, patience: float = 1) -> None:
     """Run the process that marks the submission in a folder, until it ends, takes too long, or has to stop."""
     path = os.pathsep.join(filter(None, [str(Path(__file__).parents[2]), os.environ.get("PYTHONPATH")]))
     process = subprocess.Popen(
@@ -70,7 +70,7 @@ def run(folder: Path, stop: Event, *, more: float = 0) -> None:
         stderr=subprocess.DEVNULL,
         start_new_session=True,  # a group of its own, with all processes that the student's code starts
     )
-    end = monotonic() + SECONDS + more
+    end = monotonic() + patience * SECONDS
     while process.poll() is None and monotonic() < end and not stop.wait(0.02):
         pass
     # On macOS, a group whose processes have all ended can raise PermissionError.

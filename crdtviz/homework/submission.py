@@ -24,11 +24,13 @@ from ..search.advice import other_semantics
 from ..search.random_runs import until_wrong
 from ..search.user_classes import calls, lacking
 from ..types import Family, find
-from .exam import BUSY, CHANGED, SECONDS, Test, not_marked, points
+from .exam import CHANGED, SECONDS, Test, not_marked, points
 from .feedback import explain
 from .guard import Guard
 from .score import growth
 
+TIME = 10  # seconds of computing after which a slow class is given no more tests, unless the search gets more time too
+BUSY = 10  # on a busy machine, computing may take so many times as long
 IMPORTS, DEFINITIONS = (ast.Import, ast.ImportFrom), (ast.FunctionDef, ast.ClassDef, ast.Assign, ast.AnnAssign)
 ANNOTATED = ast.FunctionDef, ast.ClassDef, ast.AnnAssign
 UNEVALUATED = annotations.compiler_flag  # for a second try: annotations may name what does not exist
@@ -128,7 +130,7 @@ def choose(names: dict[str, Any], family: Family, wanted: str) -> type:
 
 
 def take(
-    tests: Sequence[Test], family: Family, version: type, guard: Guard, *, seconds: float = SECONDS / 5
+    tests: Sequence[Test], family: Family, version: type, guard: Guard, *, seconds: float = TIME
 ) -> tuple[dict[int, float], dict[int, Any]]:
     """Return what each test earned, from 0 to 1; and for each failed one, its steps up to the first mistake.
 
@@ -162,12 +164,12 @@ def mark(job: dict[str, Any], guard: Guard) -> dict[str, Any]:
     if family.for_version(family.version(version)) is not family:
         return not_marked(tests, f"{version.__name__} is operation-based, but this task needs a class with merge")
     guard.limit(version, ["__init__", "apply", *calls(family)], display=family.display)
-    earned, failed = take(tests, family, version, guard, seconds=seconds / 5)
+    earned, failed = take(tests, family, version, guard, seconds=TIME * seconds / SECONDS)
     if failed and guard.needed:
         return not_marked(tests, guard.needed)
     guard.copies = False  # from here on, the class runs as it does for the student
     guard.counts = bool(failed)  # the full search has long runs, which need more lines, and time limits of its own
-    guard.within(BUSY * seconds)
+    guard.within(BUSY * max(seconds, SECONDS))
     wrong = [(steps, tests[number]) for number, steps in failed.items()]
     examples, hint, right = explain(family, version, wrong, guard.renew, seconds=seconds)
     guard.counts = True

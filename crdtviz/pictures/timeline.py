@@ -76,7 +76,9 @@ class Timeline:
     ):
         self.names = names or [trace.name for trace in traces]
         self.traces, self.faults, self.letters = traces, faults, letters
-        self.schedule, self.family = traces[0].schedule, traces[0].family
+        # the schedules are equal, but that of an operation-based class has its own words
+        self.speaker = next((trace for trace in traces if sends_operations(trace.version)), traces[0])
+        self.schedule, self.family = self.speaker.schedule, traces[0].family
         self.lanes: dict[str, dict[str, Any]] = {
             name: {"name": name, "row": row, "colour": colour}
             for row, (name, colour) in enumerate(replica_colours(traces[0].replicas).items(), 2)
@@ -149,7 +151,7 @@ class Timeline:
         if event[0] == "delta":
             sign, text = self.change(event[1], event[3])
             return "", f"gets {text}" if sign == "+" else f"gets {sign} {text}"
-        if sends_operations(self.traces[0].version) and is_merge(self.traces[0], k):
+        if sends_operations(self.speaker.version) and is_merge(self.speaker, k):
             return "", "receive"
         if self.family.is_late(event):
             return "", "old copy"

@@ -42,7 +42,8 @@ MEANT = Message(
 )
 IGNORED = "A method must change self: if the package returns a new object, store it, as in self.set = self.set.add(…)"
 SHARED = Message("Store all data in self, not in the class or a default argument", "shared-data")
-RANDOM = Message("To be tested, it must depend only on the steps: not on chance, time or data outside self.", "random")
+RANDOM = Message("What it shows must depend only on the steps, not on random numbers or data outside self.", "random")
+IDS = Message("If its ids differ from run to run, make them from `me` and a counter for this test.", "random")
 SHARING = (
     "After a merge, the replicas share data: when {event}, {name} changes as well. "
     "That is harmless only if replicas live on different machines."

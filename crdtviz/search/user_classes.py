@@ -19,7 +19,7 @@ from ..schedules.events import Event
 from ..schedules.writing import plot, sentence
 from ..types import Family
 from ..types.operations import Logged, original
-from .advice import IGNORED, RANDOM, SHARED, without_event
+from .advice import IDS, IGNORED, RANDOM, SHARED, clock_use, without_event
 from .class_data import shared_container
 from .trial import Subject
 
@@ -181,4 +181,7 @@ def check_repeatable(
     failed_first = not has_passed and fails(simplest)
     for _ in range(5):
         if fails(simplest) != failed_first or not fails(case):
-            raise ScheduleError(combined(what, RANDOM, once, separator=" "))
+            why: str = IDS  # in a text, chance and time may decide the order, so they need not be at fault
+            if not family.display.judge:
+                why = clock_use(family, version, path, replicas) or RANDOM
+            raise ScheduleError(combined(what, why, once, separator=" "))

@@ -153,6 +153,7 @@ def test_steps_say_which_operations_arrive_and_never_that_a_copy_is_merged():
     assert says(player.words()[4], "(step 4, then step 4 again, then step 2, then step 1 again)")
     assert "merges" not in player.html() and "old copy" not in player.html()
     assert "merges" not in str(Player("text", "a inserts x at 0; a -> b", TWO))
+    assert "merges" not in str(Player("counter", "a increments; a -> b", TWO, ["fixed", Adds]))
     assert "merges a's copy" in str(Player("counter", "a increments; a -> b", TWO))
 
 
