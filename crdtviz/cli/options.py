@@ -156,7 +156,8 @@ def add_lab(commands: Commands) -> None:
 
 
 def family_argument(command: Parser, nargs: str | None = None) -> None:
-    command.add_argument("family", help=f"the data type: {', '.join(KNOWN)}", nargs=nargs)
+    more = "other semantics or a network can follow, as in counter:grow-only, counter:repeated or text:reordered"
+    command.add_argument("family", help=f"the data type: {', '.join(KNOWN)}; {more}", nargs=nargs)
 
 
 def version_argument(command: Parser, nargs: str | None = None) -> None:

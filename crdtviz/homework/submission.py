@@ -156,6 +156,7 @@ def mark(job: dict[str, Any], guard: Guard) -> dict[str, Any]:
     """Mark a student's file. Return the points of each part, and what the feedback page shows."""
     family, tests = find(job["family"]), [Test(*test) for test in job["tests"]]
     seconds = job.get("seconds", SECONDS)
+    patience = max(seconds / SECONDS, 1)
     names, error = run(Path(job["file"]), guard)
     try:
         version = choose(names, family, job["class"])
@@ -164,12 +165,12 @@ def mark(job: dict[str, Any], guard: Guard) -> dict[str, Any]:
     if family.for_version(family.version(version)) is not family:
         return not_marked(tests, f"{version.__name__} is operation-based, but this task needs a class with merge")
     guard.limit(version, ["__init__", "apply", *calls(family)], display=family.display)
-    earned, failed = take(tests, family, version, guard, seconds=TIME * seconds / SECONDS)
+    earned, failed = take(tests, family, version, guard, seconds=patience * TIME)
     if failed and guard.needed:
         return not_marked(tests, guard.needed)
     guard.copies = False  # from here on, the class runs as it does for the student
     guard.counts = bool(failed)  # the full search has long runs, which need more lines, and time limits of its own
-    guard.within(BUSY * max(seconds, SECONDS))
+    guard.within(BUSY * patience * SECONDS)
     wrong = [(steps, tests[number]) for number, steps in failed.items()]
     examples, hint, right = explain(family, version, wrong, guard.renew, seconds=seconds)
     guard.counts = True

@@ -116,6 +116,7 @@ def adapter(
             raise ScheduleError("the starter file of a project is state-based; leave out --operations")
         return project(family, Path(file).name, name), hunt
     head = HEAD.format(family=family, name=name, hunt=printable(hunt), todo=todo("__init__"))
+    operations = operations or bool(find(family).network)  # it affects no other class
     body = methods(find(family), name, operations=operations)
     return "\n".join([head, *body]) + TAIL, hunt
 

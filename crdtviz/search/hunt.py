@@ -91,7 +91,7 @@ def hunt(
         steps = amount(found.most, "step")
         schedules = amount(found.tried, "schedule")
         tried = f"{schedules} with {names} were tried, which covers every such schedule of up to {steps}."
-    relies = "" if "reliance" in omit_advice else reliance(subject, replicas, elements)
+    relies = "" if "reliance" in omit_advice else reliance(subject, replicas, elements, found.most)
     return found._replace(note=combined(tried, found.note, relies, separator=" "))
 
 

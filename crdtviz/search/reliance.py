@@ -6,6 +6,7 @@ from collections.abc import Sequence
 
 from ..base.guard import guarded
 from ..base.messages import Message, combined
+from ..base.words import amount
 from ..runs.deliveries import network_name
 from ..runs.possible import first_schedule
 from ..runs.trace import Trace
@@ -19,13 +20,16 @@ from .trial import Subject
 SHORT = 4  # on another network, every schedule of up to so many steps is tried
 
 
-def reliance(subject: Subject, replicas: Sequence[str], elements: Sequence[str]) -> Message:
-    """Return the remarks on a pass. Those about other networks have the kind "network"."""
+def reliance(subject: Subject, replicas: Sequence[str], elements: Sequence[str], passed: int) -> Message:
+    """Return the remarks on a pass. Those about other networks have the kind "network".
+
+    passed: the length up to which every schedule has passed. A longer one might fail on the present network too.
+    """
     family, version, _, _ = subject
     notes = [assumption(version)]
     for network in NETWORKS:
-        if issubclass(version, Logged) and network not in version.network:
-            text = on_network(subject, network, replicas[:2], elements[:1])
+        if issubclass(version, Logged) and network not in version.network and len(replicas) > 1:
+            text = on_network(subject, network, replicas[:2], elements[:1], min(passed, SHORT))
             notes.append(Message(text, "network"))
     if not family.knows(version):
         simplest = first_schedule(family, replicas, elements)
@@ -35,13 +39,13 @@ def reliance(subject: Subject, replicas: Sequence[str], elements: Sequence[str])
     return combined(*notes, separator=" ")
 
 
-def on_network(subject: Subject, network: str, replicas: Sequence[str], elements: Sequence[str]) -> str:
+def on_network(subject: Subject, network: str, replicas: Sequence[str], elements: Sequence[str], most: int) -> str:
     """Say whether an operation-based class fails in a short search on a network that has one more fault."""
     family = subject.family.on(network)
     version = family.version(original(subject.version))
 
     def counterexample() -> Sequence[Event]:
-        path, _ = shortest(family, version, subject.law, replicas, elements, SHORT, lambda *_: None)
+        path, _ = shortest(family, version, subject.law, replicas, elements, most, lambda *_: None)
         return path or ()
 
     name = network_name(family, network)
@@ -50,7 +54,7 @@ def on_network(subject: Subject, network: str, replicas: Sequence[str], elements
         return f"On {name}, a short search did not finish."
     path = hunted.origin.schedule if hunted.failed else hunted.value
     if not path:
-        return f"On {name}, nothing found in up to {SHORT} steps."
+        return f"On {name}, nothing found in up to {amount(most, 'step')}."
     traced = guarded(Trace, family, version, path, replicas, seconds=SECONDS)  # for the sentences of its steps
     steps = traced.origin.schedule if traced.failed else traced.value.schedule
     return f"{version.__name__} needs {NETWORKS[network]}, because these steps break it on {name}: {plot(steps)}."

@@ -48,7 +48,7 @@ def find(family: str | Family) -> Family:
     name, _, semantics = without_network(family).partition(":")
     found = KNOWN[pick(name, KNOWN, "data type")]
     if semantics:
-        pick(semantics, [*found.promises, *NETWORKS], "semantics")
+        pick(semantics, [*found.promises, *NETWORKS], "semantics or network")
         events = dict(found.events)
         for kind in found.left_out(semantics):
             del events[kind]

@@ -90,8 +90,8 @@ def assumption(version: type) -> str:
     if not issubclass(version, Logged):
         return ""
     how_often = "once or more" if "repeated" in version.network else "once"
-    order = "also out of" if "reordered" in version.network else "in"
-    return f"Each operation arrived {how_often}, and {order} causal order."
+    order = "out of" if "reordered" in version.network else "in"
+    return f"The network delivers each operation {how_often}, and {order} causal order."
 
 
 def sends_operations(version: type) -> bool:

@@ -114,15 +114,25 @@ def test_a_pass_says_what_the_class_relies_on():
         " … counter:reordered, nothing found",
     )
     assert says(
-        hunt("text", Revives, max_events=2).note, "exactly once … text:repeated … causal order … text:reordered"
+        hunt("text", Revives, max_events=4).note, "exactly once … text:repeated … causal order … text:reordered"
     )
-    note = hunt("text", Paths, max_events=2).note
+    note = hunt("text", Paths, max_events=3).note
     assert note.count("nothing found") == 2 and "safe" not in note
+
+
+def test_a_pass_blames_no_network_for_steps_that_were_not_tried_on_its_own():
+    assert "needs" not in hunt("counter:repeated", Adds, max_events=2).note
+    assert "nothing found" not in hunt("counter", Adds, replicas=["a"]).note
+
+
+def test_the_outline_for_a_network_is_operation_based(tmp_path):
+    assert main(["new", "counter:repeated", str(tmp_path / "theirs.py")]) == 0
+    assert hasattr(load(f"{tmp_path / 'theirs.py'}:Theirs"), "apply")
 
 
 def test_an_error_on_another_network_counts_as_a_failure_there():
     _, needs_its_neighbour = example("right_text_rga_low_name_first")
-    assert says(hunt("text", needs_its_neighbour, max_events=2).note, "in causal order … (step 2, then step 1)")
+    assert says(hunt("text", needs_its_neighbour, max_events=3).note, "in causal order … (step 2, then step 1)")
 
 
 @pytest.mark.slow
