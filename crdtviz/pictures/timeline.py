@@ -77,7 +77,8 @@ class Timeline:
         self.names = names or [trace.name for trace in traces]
         self.traces, self.faults, self.letters = traces, faults, letters
         # the schedules are equal, but that of an operation-based class has its own words
-        self.speaker = next((trace for trace in traces if sends_operations(trace.version)), traces[0])
+        with_operations = [trace for trace in traces if sends_operations(trace.version)]
+        self.speaker = (with_operations or traces)[0]
         self.schedule, self.family = self.speaker.schedule, traces[0].family
         self.lanes: dict[str, dict[str, Any]] = {
             name: {"name": name, "row": row, "colour": colour}

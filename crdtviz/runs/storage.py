@@ -45,7 +45,8 @@ def needs_views(trace: Trace) -> str:
     """Run a schedule that is right again, without calling `view` on the replicas themselves. Describe any mistake."""
     if trace.fails():
         return ""
-    run = Run(trace.family.unwatched(), trace.version, trace.replicas, trace.schedule, copies=True)
+    family = trace.family.unwatched()
+    run = Run(family, trace.version, trace.replicas, trace.schedule, copies=True)
     result = guarded(run.run_schedule)
     without = "If view is not called between the steps"
     for k in range(len(run.screens)):

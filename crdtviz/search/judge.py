@@ -147,7 +147,8 @@ class Judge:
         if self.family.purging:
             notes.append(f"The search assumes that {self.family.purging.assumption}.")
         if not unfinished and "reliance" not in self.omit_advice:
-            notes.append(reliance(self.subject, self.three[:2], self.elements, self.tally.done))
+            two = self.three[:2]
+            notes.append(reliance(self.subject, two, self.elements, self.tally.done))
         error = f"{reason} Not finished: {'; '.join(unfinished)}." if unfinished else ""
         note = combined(*notes, separator=" ")
         return self.nothing._replace(most=self.tally.done, tried=self.tally.tried, error=error, note=note)

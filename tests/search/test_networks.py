@@ -137,7 +137,7 @@ def test_an_error_on_another_network_counts_as_a_failure_there():
 
 @pytest.mark.slow
 def test_the_command_and_the_workshop_say_it_once_and_claim_no_late_states(capsys):
-    assert main(["hunt", "counter", "tests.search.second_part.small:Adds", "--seconds", "12"]) == 0
+    assert main(["hunt", "counter", "tests.search.second_part.small:Adds"]) == 0
     printed = capsys.readouterr().out
     assert printed.count("exactly once") == 1 and "late states" not in printed and "repeated merges" not in printed
     result = Workshop("counter", Adds)
