@@ -5,7 +5,6 @@ from __future__ import annotations
 import sys
 from collections.abc import Callable, Collection, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor, as_completed
-from functools import partial
 from pathlib import Path
 from tempfile import TemporaryDirectory
 from threading import Event
@@ -43,7 +42,7 @@ def mark_folder(
     wanted: the name of the class.
     jobs: how many processes run at once.
     progress: called with the numbers of submissions that are marked, and of all.
-    seconds: of computing, for the search in one submission.
+    seconds: the processor time that the search may use for one submission.
 
     After Ctrl+C, the table has the submissions that were marked until then.
     """
@@ -58,8 +57,10 @@ def mark_folder(
         (out / "feedback").mkdir(parents=True, exist_ok=True)
         earlier = EarlierRun(out, pages.values())
         write_table(out, [], tests)  # fails now, and not after all the work, if the file cannot be written
-        mark_one = partial(mark, family=family, wanted=wanted, tests=tests, stop=stop, seconds=seconds)
-        running = {pool.submit(mark_one, each): number for number, each in enumerate(found)}
+        running = {}
+        for number, each in enumerate(found):
+            future = pool.submit(mark, each, family, wanted, tests, stop, seconds=seconds)
+            running[future] = number
         try:
             for future in as_completed(running):
                 number, result = running[future], future.result()

@@ -12,10 +12,9 @@ from pathlib import Path
 from types import ModuleType
 from typing import Any
 
-from ..base import limits
+from ..base import limits, messages
 from ..base.errors import ScheduleError
 from ..base.guard import guarded, users_call
-from ..base.messages import kinds
 from ..base.tracebacks import describe
 from ..base.words import capitalized, listed, series
 from ..runs.trace import Trace
@@ -110,11 +109,11 @@ def defined_by(statement: ast.stmt) -> Iterator[str]:
 
 def choose(names: dict[str, Any], family: Family, wanted: str) -> type:
     """Return the class to mark: the one with the wanted name, or else the only suitable one. Or raise ScheduleError."""
-    updates = family.updates
+    kinds = family.updates
     found = {
         name: held
         for name, held in names.items()
-        if isinstance(held, type) and any(hasattr(held, kind) for kind in updates) and "crdtviz" not in held.__module__
+        if isinstance(held, type) and any(hasattr(held, kind) for kind in kinds) and "crdtviz" not in held.__module__
     }
     for same in (str, lambda name: name.casefold().replace("_", "")):
         if alike := [held for name, held in found.items() if same(name) == same(wanted)]:
@@ -130,11 +129,16 @@ def choose(names: dict[str, Any], family: Family, wanted: str) -> type:
 
 
 def take(
-    tests: Sequence[Test], family: Family, version: type, guard: Guard, *, seconds: float = TIME
+    tests: Sequence[Test],
+    family: Family,
+    version: type,
+    guard: Guard,
+    *,
+    seconds: float = TIME,
 ) -> tuple[dict[int, float], dict[int, Any]]:
     """Return what each test earned, from 0 to 1; and for each failed one, its steps up to the first mistake.
 
-    seconds: of computing, after which a slow class is given no more tests.
+    seconds: the processor time after which a slow class is given no more tests.
     """
     earned: dict[int, float] = {}
     failed: dict[int, Any] = {}
@@ -192,7 +196,7 @@ def mark(job: dict[str, Any], guard: Guard) -> dict[str, Any]:
         remarks.append(f"The class is slow: {len(earned)} of {len(tests)} tests were run.")
     if error:
         remarks.append(f"An error outside the class, which costs no points: {error}")
-    slow = len(earned) < len(tests) or "slow" in kinds(hint)
+    slow = len(earned) < len(tests) or "slow" in messages.kinds(hint)
     return {"parts": parts, "remarks": remarks, "examples": examples, "class": version.__name__, "slow": slow}
 
 

@@ -10,7 +10,12 @@ from ..types.operations import Logged
 NAMED = 10  # operations in a sentence
 
 
-def arrivals(family: Family, source: Logged, destination: Logged, steps: Mapping[tuple, int]) -> str:
+def arrivals(
+    family: Family,
+    source: Logged,
+    destination: Logged,
+    steps: Mapping[tuple, int],
+) -> str:
     """Name the operations that are about to arrive, in their order: "step 1 again, then step 3".
 
     steps: the step that made each operation.

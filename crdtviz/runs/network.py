@@ -85,9 +85,12 @@ class Network:
         members = dict.fromkeys([*replicas, *self.members, *new_names])
         self.world[name] = version(new_names[-1], tuple(members))
         if family.rejoin:
-            sent = {key: self.freezer.thaw(state) for key, state in self.sent.items()}
+            sent = {}
+            for key, frozen in self.sent.items():
+                sent[key] = self.freezer.thaw(frozen)
             family.rejoin(self.world | sent, name, before)
-            self.sent = {key: self.freezer.freeze(state) for key, state in sent.items()}
+            for key, state in sent.items():
+                self.sent[key] = self.freezer.freeze(state)
 
     def last_step(self, before: World) -> tuple[Event, World, World]:
         """Return the last step as an invariant needs it: a late state becomes a merge from a source with this state."""

@@ -280,7 +280,12 @@ def same_identity(family: Family, version: type, replicas: Sequence[str]) -> boo
     return changes(family, version, case)[2:] == [[], [], [first]]
 
 
-def clock_line(family: Family, version: type, schedule: Sequence[Event], replicas: Sequence[str]) -> str:
+def clock_line(
+    family: Family,
+    version: type,
+    schedule: Sequence[Event],
+    replicas: Sequence[str],
+) -> str:
     """Return the line in which a class reads the clock during a schedule, or else ""."""
     lines: list[str] = []
 

@@ -122,7 +122,7 @@ class Judge:
         self.omit_advice = omit_advice
         self.nothing = nothing_found(self.subject, self.replicas)
         self.tally = Tally()
-        # of the network; a late state is a repeated message too
+        # what the network does to messages; for a state-based class, a late state is a repeat
         self.faults = self.version.network if issubclass(self.version, Logged) else ["repeated"]
 
     def verdict(self) -> Found:
@@ -219,7 +219,12 @@ class Judge:
 
         return Stage(tries(most), search, is_hunt=True)
 
-    def continued(self, start: Sequence[Event], replicas: tuple[str, ...], after: str) -> Stage:
+    def continued(
+        self,
+        start: Sequence[Event],
+        replicas: tuple[str, ...],
+        after: str,
+    ) -> Stage:
         """Return a stage that tries all ways to go on from some events. `after` says what these are."""
 
         def search() -> Found:

@@ -20,7 +20,12 @@ from .trial import Subject
 SHORT = 4  # on another network, every schedule of up to so many steps is tried
 
 
-def reliance(subject: Subject, replicas: Sequence[str], elements: Sequence[str], passed: int) -> Message:
+def reliance(
+    subject: Subject,
+    replicas: Sequence[str],
+    elements: Sequence[str],
+    passed: int,
+) -> Message:
     """Return the remarks on a pass. Those about other networks have the kind "network".
 
     passed: the length up to which every schedule has passed. A longer one might fail on the present network too.
@@ -29,7 +34,8 @@ def reliance(subject: Subject, replicas: Sequence[str], elements: Sequence[str],
     notes = [assumption(version)]
     for network in NETWORKS:
         if issubclass(version, Logged) and network not in version.network and len(replicas) > 1:
-            text = on_network(subject, network, replicas[:2], elements[:1], min(passed, SHORT))
+            most = min(passed, SHORT)
+            text = on_network(subject, network, replicas[:2], elements[:1], most)
             notes.append(Message(text, "network"))
     if not family.knows(version):
         simplest = first_schedule(family, replicas, elements)
@@ -39,13 +45,20 @@ def reliance(subject: Subject, replicas: Sequence[str], elements: Sequence[str],
     return combined(*notes, separator=" ")
 
 
-def on_network(subject: Subject, network: str, replicas: Sequence[str], elements: Sequence[str], most: int) -> str:
+def on_network(
+    subject: Subject,
+    network: str,
+    replicas: Sequence[str],
+    elements: Sequence[str],
+    most: int,
+) -> str:
     """Say whether an operation-based class fails in a short search on a network that has one more fault."""
     family = subject.family.on(network)
     version = family.version(original(subject.version))
 
     def counterexample() -> Sequence[Event]:
-        path, _ = shortest(family, version, subject.law, replicas, elements, most, lambda *_: None)
+        scope = family, version, subject.law, replicas, elements
+        path, _ = shortest(*scope, most, lambda *_: None)
         return path or ()
 
     name = network_name(family, network)
