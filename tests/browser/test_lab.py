@@ -31,7 +31,7 @@ def test_a_notebook_opens_and_runs_with_no_question(page, lab):
 
 @pytest.mark.slow
 def test_a_solved_exercise_is_marked_at_the_top_also_after_the_notebook_was_saved(page, lab):
-    exercise = "from crdtviz.exercises import Exercise\n\nExercise('numbers', {'mia': 1, 'noah': 2})"
+    exercise = "from crdtviz import Exercise\n\nExercise('numbers', {'mia': 1, 'noah': 2})"
     game = "from crdtviz import BreakIt\n\nBreakIt('or_set', 'fixed', ['ana', 'ben'], ['milk'])"
     notebook = tiny(exercise, game)
     notebook.cells[0].source = "# Tiny\n\n[number](#What-did-the-writer-see?) [share](#Now-you) [break](#Break-it)"

@@ -10,8 +10,8 @@ import pytest
 
 from binder.shared.lessons import run
 from crdtviz import FAMILIES, Dots, Player, Quiz, Trace
-from crdtviz.hunt import stories
 from crdtviz.pictures.player.quiz import questions
+from crdtviz.search.random_runs import random_schedules
 from crdtviz.types.causal_context import DeltaBroken, DeltaFixed
 from crdtviz.types.family import joined
 from crdtviz.types.lww_element_set import LwwAttempt, LwwBroken, LwwFixed, LwwSet
@@ -280,7 +280,7 @@ def test_03_which_write_happens_before_the_other(name):
 
 
 def test_03_a_vector_covers_exactly_the_writes_that_had_reached_its_writer():
-    for schedule in islice(stories(FAMILIES["mv_register"], "abc", "xy"), 20):
+    for schedule in islice(random_schedules(FAMILIES["mv_register"], "abc", "xy"), 20):
         trace = Trace("mv_register", "fixed", schedule, [*"abc"])
         vectors = {write: trace.worlds[k][write[0]].siblings[0][1] for write, k in trace.update_steps.items()}
         for one, other in permutations(vectors, 2):

@@ -10,7 +10,7 @@ from nbformat.sign import NotebookNotary
 from tests.notebooks import execute
 
 PLAYER = """\
-from crdtviz.player import Player
+from crdtviz import Player
 Player("or_set", "add ana milk\\nmerge ana ben", ["ana", "ben"])
 """
 SET = "print(', '.join(sorted({'milk', 'eggs', 'tea'})))"

@@ -6,7 +6,7 @@ from itertools import islice, permutations
 import pytest
 
 from crdtviz import FAMILIES, Trace
-from crdtviz.hunt import stories
+from crdtviz.search.random_runs import random_schedules
 from tests.cases import slow
 
 REPLICAS = ["a", "b", "c"]
@@ -48,7 +48,7 @@ def violations(trace):
 
 
 def random_traces(family, version):
-    for schedule in islice(stories(FAMILIES[family], REPLICAS, ["x", "y"]), 6):
+    for schedule in islice(random_schedules(FAMILIES[family], REPLICAS, ["x", "y"]), 6):
         yield Trace(family, version, schedule, REPLICAS)
 
 

@@ -31,14 +31,16 @@ from playwright.sync_api import sync_playwright
 from crdtviz import Trace, hunt
 from crdtviz.pictures.figures import image, timeline
 from crdtviz.pictures.player import Player
-from crdtviz.runs import following, play, views
+from crdtviz.runs.network import Network
+from crdtviz.runs.possible import following
+from crdtviz.runs.world import views
 from crdtviz.types import FAMILIES
 from tests import write_figures
 from tests.browser.conftest import CHROMIUM, FLAGS
 from tests.browser.lab import Lab, LabPage
 from tests.notebooks.execute import NOTEBOOKS, client
 from tests.search.test_hunt import enumerated
-from tests.tools import build_times, faults, long_use, visits
+from tests.tools import faults, long_use, visits
 from tests.tools.long_use import memory, opened, story
 
 TABLE = """
@@ -47,8 +49,6 @@ TABLE = """
 | a step | `interact`, where the kernel draws the same picture again, takes {} times as long as a player. |
 | a merge graph | From key to screen, a step takes {} ms with graph and code, and {} ms without; a frame lasts 17 \
 ms. With the graph, a player takes {} times as long to build. |
-| since 09b4ad3 | A player takes {} times as long to build as with that commit, and {} times with the graph. The \
-comparison of a lesson, which had no code then, takes {} times as long. |
 | a picture | Matplotlib takes {} times as long to draw one as a player with all its steps takes to build. |
 | a hunt | Hypothesis's `find` takes {} times as long, and finds the shortest schedule for {} of our {} types. |
 | a stateful test | Hypothesis's `RuleBasedStateMachine` takes {} times as long as a hunt, and finds a fault in {} of \
@@ -89,7 +89,7 @@ def happening(draw: Callable, family: str) -> list:
     model = {name: kind.fixed(name, PAIR) for name in PAIR}
     for k in range(draw(st.integers(1, MOST))):
         past.append(draw(st.sampled_from([*following(model, kind, ["x", "y"], (k + 1, 0))])))
-        play(model, past[-1], kind)
+        Network(kind, model).play(past[-1])
     return past
 
 
@@ -131,7 +131,7 @@ def machine(family: str, wrong: list) -> type[RuleBasedStateMachine]:
         def happen(self, data):
             self.past.append(data.draw(st.sampled_from(self.able(event))))
             for world in (self.model, self.world):
-                play(world, self.past[-1], kind)
+                Network(kind, world).play(self.past[-1])
 
         happen.__name__ = event
         return precondition(lambda self: self.able(event))(rule(data=st.data())(happen))
@@ -157,7 +157,7 @@ def times(slow: Callable, fast: Callable) -> float:
 def step() -> list[float]:
     """Milliseconds from the key to the screen: for a player, for `interact`, and for a player with merge graphs."""
     family, events, names = story("or_set")
-    player = f"from crdtviz.player import Player\nPlayer({family!r}, {events}, {names})"
+    player = f"from crdtviz import Player\nPlayer({family!r}, {events}, {names})"
     redraw = f"lambda step=0: Player({family!r}, {events}[:step], {names}, end=True)"
     graph = f"Player({family!r}, {events}, {names}, graph=True, code=True)"
     chance, found = Random(1), []
@@ -184,7 +184,6 @@ def main() -> None:
         graphs,
         phones,
         times(partial(build, graph=True), build),
-        *build_times.ratios(),
         times(lambda family: image(timeline(Player(*story(family)).traces).figure), build),
         times(ask, hunted),
         sum(ask(family) == hunted(family) for family in FAMILIES),

@@ -12,7 +12,7 @@ from hypothesis.stateful import RuleBasedStateMachine, initialize, rule, run_sta
 
 from crdtviz import ScheduleError, hunt, verify
 from crdtviz.base.guard import guarded
-from crdtviz.runs import following
+from crdtviz.runs.possible import following
 from crdtviz.search.judge import Judge
 from crdtviz.search.swarm import CLOCKS
 from crdtviz.search.trial import Trial

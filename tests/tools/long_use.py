@@ -88,7 +88,7 @@ def steps(each: int = 5) -> Iterator[dict[str, float]]:
     # JupyterLab 4.6.6 leaves nodes behind whenever another cell becomes the active one (its pull request 19370), and
     # ipywidgets whenever a cell that shows a widget runs again: so all are in one cell, and none is a widget
     shown = f"display(*(Player(*story) for story in {stories}))"
-    with opened(f"from crdtviz.player import Player\n{shown}") as page:
+    with opened(f"from crdtviz import Player\n{shown}") as page:
         devtools = page.raw.context.new_cdp_session(page.raw)
         devtools.send("Performance.enable")
         for number in range(ROUNDS):
