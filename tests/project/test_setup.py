@@ -159,7 +159,7 @@ def test_the_workflow_has_a_step_for_nbval():
 
 def test_the_changelog_begins_with_this_version_and_dates_each():
     headings = re.findall(r"^## (.*)", (REPOSITORY / "CHANGELOG.md").read_text(encoding="utf-8"), re.MULTILINE)
-    released = [heading for heading in headings if heading != "Unreleased"]
+    released = [heading for heading in headings if heading not in ("Unreleased", "Former names")]
     assert released[0].startswith(f"{crdtviz.__version__} ")
     assert all(re.search(r"\d{4}-\d\d-\d\d", heading) for heading in released)
 
