@@ -9,6 +9,7 @@ from importlib import import_module
 from pathlib import Path
 
 import pytest
+import yaml
 from PIL import Image
 
 import crdtviz
@@ -16,9 +17,27 @@ from crdtviz.cli.entry import main
 from tests import README, REPOSITORY
 from tests.tools import pictures
 
-PAGES = ["README.md", "crdtviz/README.md", "binder/README.md", "tests/README.md", "CONTRIBUTING.md", "CHANGELOG.md"]
-PAGES += ["binder/TEACHING.md"]
 BLOCK = re.compile(r"^```(python|console)\n(.*?)^```$", re.DOTALL | re.MULTILINE)
+FENCED = re.compile(r"^ *```.*?^ *```$", re.DOTALL | re.MULTILINE)
+MOST_WORDS = 3000
+
+
+def read(page: str) -> str:
+    return (REPOSITORY / page).read_text(encoding="utf-8")
+
+
+def pages() -> list[str]:
+    """The Markdown files at the top of the repository, and in the folders with its code."""
+    files = [*REPOSITORY.glob("*.md")]
+    for folder in ("binder", "crdtviz", "notebooks", "tests"):
+        files += (REPOSITORY / folder).rglob("*.md")
+    names = [file.relative_to(REPOSITORY).as_posix() for file in files]
+    return sorted(name for name in names if "/." not in name)  # not the copies in .ipynb_checkpoints
+
+
+PAGES = pages()
+# The examples of CONTRIBUTING.md change the package, so test_contributing.py runs them in a copy.
+WITH_EXAMPLES = [page for page in PAGES if BLOCK.search(read(page)) and page != "CONTRIBUTING.md"]
 
 
 class Checker(doctest.OutputChecker):
@@ -39,20 +58,20 @@ def reader(tmp_path, monkeypatch):
 
 
 def run(command: str, capsys: pytest.CaptureFixture) -> str:
-    """What a command prints."""
+    """What a command prints, with ordinary spaces."""
     words = shlex.split(command)
     assert words[:3] == ["python", "-m", "crdtviz"], f"the test cannot run {command}"
     main(words[3:])
-    return capsys.readouterr().out
+    return capsys.readouterr().out.replace("\xa0", " ")
 
 
-@pytest.mark.parametrize("page", ["README.md", "crdtviz/README.md", "binder/TEACHING.md"])
+@pytest.mark.parametrize("page", WITH_EXAMPLES)
 def test_examples_do_what_the_page_says(page, reader, capsys):
-    names, blocks = {}, BLOCK.findall((REPOSITORY / page).read_text(encoding="utf-8"))
-    for language, code in blocks:
+    names = {}
+    for language, code in BLOCK.findall(read(page)):
         if language == "console":
             for command, told in re.findall(r"^\$ (.*)\n((?:[^$].*\n)*)", code, re.MULTILINE):
-                assert run(command, capsys) == told
+                assert run(command, capsys) == told.replace("\xa0", " ")
         elif file := re.match(r"# (\w+\.(?:py|txt))\n", code):
             Path(file[1]).write_text(code, encoding="utf-8")
         elif code.startswith(">>>"):
@@ -62,15 +81,37 @@ def test_examples_do_what_the_page_says(page, reader, capsys):
             names = test.globs
         else:
             exec(code, names)
-    assert blocks
 
 
 def test_every_public_name_has_an_example():
-    text = (REPOSITORY / "crdtviz/README.md").read_text(encoding="utf-8")
+    text = "\n".join(map(read, WITH_EXAMPLES))
     code = "\n".join(code for _, code in BLOCK.findall(text))
     exempt = {"run", "Found", "Family", "Replica"}  # a former name, and types that users do not call
     missing = [name for name in {*crdtviz.__all__} - exempt if not re.search(rf"\b{name}\b", code)]
     assert missing == []
+
+
+@pytest.mark.parametrize("page", PAGES)
+def test_no_page_is_too_long(page):
+    assert len(read(page).split()) <= MOST_WORDS
+
+
+@pytest.mark.parametrize("page", [page for page in PAGES if page != "README.md"])
+def test_the_readme_links_to_every_page(page):
+    assert f"]({page})" in read("README.md")
+
+
+def test_the_readme_names_the_five_models_and_the_fixed_rule_of_the_or_set():
+    core = read("README.md").split("## The core of the code")[1].split("\n## ")[0]
+    assert re.findall(r"crdtviz/types/(\w+)\.py", core) == [*crdtviz.FAMILIES][:5]
+    or_set = crdtviz.FAMILIES["or_set"]
+    assert f"`{or_set.fixed.__name__}.{or_set.rule}`" in core
+
+
+def test_the_workflow_in_the_readme_ends_with_nbval():
+    (text,) = re.findall(r"^```yaml\n(.*?)^```$", read("README.md"), re.DOTALL | re.MULTILINE)
+    (job,) = yaml.safe_load(text)["jobs"].values()
+    assert job["steps"][-1] == {"run": "make nbval"}
 
 
 def test_the_picture_of_the_readme_shows_each_step_of_todays_comparison():
@@ -86,21 +127,27 @@ def anchor(heading: str) -> str:
     return re.sub(r"[^\w -]", "", heading.lower()).replace(" ", "-")
 
 
+def anchors(page: Path) -> list[str]:
+    """The addresses of all headings on a page. A comment in a block of code is not a heading."""
+    prose = FENCED.sub("", page.read_text(encoding="utf-8"))
+    return [anchor(heading) for heading in re.findall(r"^#+ (.*)$", prose, re.MULTILINE)]
+
+
 @pytest.mark.parametrize("page", PAGES)
 def test_links_between_the_pages_lead_somewhere(page):
-    text = (REPOSITORY / page).read_text(encoding="utf-8")
-    for file, place in re.findall(r"\]\((?!\w+:)([^)#\s]*)(?:#([^)\s]*))?\)", text):
+    broken = []
+    for file, place in re.findall(r"\]\((?!\w+:)([^)#\s]*)(?:#([^)\s]*))?\)", read(page)):
         target = (REPOSITORY / page).parent / file if file else REPOSITORY / page
-        assert target.exists(), file
-        if place:
-            headings = re.findall(r"^#+ (.*)$", BLOCK.sub("", target.read_text(encoding="utf-8")), re.MULTILINE)
-            assert place in map(anchor, headings), f"{file}#{place}"
+        if not target.exists():
+            broken.append(file)
+        elif place and place not in anchors(target):
+            broken.append(f"{file}#{place}")
+    assert broken == []
 
 
 @pytest.mark.parametrize("page", ["README.md", "notebooks/00_start_here.ipynb"])
 def test_the_tables_of_lessons_have_every_lesson_in_order(page):
-    text = (REPOSITORY / page).read_text(encoding="utf-8")
-    rows = re.findall(r'^[ "]*\| [^|]*\b(0[1-9]_\w+)', text, re.MULTILINE)
+    rows = re.findall(r'^[ "]*\| [^|]*\b(0[1-9]_\w+)', read(page), re.MULTILINE)
     assert rows == sorted(path.stem for path in (REPOSITORY / "notebooks").glob("0[1-9]_*.ipynb"))
 
 
