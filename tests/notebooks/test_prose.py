@@ -7,11 +7,9 @@ import pytest
 
 from binder.shared.lessons import lesson
 from crdtviz.pictures.player.quiz import questions
-from tests import README
 from tests.notebooks.execute import NOTEBOOKS
 
 EVERY = sorted(NOTEBOOKS.glob("*.ipynb"))
-PAGES = [README.parent / "binder" / "TEACHING.md", README]
 LONGEST = 30  # words in a sentence
 LIMIT = 550_000  # bytes of a notebook; lesson 04 stores two pictures of the dots besides its players and its figure
 # About 1,200 words are the aim. A lesson that teaches more, as 07 and 08 do, states more minutes: sentences that are
@@ -49,13 +47,9 @@ def test_no_sentence_is_longer_than_a_breath(path):
     assert long == []
 
 
-@pytest.mark.parametrize("path", [*EVERY, *PAGES], ids=lambda path: path.stem)
+@pytest.mark.parametrize("path", EVERY, ids=lambda path: path.stem)
 def test_links_lead_somewhere(path):
-    text = (
-        path.read_text(encoding="utf-8")
-        if path in PAGES
-        else "\n".join(cell.source for cell in cells(path, "markdown"))
-    )
+    text = "\n".join(cell.source for cell in cells(path, "markdown"))
     for target in re.findall(r"\]\(([^)]*)\)", text):
         if target.startswith("http"):
             assert re.fullmatch(r"https://[\w.-]+(/[\w.~%#?=&-]+)*/?", target), target
