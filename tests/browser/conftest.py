@@ -61,6 +61,23 @@ def context(chromium):
         yield profile
 
 
+@pytest.fixture(scope="session")
+def offline_page(chromium):
+    """One page for all tests that use `plain`, because each new page starts a process."""
+    with chromium.new_context(java_script_enabled=False, offline=True) as profile:
+        yield profile.new_page()
+
+
+@pytest.fixture
+def plain(offline_page):
+    """A page on a laptop's screen, without scripts, network or animations. A test gives it new content."""
+    offline_page.set_viewport_size({"width": 1280, "height": 720})
+    offline_page.emulate_media(media="screen", reduced_motion="reduce")
+    offline_page.mouse.move(0, 0)
+    yield offline_page
+    offline_page.set_content("")
+
+
 @pytest.fixture
 def page(context, lab):
     """A fresh tab. Its kernels end with it."""

@@ -43,12 +43,6 @@ LOOKS = """player => [...player.querySelectorAll('*')].map(part => {
 })"""
 
 
-@pytest.fixture
-def plain(chromium):
-    with chromium.new_context(java_script_enabled=False, offline=True, reduced_motion="reduce") as profile:
-        yield profile.new_page()
-
-
 @pytest.mark.slow
 @each_lesson
 def test_a_lesson_steps_through_code_result_and_graph_of_three_versions_without_unfolding(tab, path):

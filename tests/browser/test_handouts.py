@@ -9,7 +9,7 @@ import pytest
 
 from tests.binder import run_tool
 from tests.browser.lab import play
-from tests.cases import slow, slow_except
+from tests.cases import slow_except
 from tests.notebooks.execute import NOTEBOOKS
 
 LESSONS = sorted(path.stem for path in NOTEBOOKS.glob("*.ipynb"))
@@ -22,17 +22,17 @@ def site(tmp_path_factory):
     return folder
 
 
-@pytest.mark.parametrize("width", [slow(1366), 390])
 @pytest.mark.parametrize("name", slow_except(["index", *LESSONS], LESSONS[1]))
-def test_a_page_needs_nothing_but_itself(chromium, site, name, width):
+def test_a_page_needs_nothing_but_itself(chromium, site, name):
     path = site / f"{name}.html"
     assert path.stat().st_size < 500_000
-    screen = {"width": width, "height": 768}
-    with chromium.new_context(java_script_enabled=False, viewport=screen, reduced_motion="reduce") as profile:
+    with chromium.new_context(java_script_enabled=False, reduced_motion="reduce") as profile:
         page, asked = profile.new_page(), []
         page.on("request", lambda request: asked.append(request.url))
         page.goto(path.as_uri())
-        assert page.locator("html").evaluate("e => e.scrollWidth") <= width
+        for width in (1366, 390):
+            page.set_viewport_size({"width": width, "height": 768})
+            assert page.locator("html").evaluate("e => e.scrollWidth") <= width
         for player in page.locator(".crdtviz:has([name=step])").all():
             play(player)
         assert asked == [path.as_uri()]
@@ -70,5 +70,5 @@ def test_plain_nbconvert_steps_too(chromium, tmp_path):
         page.goto((tmp_path / f"{LESSONS[1]}.html").as_uri(), wait_until="domcontentloaded")
         players = page.locator(".crdtviz:has([name=step])").all()
         assert len(players) >= 3
-        for player in players:
-            play(player)
+        play(players[0])  # the handouts step through all of them
+        play(players[-1])

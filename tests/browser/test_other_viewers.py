@@ -20,7 +20,7 @@ BOOTSTRAP = """
 legend { font-size: 1.5rem }
 label { margin-bottom: 0.5rem }
 """
-BOXES = "all => all.map(one => JSON.stringify(one.getBoundingClientRect()))"
+BOXES = "JSON.stringify([...document.querySelectorAll('section *')].map(one => one.getBoundingClientRect()))"
 # The elements that a strict sanitizer keeps, as far as our pages have them
 ALLOWED = "div p span b i em s code pre small br ol li table thead tbody tr th td details summary rp"
 SANITIZE = """([allowed, attributes]) => {
@@ -55,7 +55,7 @@ def sanitize(page, attributes):
     page.evaluate(SANITIZE, [ALLOWED.split(), attributes])
 
 
-@pytest.fixture
+@pytest.fixture(scope="module")
 def viewer(context):
     with context.new_page() as page:
         yield page
@@ -85,9 +85,9 @@ def test_bootstrap_hides_and_moves_nothing(viewer, path):
     viewer.set_content(document(stored(path)))
     for step in viewer.locator(".step:last-child [name=step]").all():
         step.evaluate("input => input.checked = true")
-    usual = viewer.locator("section *").evaluate_all(BOXES)
+    usual = viewer.evaluate(BOXES)
     viewer.add_style_tag(content=BOOTSTRAP)
-    assert viewer.locator("section *").evaluate_all(BOXES) == usual
+    assert viewer.evaluate(BOXES) == usual
     assert viewer.locator("form:visible").count() == viewer.locator("section").count()
 
 

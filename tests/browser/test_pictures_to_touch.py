@@ -8,12 +8,6 @@ from tests.browser.test_player import THEMES, document, shown
 from tests.cases import slow
 
 
-@pytest.fixture
-def quiet(chromium):
-    with chromium.new_context(java_script_enabled=False, offline=True) as profile:
-        yield profile.new_page()
-
-
 def deliver(page, *numbers):
     for number in numbers:
         page.locator("label:visible", has_text=f"A{number}").click()
@@ -23,41 +17,41 @@ def context(page):
     return shown(page, ".moment:visible p b")
 
 
-def test_deltas_arrive_in_the_order_of_the_taps_and_the_last_can_be_taken_back(quiet):
-    quiet.set_content(document([Dots()]))
-    deliver(quiet, 4, 2)
-    assert context(quiet) == ["{}", "{(ana, 2), (ana, 4)}"]
-    deliver(quiet, 1)
-    assert context(quiet) == ["{ana: 2}", "{(ana, 4)}"]
-    assert shown(quiet, ".moment:visible small") == ["vector", "gap", "cloud"]
-    deliver(quiet, 1)
-    assert context(quiet) == ["{}", "{(ana, 2), (ana, 4)}"]
-    quiet.get_by_role("button", name="Start again").click()
-    assert context(quiet) == ["{}", "{}"] and quiet.locator("label:visible").count() == 4
+def test_deltas_arrive_in_the_order_of_the_taps_and_the_last_can_be_taken_back(plain):
+    plain.set_content(document([Dots()]))
+    deliver(plain, 4, 2)
+    assert context(plain) == ["{}", "{(ana, 2), (ana, 4)}"]
+    deliver(plain, 1)
+    assert context(plain) == ["{ana: 2}", "{(ana, 4)}"]
+    assert shown(plain, ".moment:visible small") == ["vector", "gap", "cloud"]
+    deliver(plain, 1)
+    assert context(plain) == ["{}", "{(ana, 2), (ana, 4)}"]
+    plain.get_by_role("button", name="Start again").click()
+    assert context(plain) == ["{}", "{}"] and plain.locator("label:visible").count() == 4
 
 
-def test_deltas_can_be_delivered_with_the_keyboard(quiet):
-    quiet.set_content(document([Dots()]))
+def test_deltas_can_be_delivered_with_the_keyboard(plain):
+    plain.set_content(document([Dots()]))
     for key in ("Tab", "Tab", "Space", "Tab", "Space"):  # the second delta, and then the first of the others
-        quiet.keyboard.press(key)
-    assert context(quiet) == ["{ana: 2}", "{}"]
+        plain.keyboard.press(key)
+    assert context(plain) == ["{ana: 2}", "{}"]
 
 
 @pytest.mark.parametrize("width", [252, slow(900)])
-def test_no_delta_moves_under_the_finger(quiet, width):
-    quiet.set_content(document([Dots()], width))
+def test_no_delta_moves_under_the_finger(plain, width):
+    plain.set_content(document([Dots()], width))
     places = set()
     for number in (2, 4, 3, 1):
-        places.add(frozenset(str(label.bounding_box()) for label in quiet.locator("label:visible").all()))
-        deliver(quiet, number)
+        places.add(frozenset(str(label.bounding_box()) for label in plain.locator("label:visible").all()))
+        deliver(plain, number)
     assert len(places) == 1
 
 
-def test_a_law_that_fails_ends_in_two_boxes(quiet):
-    quiet.set_content(document([Laws()]))
-    assert len(shown(quiet, ".goal:visible")) == 4
-    quiet.get_by_text("keep the longer", exact=True).click()
-    assert len(shown(quiet, ".goal:visible")) == 5 and shown(quiet, ".fails p b") == ["✗ Associative"]
+def test_a_law_that_fails_ends_in_two_boxes(plain):
+    plain.set_content(document([Laws()]))
+    assert len(shown(plain, ".goal:visible")) == 4
+    plain.get_by_text("keep the longer", exact=True).click()
+    assert len(shown(plain, ".goal:visible")) == 5 and shown(plain, ".fails p b") == ["✗ Associative"]
 
 
 @pytest.mark.slow

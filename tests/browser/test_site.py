@@ -7,6 +7,7 @@ import json
 import re
 import subprocess
 import sys
+import threading
 import time
 from pathlib import Path
 
@@ -44,6 +45,23 @@ def address(site):
     """The site as over HTTPS: it has a service worker."""
     with python_server(site.parents[1]) as server:
         yield f"{server}people/course/"
+
+
+@pytest.fixture(scope="session")
+def without_python(site):
+    """The site while Python is still being downloaded. Starting it takes most of the time of a test."""
+    finished = threading.Event()
+
+    class Slow(Quiet):
+        def do_GET(self) -> None:
+            if "pyodide.asm" in self.path:
+                finished.wait()
+            else:
+                super().do_GET()
+
+    with python_server(site.parents[1], Slow) as server:
+        yield f"{server}people/course/"
+        finished.set()
 
 
 @pytest.fixture
@@ -161,24 +179,41 @@ RUN = """(() => {
 })()"""
 
 
-@pytest.mark.parametrize(
-    ("lesson", "sources", "fixes"),
-    [
-        ("07_counter", COUNTER, {"counter": "counter-hints", "operations": "operations-fix"}),
-        ("08_text", TEXT, {"rule": "rule-fix"}),
-    ],
-    ids=["counter", "text"],
-)
-def test_a_learner_solves_the_exercises_of_the_second_part(chromium, address, lesson, sources, fixes):
+def solve(learner, sources, name, fix):
+    """Put a lesson's own solution into an exercise, and wait until it is marked as solved."""
+    (starter,) = re.findall(r"^(?:class|def) .*?\n\n\n", sources[name], flags=re.S | re.M)
+    answer = sources[name].replace(starter, solution(sources[fix]))
+    assert learner.window.run(RUN % (json.dumps(name), json.dumps(answer)))
+    learner.wait(f"document.querySelector('.crdtviz-solved-{name}')")
+
+
+def test_a_link_on_a_page_runs_an_exercise_and_a_learner_solves_the_counters(chromium, address):
     window = Chromium(chromium)
     learner = Visitor(window)
-    window.goto(f"{address}live/notebooks/index.html?path={lesson}.ipynb")
+    window.goto(f"{address}07_counter.html")
+    learner.tap("Run this part live", "a[href$='#counter']")
+    learner.see("The shortest counterexample")  # it ran by itself
+    solve(learner, COUNTER, "counter", "counter-hints")
+    solve(learner, COUNTER, "operations", "operations-fix")
+    window.close()
+
+
+def test_a_learner_types_into_the_editors_and_solves_the_text(chromium, address):
+    window = Chromium(chromium)
+    learner = Visitor(window)
+    window.goto(f"{address}live/notebooks/index.html?path=08_text.ipynb")
     learner.wait(READY)
-    for name, fix in fixes.items():
-        (starter,) = re.findall(r"^(?:class|def) .*?\n\n\n", sources[name], flags=re.S | re.M)
-        answer = sources[name].replace(starter, solution(sources[fix]))
-        assert window.run(RUN % (json.dumps(name), json.dumps(answer)))
-        learner.wait(f"document.querySelector('.crdtviz-solved-{name}')")
+    learner.tap("▶", ".jp-CodeCell button")
+    for name, key, text in (("ana", "Home", "a big "), ("ben", "End", " pot")):
+        learner.tap(name, ".editors label")
+        window.press(key)
+        learner.write(text)
+    for name in ("ben", "ana"):
+        learner.tap(f"Send to {name}", "button")
+    learner.see("they see different texts")
+    ana, ben = window.run("[...document.querySelectorAll('.editors input')].map(field => field.value)")
+    assert ben == "a big hot tea pot" and sorted(ana) == sorted(ben)
+    solve(learner, TEXT, "rule", "rule-fix")
     window.close()
 
 
@@ -192,12 +227,21 @@ AT_ONCE = """new MutationObserver((_, observer) => {
 }).observe(document, { childList: true, subtree: true })"""
 
 
-def test_a_cell_runs_if_its_key_is_pressed_as_soon_as_it_appears(chromium, address):
+def test_a_cell_runs_as_soon_as_it_appears_and_a_file_that_it_writes_can_be_downloaded(chromium, address):
     window = Chromium(chromium)
+    learner = Visitor(window)
     window.page.add_init_script(AT_ONCE % EXERCISE)
     window.goto(f"{address}live/notebooks/index.html?path=01_lww_element_set.ipynb")
-    Visitor(window).wait(READY)
-    Visitor(window).see("The shortest counterexample")
+    learner.wait(READY)
+    learner.see("The shortest counterexample")
+
+    code = "from crdtviz import Player; Player(ask='who-sees-milk').save_html('talk.html')"
+    learner.wait(PUT % (EXERCISE, json.dumps(code)))
+    learner.tap("▶", f"{EXERCISE} button")
+    learner.wait("document.getElementById('file talk.html')")
+    with window.page.expect_download() as download:
+        learner.tap("talk.html")
+    assert "Who should see milk now?" in download.value.path().read_text(encoding="utf-8")
     window.close()
 
 
@@ -220,32 +264,23 @@ def test_the_page_says_which_file_could_not_be_loaded(chromium, site, file):
     assert says(text, "could not be loaded … reload") and "is loading" not in text
 
 
-def test_no_single_key_deletes_a_cell_and_files_can_be_downloaded(chromium, address):
+def test_no_single_key_deletes_a_cell(chromium, without_python):
     window = Chromium(chromium)
     learner, count = Visitor(window), "jupyterapp.shell.currentWidget.content.widgets.length"
-    window.goto(f"{address}01_lww_element_set.html")
-    learner.tap("Run this part live")
-    learner.see("The shortest counterexample")  # it ran by itself
+    window.goto(f"{without_python}live/notebooks/index.html?path=01_lww_element_set.ipynb")
+    learner.see("Reset lesson")
     cells = window.run(count)
     learner.tap("one list, two phones", ".jp-MarkdownCell")
     for key in ("x", "d", "d", "a", "Control+x", "Escape", "x"):
         window.press(key)
     assert window.run(count) == cells
-
-    code = "from crdtviz import Player; Player(ask='who-sees-milk').save_html('talk.html')"
-    learner.wait(PUT % (EXERCISE, json.dumps(code)))
-    learner.tap("▶", f"{EXERCISE} button")
-    learner.wait("document.getElementById('file talk.html')")
-    with window.page.expect_download() as download:
-        learner.tap("talk.html")
-    assert "Who should see milk now?" in download.value.path().read_text(encoding="utf-8")
     window.close()
 
 
-def test_an_updated_lesson_says_so_and_keeps_what_was_written(chromium, address):
+def test_an_updated_lesson_says_so_and_keeps_what_was_written(chromium, without_python):
     window = Chromium(chromium)
     learner, model = Visitor(window), "jupyterapp.shell.currentWidget.content.model"
-    window.goto(f"{address}live/notebooks/index.html?path=01_lww_element_set.ipynb")
+    window.goto(f"{without_python}live/notebooks/index.html?path=01_lww_element_set.ipynb")
     learner.see("Reset lesson")
     assert window.run("!document.body.innerText.includes('was updated')")
     learner.tap("Workshop", f"{EXERCISE} .cm-content")
@@ -292,17 +327,18 @@ def test_a_saved_playground_keeps_its_counter_which_still_runs(chromium, address
     window.close()
 
 
-def test_a_link_to_the_counter_of_lesson_06_leads_to_lesson_07(chromium, address):
+def test_a_link_to_the_counter_of_lesson_06_leads_to_lesson_07(chromium, without_python):
     window = Chromium(chromium)
-    window.goto(f"{address}live/notebooks/index.html?path=06_playground.ipynb#counter")
-    Visitor(window).see("The shortest counterexample")
+    window.goto(f"{without_python}live/notebooks/index.html?path=06_playground.ipynb#counter")
+    top = "document.querySelector('[data-jupyter-id=Build-a-counter]')?.getBoundingClientRect().top"
+    Visitor(window).wait(f"Math.abs({top}) < innerHeight")
     assert window.run("location.search") == "?path=07_counter.ipynb"
     window.close()
 
 
-def test_a_link_to_a_heading_of_another_lesson_shows_that_heading(chromium, address):
+def test_a_link_to_a_heading_of_another_lesson_shows_that_heading(chromium, without_python):
     window = Chromium(chromium)
-    learner, live = Visitor(window), f"{address}live/notebooks/index.html"
+    learner, live = Visitor(window), f"{without_python}live/notebooks/index.html"
     window.goto(f"{live}?path=07_counter.ipynb#counter")  # the place to which the reader would come back
     learner.see("Reset lesson")
     window.goto(f"{live}?path=08_text.ipynb")
@@ -326,10 +362,10 @@ SLOWLY = """(() => {
 })()"""
 
 
-def test_what_is_written_while_a_slow_device_saves_is_saved_too(chromium, address):
+def test_what_is_written_while_a_slow_device_saves_is_saved_too(chromium, without_python):
     window = Chromium(chromium)
     learner = Visitor(window)
-    window.goto(f"{address}live/notebooks/index.html?path=01_lww_element_set.ipynb")
+    window.goto(f"{without_python}live/notebooks/index.html?path=01_lww_element_set.ipynb")
     learner.see("Reset lesson")
     window.run(SLOWLY)
     learner.tap("Workshop", f"{EXERCISE} .cm-content")
@@ -398,19 +434,3 @@ def test_a_build_gives_the_same_bytes_and_no_more_than_50_mb(site, tmp_path):
 
     assert codes(build(tmp_path / "again")) == codes(site)
     assert sum(path.stat().st_size for path in site.rglob("*")) < 50e6
-
-
-def test_a_learner_types_into_the_editors(window, address):
-    learner = Visitor(window)
-    window.goto(f"{address}live/notebooks/index.html?path=08_text.ipynb")
-    learner.wait(READY)
-    learner.tap("▶", ".jp-CodeCell button")
-    for name, key, text in (("ana", "Home", "a big "), ("ben", "End", " pot")):
-        learner.tap(name, ".editors label")
-        window.press(key)
-        learner.write(text)
-    for name in ("ben", "ana"):
-        learner.tap(f"Send to {name}", "button")
-    learner.see("they see different texts")
-    ana, ben = window.run("[...document.querySelectorAll('.editors input')].map(field => field.value)")
-    assert ben == "a big hot tea pot" and sorted(ana) == sorted(ben)

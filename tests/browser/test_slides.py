@@ -49,13 +49,15 @@ def folder(tmp_path_factory):
 
 @pytest.fixture
 def projector(chromium):
-    with chromium.new_context(viewport={"width": 1920, "height": 1080}, reduced_motion="reduce") as profile:
+    with chromium.new_context(viewport={"width": 1366, "height": 768}, reduced_motion="reduce") as profile:
         yield profile.new_page()
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("width", "height"), [(1920, 1080), (1366, 768)])
-@pytest.mark.parametrize("name", CLASSES)
+@pytest.mark.parametrize(
+    ("name", "width", "height"),
+    [*((name, 1366, 768) for name in CLASSES), ("class-1", 1920, 1080)],  # a larger screen only scales a slide
+)
 def test_a_clicker_leads_through_a_class(projector, folder, name, width, height):
     projector.set_viewport_size({"width": width, "height": height})
     asked = []

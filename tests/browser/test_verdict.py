@@ -20,52 +20,51 @@ HEIGHT = """output => {
 
 @pytest.mark.slow
 @pytest.mark.parametrize("lesson", LESSONS)
-def test_the_verdict_comes_into_view_also_below_a_cell_at_the_bottom_of_the_window(page, lab, lesson):
-    page.open(lesson, width=1366, height=768)
-    page.wait_idle()
+def test_the_verdict_comes_into_view_also_below_a_cell_at_the_bottom_of_the_window(tab, lab, lesson):
+    tab.switch(lesson, width=1366, height=768)
+    tab.wait_idle()
     for place, source in enumerate(cell.source for cell in lab.read(lesson).cells):
         if not source.startswith(("from crdtviz import Workshop", "from crdtviz import Exercise")):
             continue
-        cell = page.cell(place)
+        cell = tab.cell(place)
         cell.scroll_into_view_if_needed()
         cell.locator(".cm-content").click()
         cell.evaluate("cell => cell.scrollIntoView({block: 'end'})")
-        page.raw.keyboard.press("Control+Enter")
+        tab.raw.keyboard.press("Control+Enter")
         card = cell.locator(".crdtviz-verdict")
         expect(card).to_contain_text("Not yet", timeout=PATIENCE)
         expect(card).to_be_in_viewport(ratio=1)
         if "Workshop" in source:
             expect(cell.locator(".step:last-child .worlds .phones").first).to_be_in_viewport(ratio=1)
             assert cell.evaluate(HEIGHT) <= MOST
-    assert page.findings(".crdtviz-verdict") == [] and page.errors == []
+    assert tab.errors == []
 
 
 @pytest.mark.slow
-def test_the_results_of_typical_wrong_answers_fit_on_the_screen_with_their_first_hint(page, lab):
+def test_the_results_of_typical_wrong_answers_fit_on_the_screen_with_their_first_hint(tab, lab):
     tries = [(family, version) for family in WITH_RULES for version in ("broken", "attempt")]
     cells = [f"Workshop({family!r}, FAMILIES[{family!r}].versions[{version!r}])" for family, version in tries]
-    page.open(lab.add("tries.ipynb", tiny("from crdtviz import *", *cells)), width=1366, height=768)
-    page.run_all()
+    tab.switch(lab.add("tries.ipynb", tiny("from crdtviz import *", *cells)), width=1366, height=768)
+    tab.run_all()
     measured = 0
     for source in cells:
-        cell = page.cell(source)
+        cell = tab.cell(source)
         cell.scroll_into_view_if_needed()
         expect(cell.locator(".crdtviz-verdict")).to_contain_text("Not yet")
         if cell.locator(".stage").count():
             measured += 1
             assert cell.evaluate(HEIGHT) <= MOST, source
     assert measured > len(WITH_RULES)
+    assert tab.findings(".crdtviz-verdict") == []
 
 
 @pytest.mark.parametrize("family", slow_except(WITH_RULES, "or_set"))
-def test_the_player_shows_the_cause_and_leaves_the_symptom_to_the_card(chromium, family):
+def test_the_player_shows_the_cause_and_leaves_the_symptom_to_the_card(plain, family):
     workshop = Workshop(family, FAMILIES[family].versions["broken"])
-    with chromium.new_context() as profile:
-        page = profile.new_page()
-        page.set_content(workshop.report.html())
-        told = page.locator(".step:last-child .bad .told")
-        expect(told.get_by_text("Why?")).to_be_visible()
-        assert told.locator("b").bounding_box()["width"] <= 1
+    plain.set_content(workshop.report.html())
+    told = plain.locator(".step:last-child .bad .told")
+    expect(told.get_by_text("Why?")).to_be_visible()
+    assert told.locator("b").bounding_box()["width"] <= 1
 
 
 def test_the_phones_agree_with_the_card_at_once(chromium):

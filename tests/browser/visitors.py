@@ -48,7 +48,7 @@ class Visitor:
         end = time.monotonic() + seconds
         while not (found := self.window.run(code)):
             assert time.monotonic() < end, f"not in {seconds} seconds: {code}"
-            time.sleep(0.1)
+            time.sleep(0.3)  # each look makes the browser lay out the page
         return found
 
     def see(self, text: str, seconds: float = 120) -> None:

@@ -24,6 +24,14 @@ def resolve(requirements, python, platform, *flags):
     return subprocess.run(command, input="\n".join(requirements), capture_output=True, text=True)
 
 
+def check_wheels(requirements, python, platform, *flags):
+    """Fail if a requirement has no wheel. The first Python updates uv's copy of the index, and the others use it."""
+    if python != PYTHONS[0] and resolve(requirements, python, platform, "--offline", *flags).returncode == 0:
+        return
+    done = resolve(requirements, python, platform, *flags)
+    assert done.returncode == 0, done.stderr
+
+
 def requirements_of(groups):
     """The requirements of some groups. One that refers to another group adds nothing of its own."""
     return [one for group in groups for one in GROUPS[group] if distribution(one) != "crdtviz"]
@@ -41,10 +49,8 @@ def installed_in(clone):
 def test_every_group_has_wheels(python, platform):
     # if these groups have wheels together, each has them alone
     together = [group for group in GROUPS if group not in WITHOUT_DEPENDENCIES]
-    done = resolve(requirements_of(together), python, platform)
-    assert done.returncode == 0, done.stderr
-    done = resolve(requirements_of(WITHOUT_DEPENDENCIES), python, platform, "--no-deps")
-    assert done.returncode == 0, done.stderr
+    check_wheels(requirements_of(together), python, platform)
+    check_wheels(requirements_of(WITHOUT_DEPENDENCIES), python, platform, "--no-deps")
 
 
 @pytest.mark.slow
