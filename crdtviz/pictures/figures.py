@@ -12,8 +12,7 @@ from ..base.words import short
 from ..runs.states import states
 from ..runs.trace import Trace
 from .graphs.drawing import too_large
-from .graphs.focus import check_step
-from .graphs.model import StateGraph
+from .graphs.focus import figure_graphs
 from .graphs.sheet import Sheet
 from .timeline import one_schedule
 
@@ -62,10 +61,9 @@ def draw_merge_graph(
     Returns the Axes; `get_label()` is its alt text. If a graph has more than 20 states or 30 steps, the picture says so
     and shows the timeline instead: for one version, with a letter for each state.
     """
-    traces = one_schedule(trace)
-    check_step(traces[0], step)
-    graphs = [StateGraph(one) for one in traces]
+    graphs = figure_graphs(trace, step)
     if message := too_large(graphs):
+        traces = one_schedule(trace)
         letters = states(traces[0]) if len(graphs) == 1 and graphs[0].exact else []
         ax = draw(traces, letters, ax, note=message)
         ax.set_label(message)

@@ -1,28 +1,26 @@
-"""When the messages of a run left their senders, and which of them never arrived."""
+"""When the messages of a run left their senders, and which of them have arrived."""
 
 from __future__ import annotations
 
 from ..runs.trace import Trace
 
-
-def is_merge(trace: Trace, k: int) -> bool:
-    """Return whether event k merges a whole state: the current one of its source, or an earlier one."""
-    event = trace.schedule[k - 1]
-    return event[0] == "merge" or trace.family.is_late(event)
-
-
-def source_step(trace: Trace, k: int) -> int:
-    """Return the step after which event k reads the state of its source: k - 1, unless that state arrives late."""
-    event = trace.schedule[k - 1]
-    return event[3] if trace.family.is_late(event) else k - 1
+source_step = Trace.source_step
 
 
 def departure(trace: Trace, k: int) -> int | None:
     """Return the step at which the late state or the delta of event k left. For any other event, return None."""
+    if k == 0:
+        return None
     event = trace.schedule[k - 1]
     if event[0] == "delta":
         return trace.update_steps[event[1], event[3]]
     return event[3] if trace.family.is_late(event) else None
+
+
+def removals(trace: Trace, k: int, name: str) -> list:
+    """Return the elements whose removal `name` has made or received after k events."""
+    updates = [trace.schedule[step - 1] for step in trace.received_steps(k, name)]
+    return [event[2] for event in updates if event[0] == trace.family.removal]
 
 
 def lost_deltas(trace: Trace) -> set[tuple[int, str]]:

@@ -14,7 +14,7 @@ from ..runs.trace import LONG, Trace
 from ..schedules.events import Event
 from ..types.operations import sends_operations
 from .colours import replica_colours
-from .messages import departure, is_merge, lost_deltas
+from .messages import departure, lost_deltas
 
 STEPS, PEOPLE = LONG, 8  # most events and replicas in a picture: drawing time grows with the square
 LABEL = 14  # most characters that a page shows of an event's short form
@@ -93,21 +93,22 @@ class Timeline:
         rows = [lane["row"] for lane in (source, at) if lane]  # of a merge: from its source to its destination
         missed = [lane for name, lane in self.lanes.items() if (k, name) in self.lost]
         marks = list(self.marks(k, at))
+        event = self.schedule[k - 1] if k else ("",)
         return {
             "event": self.title(k) if k else "Start",
             "does": self.short(k) if k else ("", ""),
-            "tells": bool(k) and self.schedule[k - 1][0] == "ack",  # no data is sent
+            "tells": event[0] == "ack",  # no data is sent
             "source": source,
             "at": at,
             "flow": sorted(rows) if source else [],
             "way": ("down", "right") if rows == sorted(rows) else ("up", "left"),  # on the timeline, and between phones
-            "sent": departure(self.traces[0], k) if k else None,  # the column where a slanted arrow starts
-            "late": bool(k) and self.family.is_late(self.schedule[k - 1]),
+            "sent": departure(self.traces[0], k),  # the column where a slanted arrow starts
+            "late": self.family.is_late(event),
             "lost": sorted({"down" if lane["row"] > rows[0] else "up" for lane in missed}),  # ways of this step's delta
             "missed_by": series([lane["name"] for lane in missed]) if missed else "",
             "marks": marks,
             "whose": self.whose(marks),
-            "leaves": bool(k) and "leaver" in self.family.roles(self.schedule[k - 1]),
+            "leaves": event[0] in self.family.kinds_with("leaver"),
         }
 
     def marks(self, k: int, at: dict | None) -> Iterator[dict[str, Any]]:
@@ -153,7 +154,7 @@ class Timeline:
         if event[0] == "delta":
             sign, text = self.change(event[1], event[3])
             return "", f"gets {text}" if sign == "+" else f"gets {sign} {text}"
-        if sends_operations(self.speaker.version) and is_merge(self.speaker, k):
+        if sends_operations(self.speaker.version) and self.speaker.is_merge(k):
             return "", "receive"
         if self.family.is_late(event):
             return "", "old copy"

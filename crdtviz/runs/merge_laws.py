@@ -73,7 +73,8 @@ class Experiments:
 
     def refute(self, claim: Claim) -> str:
         """Return a sentence with the two results of a claim if they differ, or else ""."""
-        (first, one), (second, other), family = claim.one, claim.other, self.trace.family
+        violation, (first, one), (second, other) = claim
+        family = self.trace.family
         if self.view(one) != self.view(other):
             results = [f"shows {text}" for text in contrast(self.view(one), self.view(other))]
         elif self.known and family.stores and state_of(one, family) != state_of(other, family):
@@ -82,7 +83,7 @@ class Experiments:
                 results = unequal_attribute(state_of(one, family), state_of(other, family))
         else:
             return ""
-        return Message(f"{claim.violation}: {first} {results[0]}, but {second} {results[1]}.", claim.violation)
+        return Message(f"{violation}: {first} {results[0]}, but {second} {results[1]}.", violation)
 
     def merged(self, first: Any, *others: Any) -> Any:
         """Return a copy of a state after it has merged copies of others."""
@@ -93,10 +94,10 @@ class Experiments:
 
     def merge_at(self, k: int) -> Iterator[tuple[str, Any, str, Any]]:
         """If step k is a merge, yield the name and the state of its destination, then those of its source."""
-        event, worlds = self.trace.schedule[k - 1], self.trace.worlds
-        if event[0] == "merge" or self.trace.family.is_late(event):
-            source, destination = event[1:3]
-            sent = k - 1 if event[0] == "merge" else event[3]
+        worlds = self.trace.worlds
+        if self.trace.is_merge(k):
+            source, destination = self.trace.schedule[k - 1][1:3]
+            sent = self.trace.source_step(k)
             yield destination, worlds[k - 1][destination], source, worlds[sent][source]
 
     def update_at(self, k: int) -> Iterator[tuple[str, Any, Any, Any]]:

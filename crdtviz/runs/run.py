@@ -178,6 +178,16 @@ class Run:
             return None, ""
         return self.family.parties(self.schedule[k - 1])
 
+    def is_merge(self, k: int) -> bool:
+        """Return whether event k merges a whole state: the current one of its source, or an earlier one."""
+        event = self.schedule[k - 1]
+        return event[0] == "merge" or self.family.is_late(event)
+
+    def source_step(self, k: int) -> int:
+        """Return the step after which event k reads its source: k - 1, unless that state arrives late."""
+        event = self.schedule[k - 1]
+        return event[3] if self.family.is_late(event) else k - 1
+
     def view(self, k: int, name: str) -> list:
         """Return what `name` shows after k events."""
         return list(self.screens[k][name][0])

@@ -19,18 +19,18 @@ def states(trace: Trace) -> list[dict[str, str]]:
     """
     if not trace.is_known:
         raise ScheduleError(f"the states of {trace.name} cannot be compared; draw its timeline instead")
-    known: list[dict[str, str]] = []  # the different states, in the order of their letters
+    numbers: dict[frozenset, int] = {}  # of the different states
     letters: list[dict[str, str]] = []
-    for k, world in enumerate(trace.worlds):
-        letters.append({})
+    latest: dict[str, str] = {}
+    before: dict = {}
+    for world in trace.worlds:
         for name in trace.replicas:
-            if k and world[name] is trace.worlds[k - 1][name]:  # nothing happened there
-                letters[k][name] = letters[k - 1][name]
-                continue
-            state = state_of(world[name], trace.family)
-            known += [state] if state not in known else []
-            number = known.index(state)
-            letters[k][name] = LETTERS[number] if number < len(LETTERS) else str(number)
+            if world[name] is not before.get(name):  # otherwise, nothing happened there
+                state = frozenset(state_of(world[name], trace.family).items())
+                number = numbers.setdefault(state, len(numbers))
+                latest[name] = LETTERS[number] if number < len(LETTERS) else str(number)
+        letters.append(latest.copy())
+        before = world
     return letters
 
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterator, Sequence
+from itertools import chain
 from math import inf
 from typing import NamedTuple
 
@@ -30,7 +31,7 @@ def verdict(trace: Trace, k: int, faults: bool = True) -> Verdict:
     if trace.wrong(k):
         return wrong_verdict(trace, k, faults)
     if k in blamed:
-        return Verdict("soon", "The screens are right, but there is a mistake in this step:", violated(trace, k))
+        return Verdict("soon", "The screens are right, but there is a mistake in this step:", new_violation(trace, k))
     if k in trace.unsafe:
         return Verdict("soon", "The screens are right, but this step is not safe:", trace.unsafe[k])
     if blamed:
@@ -59,9 +60,11 @@ def wrong_verdict(trace: Trace, k: int, faults: bool) -> Verdict:
     return Verdict("bad", wrong_screens(trace, k, replicas=names), cause)
 
 
-def violated(trace: Trace, k: int) -> str:
-    """Describe how event k violated the invariant."""
-    return ", and ".join(dict.fromkeys(text for _, text in trace.violations[k]))
+def new_violation(trace: Trace, k: int) -> str:
+    """Describe one violation in step k, if possible one that no earlier step has."""
+    earlier = [*chain(*trace.violations[:k])]
+    _, text = min(trace.violations[k], key=earlier.count)
+    return text
 
 
 class WrongView(NamedTuple):

@@ -15,8 +15,9 @@ def items(view: list[Any]) -> str:
 
 def contrast(one: list[Any], other: list[Any]) -> tuple[str, str]:
     """Return two views as `items` does. If they differ but would read the same, each item is followed by its type."""
-    if items(one) != items(other) or one == other:
-        return items(one), items(other)
+    first, second = items(one), items(other)
+    if first != second or one == other:
+        return first, second
     first, second = with_types(one), with_types(other)
     if first == second:
         second += ", which looks the same but is not equal"

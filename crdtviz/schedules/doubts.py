@@ -9,7 +9,6 @@ from __future__ import annotations
 import re
 from collections import Counter, defaultdict
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass, field
 from typing import Any, NamedTuple
 
 from ..base.words import short
@@ -44,17 +43,10 @@ class Step(NamedTuple):
     text: str = ""  # as it was written
     amount: Any = 1  # how often the event happens, as it was written
 
-    def with_trust(self, most: Trust) -> Step:
-        """Return the step with at most this trust in its first argument."""
-        return self._replace(trust=[*(min(trust, most) for trust in self.trust[:1]), *self.trust[1:]])
-
-
-@dataclass
-class Evidence:
-    """What was found while a text was read."""
-
-    steps: list[Step] = field(default_factory=list)
-    skipped: list[Step] = field(default_factory=list)  # in lines that were taken for a heading or for prose
+    def guessed(self) -> Step:
+        """Return the step with its first argument as a guess, unless it was read as it stands."""
+        trust = [Trust.GUESS, *self.trust[1:]] if self.trust else []
+        return self._replace(trust=trust)
 
 
 class Doubt(NamedTuple):
@@ -74,12 +66,16 @@ class Mention(NamedTuple):
     step: Step
 
 
-def doubts(evidence: Evidence, grammar: Grammar) -> list[Doubt]:
-    """Return the doubts about a text: at most one for each step, name and column."""
-    names = Names([mention for step in evidence.steps for mention in mentions_of(step, grammar)], grammar)
+def doubts(
+    steps: list[Step],
+    skipped: list[Step],
+    grammar: Grammar,
+) -> list[Doubt]:
+    """Return the doubts about the used and the skipped steps of a text: at most one for each step, name and column."""
+    names = Names([mention for step in steps for mention in mentions_of(step, grammar)], grammar)
     found: list[Doubt] = []
     reported: set[str] = set()
-    for step in evidence.steps:
+    for step in steps:
         for mention in mentions_of(step, grammar):
             if mention.name not in reported and (why := names.doubt(mention)):
                 reported.add(mention.name)
@@ -88,8 +84,8 @@ def doubts(evidence: Evidence, grammar: Grammar) -> list[Doubt]:
                 found.append(Doubt(f"{reading(step)}, but {short(mention.name)} {why}; {remedy}", step.line, replica))
         if step.doubt:
             found.append(Doubt(f"{reading(step)}, but {step.doubt}", step.line))
-    found += unused_columns(evidence.steps)
-    for step in evidence.skipped:
+    found += unused_columns(steps)
+    for step in skipped:
         replicas = [mention.name for mention in mentions_of(step, grammar) if mention.role in REPLICA_ROLES]
         if all(name in names.replicas for name in replicas):
             remedy = "if it is a step, write it like the others, and otherwise put # before it"

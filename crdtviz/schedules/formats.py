@@ -32,6 +32,7 @@ TEXT = 500_000  # most characters in the text of a schedule
 ODD = re.compile(rf"(?:^|\s)[“”„«‘‚]|[,;](?:\s|$)|[{INVISIBLE}]")
 QUOTED = re.compile(r""""[^"]*"|'[^']*'""")
 COMMENT = re.compile(r"""("[^"]*"|(?<!\w)'[^']*'(?!\w))|(?:^\s*#|(?<!\S)(?:#(?!\S)|//)).*""")  # #12 is a name
+OWN_COMMENT = re.compile(r"""("[^"]*"?|'[^']*'?)|(?<!\S)#.*""", re.DOTALL)  # in our own format
 FENCE = re.compile(r"\s*(?:>\s*)?(?:```|~~~)")
 DATA = re.compile(r"""\s*(?:[\[{]|\(\s*[(\["'])""")  # how JSON and Python literals begin
 
@@ -120,7 +121,8 @@ def parse_with_doubts(text: str, grammar: Grammar) -> Reading:
     skip([line for line in enumerate(plain.splitlines(), 1) if line[0] not in in_blocks], reader)
     if unreadable(parsed.events):
         return Reading(parsed, [])  # without these lines, names would seem to occur nowhere else
-    return Reading(parsed, doubts(reader.evidence, reader.grammar), reader.calendar.ticks)
+    found = doubts(reader.used, reader.skipped, reader.grammar)
+    return Reading(parsed, found, reader.calendar.ticks)
 
 
 def name_called_at(own: Parsed, text: str, grammar: Grammar) -> list[Doubt]:
@@ -244,7 +246,7 @@ def record_events(item: Any, reader: Reader, before: int) -> list:
     event = reader.event(step.event)
     if not event:
         return [step.event if isinstance(item, dict) and step.event[0] else item]
-    reader.evidence.steps.append(step._replace(event=event, where=f"event {before + 1}"))
+    reader.used.append(step._replace(event=event, where=f"event {before + 1}"))
     return single_steps(event, reader.grammar, before, step.amount)
 
 
@@ -284,7 +286,7 @@ def foreign_lines(
             for step in steps:
                 before = len(events) + len(found)
                 found += single_steps(step.event, reader.grammar, before, step.amount)
-                reader.evidence.steps.append(step._replace(where=where, line=number, text=code))
+                reader.used.append(step._replace(where=where, line=number, text=code))
             if not steps and not code.endswith(":"):
                 found = [malformed(code, row, reader)]
         except ScheduleError as error:
@@ -341,20 +343,12 @@ def skip(lines: Sequence[tuple[int, str]], reader: Reader) -> None:
     for number, line in lines[:EVENTS]:
         with suppress(ScheduleError):
             for step in reader.steps(COMMENT.sub(r"\1", line)):
-                reader.evidence.skipped.append(step._replace(line=number, text=line.strip()))
+                reader.skipped.append(step._replace(line=number, text=line.strip()))
 
 
 def without_comment(line: str) -> str:
     """Return the line up to a `#` that starts a word outside quotes: issue#12 is a name."""
-    quote = ""
-    for place, character in enumerate(line):
-        if quote:
-            quote = "" if character == quote else quote
-        elif character in "\"'":
-            quote = character
-        elif character == "#" and line[place - 1 : place].strip() == "":
-            return line[:place]
-    return line
+    return OWN_COMMENT.sub(r"\1", line)
 
 
 def split_words(text: str, where: str, separators: str = " \t\r\n") -> list[str]:

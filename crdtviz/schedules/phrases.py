@@ -13,7 +13,7 @@ from ..base.words import listed
 from . import tables
 from .amounts import COUNTING, is_delete, single_steps
 from .dates import Calendar
-from .doubts import Evidence, Step
+from .doubts import Step
 from .events import COUNT_ROLES, REPLICA_ROLES, Grammar, keyed, with_common
 from .forms import LINKS, NO_DIRECTION, NO_NAMES, SYNONYMS, VERBS, Form, Name, Sentence, Trust, forms_of, stems
 from .tokens import ARROWS, CALL, Token, as_sentence, tokens_of, undecorated
@@ -41,11 +41,13 @@ class Reader:
 
     text: all lines, because it depends on them how a date is read.
 
-    `evidence` collects what `doubts` needs to know about the text.
+    `used` and `skipped` collect the steps of the text for `doubts`.
     """
 
     def __init__(self, grammar: Grammar, text: str = ""):
-        self.grammar, self.calendar, self.evidence = with_common(grammar), Calendar(text), Evidence()
+        self.grammar, self.calendar = with_common(grammar), Calendar(text)
+        self.used: list[Step] = []
+        self.skipped: list[Step] = []  # in lines that were taken for a heading or for prose
         self.forms = [form for kind, roles in self.grammar.items() for form in forms_of(kind, roles)]
         self.forms.sort(key=lambda form: not form.parts[0].isupper())  # `add copy milk` is an add, so verbs go first
         self.verbs = {kind: kind for kind in self.grammar}
@@ -173,7 +175,7 @@ class Reader:
         text, time, trouble, maybe_name = undecorated(line)
         steps = self.row_or_sentences(text, time)
         if not steps and maybe_name:
-            steps = [step.with_trust(Trust.GUESS) for step in self.row_or_sentences(maybe_name + text, time)]
+            steps = [step.guessed() for step in self.row_or_sentences(maybe_name + text, time)]
         elif trouble:
             doubt = f"it is marked {trouble}; if the step failed, put # before it, and otherwise remove the mark"
             steps = [step._replace(doubt=doubt) for step in steps]

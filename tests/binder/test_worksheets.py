@@ -3,8 +3,6 @@
 import os
 import re
 import shutil
-import subprocess
-import sys
 from html import unescape
 from unittest.mock import patch
 
@@ -206,8 +204,7 @@ def test_a_browser_is_found_where_each_system_keeps_it(place, tmp_path, monkeypa
     assert find_browser()
 
 
-@pytest.mark.slow
 def test_an_unknown_paper_size_gets_a_sentence(tmp_path):
-    done = subprocess.run([sys.executable, "-m", TOOL, tmp_path / "new", "a5"], capture_output=True, text=True)
-    assert done.returncode == 1 and "a5" in done.stderr and "letter" in done.stderr
-    assert len(done.stderr.splitlines()) == 1 and not (tmp_path / "new").exists()
+    with pytest.raises(SystemExit, match="a5.*letter") as caught:
+        run_tool(TOOL, tmp_path / "new", "a5")
+    assert len(caught.value.code.splitlines()) == 1 and not (tmp_path / "new").exists()

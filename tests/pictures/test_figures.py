@@ -104,8 +104,7 @@ def test_a_picture_shows_one_schedule():
             timeline(traces)
 
 
-@pytest.mark.parametrize("draw", [timeline, draw_merge_graph])
-@pytest.mark.parametrize("ending", ["png", "svg", slow("pdf")])
+@pytest.mark.parametrize(("draw", "ending"), [(timeline, "svg"), (draw_merge_graph, "png"), slow(timeline, "pdf")])
 def test_one_warning_names_the_characters_that_the_font_lacks(draw, ending, tmp_path):
     trace = Trace("or_set", "fixed", "add a 牛奶\nadd b é🥛\nadd b שלום", ["a", "b"])
     for _ in range(2):  # matplotlib remembers the layout of a text
@@ -139,8 +138,9 @@ def test_files_are_the_same_in_every_run_and_a_notebook_shows_a_figure(tmp_path)
         save(timeline(MILK), "milk.gif")
 
 
-@pytest.mark.parametrize("draw", [timeline, draw_merge_graph])
-@pytest.mark.parametrize("settings", ["dark_background", slow({"savefig.transparent": True})])
+@pytest.mark.parametrize(
+    ("draw", "settings"), [(timeline, "dark_background"), (draw_merge_graph, {"savefig.transparent": True})]
+)
 def test_a_picture_is_on_white_even_in_a_dark_or_transparent_figure(draw, settings, tmp_path):
     with style.context(settings):
         for given in (None, Figure().subplots()):

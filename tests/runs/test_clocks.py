@@ -6,8 +6,8 @@ import pytest
 
 from crdtviz import FAMILIES, Player, ScheduleError, Trace, hunt
 from crdtviz.cli.entry import main
-from crdtviz.runs.clocks import parse_clocks
 from crdtviz.runs.possible import first_schedule
+from crdtviz.schedules.clocks import parse_clocks
 from tests import says
 
 NOTE = "set server note old 10\nmerge server phone\nset phone note new 20\nmerge phone server"
@@ -149,7 +149,8 @@ class Remembers:
 
 
 def test_an_identity_has_a_prime_for_each_reset_so_far():
-    assert Trace("or_set", "fixed", "reset a\nreset a", ["a"]).identities(2) == ["a′", "a′′"]
+    worlds = Trace("or_set", "fixed", "reset a\nreset a", ["a"]).worlds
+    assert [world["a"].me for world in worlds] == ["a", "a′", "a′′"]
 
 
 def test_each_reset_gives_a_new_identity_and_all_identities_are_members():

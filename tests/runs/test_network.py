@@ -6,8 +6,7 @@ from random import Random
 import pytest
 
 from crdtviz import FAMILIES, Player, ScheduleError, Trace, read_schedule, show_schedule, shrink
-from crdtviz.runs import play
-from crdtviz.verdicts import verdict
+from crdtviz.runs.verdicts import verdict
 from tests import says
 from tests.cases import slow_except
 from tests.meaning import History, possible
@@ -141,16 +140,6 @@ def test_after_a_reset_a_users_class_waits_for_no_other_members():
 def test_a_data_type_can_have_another_event_of_the_same_name():
     own = replace(FAMILIES["or_set"], events={"deliver": ("replica", "element")})
     assert not own.is_late(("deliver", "a", "x"))
-
-
-def test_a_single_step_can_be_a_reset_but_no_late_state():
-    family = FAMILIES["tombstone_gc"]
-    world = {name: family.fixed(name, NAMES) for name in NAMES}
-    play(world, ("add", "a", "x"), family)
-    play(world, ("reset", "a"), family, ["a′"])
-    assert world["a"].view() == []
-    with pytest.raises(ScheduleError, match="Trace"):
-        play(world, ("deliver", "a", "b", 1), family)
 
 
 def test_shrinking_renumbers_a_late_state():

@@ -8,12 +8,12 @@ import pytest
 
 from crdtviz import Trace
 from crdtviz.base.errors import ScheduleError
-from crdtviz.hunt import ticks
-from crdtviz.runs import following, play, views
+from crdtviz.runs.network import Network
+from crdtviz.runs.possible import first_schedule, following, ticks
+from crdtviz.runs.world import new_world, views
 from crdtviz.types import FAMILIES
 from crdtviz.types.roles import outside
 from crdtviz.types.tombstone_gc import PlainSet
-from crdtviz.user_classes import first_schedule
 from tests import says
 from tests.cases import slow_except
 
@@ -23,13 +23,13 @@ NAMES = ["c", "a", "b"]
 def at_random(family, events, seed, names=NAMES):
     """A schedule of so many events that can all happen, the same for the same seed."""
     chance, kind = random.Random(seed), FAMILIES[family]
-    world = {name: kind.fixed(name, names) for name in names}
+    network = Network(kind, new_world(kind.fixed, names))
     for _ in range(events):
-        choices = list(following(world, kind, ["z", "w", "y", "x"], times=(0, 1, 2), blind=True))
+        choices = list(following(network.world, kind, ["z", "w", "y", "x"], times=(0, 1, 2), blind=True))
         rare = {"depart", "observe"} if chance.random() < 0.9 else set()  # after them little can go wrong
         does = chance.choice(sorted({event[0] for event in choices} - rare))
         event = chance.choice([choice for choice in choices if choice[0] == does])
-        play(world, event, kind)
+        network.play(event)
         yield event
 
 
@@ -332,12 +332,11 @@ def test_what_cannot_happen_is_named_with_its_event(family, schedule, said):
     assert says(str(caught.value), said)
 
 
-def test_a_run_knows_the_right_one_and_its_violations_under_their_former_name():
+def test_a_run_knows_the_same_run_of_the_fixed_version():
     broken, fixed = (
         Trace(LWW, version, "add a x 1\nrem a x 2\nmerge a b", ["a", "b"]) for version in ("broken", "fixed")
     )
     assert broken.twin.version is fixed.version and broken.twin.views(3) == [[], []] and fixed.twin is fixed
-    assert broken.breaches == broken.violations and any(broken.breaches)
 
 
 def test_machines_share_nothing():
@@ -407,12 +406,11 @@ def test_coarse_clocks_show_the_latest_time_or_the_next():
     assert ticks([("rem", "a", "x", 5), ("rem", "b", "x", 3), merge], family) == (6, 5)
 
 
-@pytest.mark.slow
 def test_a_trace_with_a_time_limit_names_the_step_that_does_not_end():
     endless = type("Endless", (FAMILIES["or_set"].fixed,), {"merge": lambda self, source: time.sleep(60)})
     assert Trace("or_set", endless, "add a x", ["a", "b"], seconds=30).view(1, "a") == ["x"]
     with pytest.raises(TimeoutError, match="step 2"):
-        Trace("or_set", endless, "add a x\nmerge a b", ["a", "b"], seconds=1)
+        Trace("or_set", endless, "add a x\nmerge a b", ["a", "b"], seconds=0.3)
 
 
 def test_an_error_of_a_class_names_the_replicas_of_its_run():

@@ -3,8 +3,8 @@
 import pytest
 
 from crdtviz import Trace
+from crdtviz.runs.verdicts import verdict
 from crdtviz.types import FAMILIES
-from crdtviz.verdicts import verdict
 from tests import says
 
 LWW = FAMILIES["lww_element_set"]

@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from crdtviz import FAMILIES, Player, ScheduleError, ScheduleWarning, read_schedule, show_schedule
-from crdtviz.cli import main
+from crdtviz.cli.entry import main
 from crdtviz.schedules.reading import named_replicas
 from crdtviz.widgets.playground.playground import Playground
 from tests import says

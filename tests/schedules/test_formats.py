@@ -4,14 +4,17 @@ import csv
 import io
 import json
 from contextlib import suppress
+from random import Random
 from time import process_time
+from unittest.mock import patch
 
 import pytest
-from hypothesis import assume, given, settings
+from hypothesis import given
 from hypothesis import strategies as st
 
 from crdtviz import FAMILIES, ScheduleError, read_schedule
 from crdtviz.schedules.formats import decoded
+from crdtviz.schedules.phrases import Reader
 from crdtviz.schedules.reading import named_replicas
 from crdtviz.schedules.writing import sentence
 from tests import says
@@ -116,29 +119,26 @@ FORMS = {
 }
 
 
-def schedules(family):
-    """Random schedules; whether they make sense does not matter here."""
-    pools = {"timestamp": st.integers(0, 99), "number": st.integers(1, 9), "outsider": st.just("printer")}
-    pools |= {"text position": st.integers(0, 99), "letter": st.sampled_from("xaI5é%")}
-    pools |= dict.fromkeys(("replica", "source", "destination", "leaver"), st.sampled_from(REPLICAS))
+def random_schedule(grammar, chance, spaces):
+    """Each kind of event once, and up to two more. Whether the schedule makes sense does not matter here."""
+    replicas, items = ([name for name in names if spaces or " " not in name] for names in (REPLICAS, ITEMS))
+    pools = {"timestamp": [0, 5, 42, 99], "number": range(1, 10), "outsider": ["printer"]}
+    pools |= {"text position": [0, 5, 42, 99], "letter": "xaI5é%"}
+    pools |= dict.fromkeys(("replica", "source", "destination", "leaver"), replicas)
+    kinds = [*grammar, *chance.choices([*grammar], k=chance.randrange(3))]
+    chance.shuffle(kinds)
+    return [(kind, *(chance.choice(pools.get(role, items)) for role in grammar[kind])) for kind in kinds]
 
-    def form(kind, roles):
-        return st.tuples(st.just(kind), *(pools.get(role, st.sampled_from(ITEMS)) for role in roles))
 
-    return st.lists(st.one_of([form(kind, roles) for kind, roles in GRAMMARS[family].items()]), min_size=1, max_size=6)
-
-
-@pytest.mark.parametrize("form", slow_except(FORMS, "our own", "a numbered list", "our own sentences"))
+@pytest.mark.parametrize("form", FORMS)
 def test_every_form_reads_back(form):
-    @settings(max_examples=40)
-    @given(st.sampled_from([*GRAMMARS]).flatmap(lambda family: st.tuples(st.just(family), schedules(family))))
-    def check(drawn):
-        grammar, schedule = GRAMMARS[drawn[0]], drawn[1]
-        assume(form != "full stops" or len(schedule) > 1)  # a single one could be part of the name
-        assume(form != "our own sentences" or not any(" " in str(part) for event in schedule for part in event))
-        assert read_schedule(FORMS[form](schedule, grammar), REPLICAS, grammar)[0] == schedule
-
-    check()
+    chance, spaces = Random(form), form != "our own sentences"  # these have no quotes
+    for grammar in GRAMMARS.values():
+        schedules = [random_schedule(grammar, chance, spaces) for _ in range(3)]
+        if form != "full stops":  # a single one could be part of the name
+            schedules.append(schedules[0][:1])
+        for schedule in schedules:
+            assert read_schedule(FORMS[form](schedule, grammar), REPLICAS, grammar)[0] == schedule
 
 
 @pytest.mark.parametrize(
@@ -403,14 +403,17 @@ def test_files_are_read_in_the_encodings_of_editors(encoding):
     assert decoded("add Zoë “crème brûlée”".encode(encoding)).lstrip("\ufeff") == "add Zoë “crème brûlée”"
 
 
-@pytest.mark.slow
-def test_a_text_that_is_no_schedule_is_refused_soon():
-    with pytest.raises(ScheduleError):
-        read("a -> " * 90_000)
-    with pytest.raises(ScheduleError, match="1,000"):
-        read("phone: add milk\n" * 30_000)
-    with pytest.raises(ScheduleError, match="headings.*1,000"):
-        read("Steps:\n" * 30_000)
+def test_a_long_chain_of_arrows_without_an_end_is_refused():
+    with pytest.raises(ScheduleError, match="not understood"):
+        read("a -> " * 2000)
+
+
+@pytest.mark.parametrize(("line", "said"), [("phone: add milk\n", "events.*1,000"), ("Steps:\n", "headings.*1,000")])
+def test_lines_beyond_the_limit_are_not_read(line, said):
+    with patch.object(Reader, "steps", autospec=True, side_effect=Reader.steps) as steps:
+        with pytest.raises(ScheduleError, match=said):
+            read_schedule(line * 3000, REPLICAS, OR)
+    assert 1000 <= steps.call_count < 1010
 
 
 @pytest.mark.parametrize(

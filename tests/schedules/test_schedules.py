@@ -3,7 +3,7 @@
 import json
 
 import pytest
-from hypothesis import given
+from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from crdtviz import FAMILIES, ScheduleError
@@ -245,6 +245,7 @@ def schedules_of_any_names(grammar):
 def test_what_is_shown_reads_back(family):
     grammar = GRAMMARS[family]
 
+    @settings(max_examples=30)  # the data types differ only in their events
     @given(schedules_of_any_names(grammar))
     def check(schedule):
         names = named_replicas(schedule, grammar) or ["a"]

@@ -2,7 +2,7 @@
 
 In reading order: `model` finds the states and the steps between them, and `captions` describes them. `column` decides
 which arrows and which fault a version shows after each step, and `boxes` what is in a box. `comparison` puts all
-versions on one `grid`, whose `rows` and `layout` they share. `drawing` turns each into `shapes`, step by step, and
+versions on one `grid`, whose `layout` they share. `drawing` turns each into `shapes`, step by step, and
 `labels` adds words where there is `space`. `sheet` puts the finished graphs on one page, or only the step in `focus`.
 `svg` and `painter` (matplotlib) draw the same shapes, and `export` returns a networkx graph. Only the last two need a
 library.

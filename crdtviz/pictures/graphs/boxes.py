@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from itertools import groupby
 
 from ...base.words import shown
 from ...types.notation import EMPTY, Field, Position, Row, detail, has_subject, item
 from ..colours import field_colour
+from ..messages import removals
 from .model import StateGraph
 from .shapes import LEADING, Rect, Shape, Text, extent, shortened, text_width, wrap
 
@@ -35,9 +36,7 @@ def plain_rows(graph: StateGraph, number: int) -> list[Row]:
     state, trace = graph.states[number], graph.trace
     if trace.version is not trace.family.fixed or trace.family.purging:
         return shown_rows(graph, number)
-    steps = trace.received_steps(state.step, state.replica)
-    updates = [trace.schedule[k - 1] for k in steps]
-    removed = {event[2] for event in updates if event[0] == trace.family.removal}
+    removed = set(removals(trace, state.step, state.replica))
     removed -= {trace.family.element(one) for one in state.shows}
     (row,) = shown_rows(graph, number)
     return [row + [item(name, removed=True) for name in sorted(removed)]]
@@ -125,18 +124,13 @@ class Content:
             previous = field
         return x
 
-    def outlines(self, positions: Iterable[Position], style: str) -> Iterator[Rect]:
+    def outlines(self, positions: Sequence[Position], style: str) -> Iterator[Rect]:
         """Yield a frame around the fields at some positions. Neighbours in a line share one."""
-        marked = set(positions)
-        run: list[Rect] = []
-        for position, area in self.areas:
-            if run and (position not in marked or area.y != run[0].y):
-                yield outline(run, style)
-                run = []
-            if position in marked:
-                run.append(area)
-        if run:
-            yield outline(run, style)
+        for _, line in groupby(self.areas, key=lambda entry: entry[1].y):
+            for is_marked, run in groupby(line, key=lambda entry: entry[0] in positions):
+                if is_marked:
+                    x, y, width, height = extent(area for _, area in run)[:4]
+                    yield Rect(x - 2, y - 1, width + 4, height + 2, style, radius=3)
 
 
 def heading(field: Field) -> str:
@@ -147,12 +141,6 @@ def heading(field: Field) -> str:
 def in_middle(text: Text, width: float) -> Text:
     """Return a text in the middle of a width that begins where the text does."""
     return text._replace(x=text.x + (width - text.width) / 2)
-
-
-def outline(areas: list[Rect], style: str) -> Rect:
-    """Return a frame around some fields."""
-    x, y, width, height = extent(areas)[:4]
-    return Rect(x - 2, y - 1, width + 4, height + 2, style, radius=3)
 
 
 def flowed(number: int, row: Sequence[Field]) -> list[Line]:

@@ -7,12 +7,11 @@ from typing import NamedTuple
 
 from ...base.words import series
 from ...runs.trace import Trace
-from ...runs.verdicts import corrections, items, verdict, violated
+from ...runs.verdicts import corrections, items, verdict
 from ...schedules.writing import predicate, sentence
-from ...types.notation import Notation, initials
+from ...types.notation import initials
 from ...types.operations import sends_operations
 from ...types.roles import gone
-from ..messages import is_merge, source_step
 from .model import Move, StateGraph
 
 LEGEND = "Each box is a state, above the states it includes. Dotted arrows start at the sender."
@@ -41,13 +40,13 @@ def legend(graphs: Sequence[StateGraph], explain: bool = True) -> str:
     if not explain:
         return LEGEND
     trace = graphs[0].trace
-    notation = trace.family.stores
+    notations = [graph.notation for graph in graphs if graph.notation]
     marks = f"{REMOVED} {MARKS}" if trace.family.display.has_parts else MARKS
-    if not isinstance(notation, Notation) or not any(graph.exact for graph in graphs):
+    if not notations:
         return f"{LEGEND} {marks}"
     name = trace.replicas[0]
     initial = initials(trace.worlds[0])[name]
-    key = notation.legend.format(name=name, initial=initial)
+    key = notations[0].legend.format(name=name, initial=initial)
     return f"{LEGEND} {key} {marks}"
 
 
@@ -58,7 +57,7 @@ def action(trace: Trace, move: Move) -> str:
     _, at = trace.parties(move.step)
     if move.replica != at:
         return f"moves {move.replica}"
-    if sends_operations(trace.version) and is_merge(trace, move.step):
+    if sends_operations(trace.version) and trace.is_merge(move.step):
         return f"receives from {event[1]}"
     if kind in ACTIONS:
         return ACTIONS[kind].format(*event[1:])
@@ -86,15 +85,6 @@ def remark(graph: StateGraph, move: Move) -> str:
     return ""
 
 
-def evidence(graph: StateGraph, k: int) -> list[str]:
-    """Return lines on what step k depended on besides the state, if the data type has any."""
-    trace, notation = graph.trace, graph.notation
-    if notation and notation.evidence:
-        before, after = trace.worlds[k - 1 : k + 1]
-        return notation.evidence(trace.schedule[k - 1], before, after)
-    return []
-
-
 def shape(graph: StateGraph, k: int) -> str:
     """Describe what is unusual about step k in the graph, or return ""."""
     trace, before, after = graph.trace, graph.places[k - 1], graph.places[k]
@@ -105,12 +95,12 @@ def shape(graph: StateGraph, k: int) -> str:
     if direction in ("sideways", "down"):
         return f"goes {direction}"
     if source:
-        then = source_step(trace, k)
+        then = trace.source_step(k)
         sent = graph.places[then][source]
         nothing_more = trace.received[k][at] <= trace.received[then][source]
         if nothing_more and graph.direction(sent, after[at]) == "up":
             return f"puts {at} above {'the sender' if sent == before[source] else 'the state that was sent'}"
-        if is_merge(trace, k) and sent not in graph.includes[after[at]]:
+        if trace.is_merge(k) and sent not in graph.includes[after[at]]:
             return "does not reach a box above both states"
     elif direction == "up" and (first := graph.states[after[at]].step) < k:
         return f"leads to the same box as step {first}"
@@ -129,15 +119,15 @@ def fault(graph: StateGraph, k: int, cause: str) -> str:
     return f"In step {k}, {cause}."
 
 
-def first_symptom(trace: Trace, k: int) -> list[tuple[int, str]]:
+def first_symptom(trace: Trace, k: int) -> tuple[int, str]:
     """Return the step since which screens have been wrong, in place of a cause: for a user's class, none is known."""
     while k and trace.wrong(k - 1):
         k -= 1
-    return [(k, "a screen turns wrong; the cause may be in an earlier step")] if k else []
+    return k, "a screen turns wrong; the cause may be in an earlier step"
 
 
 def root_faults(trace: Trace) -> list[tuple[int, str]]:
-    """Return the step at fault after 0, 1, … steps, with its cause; or (0, "") while there is none.
+    """Return the step at fault after 0, 1, … steps, with its cause. The step is 0 while there is none.
 
     It is the first cause of a wrong screen. If no screen is wrong, it is the first violation, of the invariant or of
     what the fixed version assumes about the network.
@@ -145,12 +135,13 @@ def root_faults(trace: Trace) -> list[tuple[int, str]]:
     found = []
     first_violation = 0, ""
     for k in range(len(trace) + 1):
-        cause = violated(trace, k) or trace.unsafe.get(k)
+        violations = dict.fromkeys(text for _, text in trace.violations[k])
+        cause = ", and ".join(violations) or trace.unsafe.get(k)
         if cause and not first_violation[0]:
             first_violation = k, cause
         if trace.wrong(k):
-            causes = [*trace.why(k).items()] or first_symptom(trace, k)
-            found.append(causes[0] if causes else (0, ""))
+            causes = trace.why(k).items()
+            found.append(min(causes, default=first_symptom(trace, k)))
         else:
             found.append(first_violation)
     return found
@@ -195,7 +186,7 @@ def course(graph: StateGraph, k: int) -> str:
     moves = [move for move in graph.moves_in(k) if move.start != move.end]
     if not moves:
         return f"Step {k} changes nothing."
-    if is_merge(graph.trace, k):
+    if graph.trace.is_merge(k):
         return f"Step {k} leads to a box that includes both states."
     direction = graph.direction(moves[0].start, moves[0].end)
     if direction == "equivalent":

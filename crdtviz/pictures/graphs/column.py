@@ -50,7 +50,7 @@ class Fault(NamedTuple):
 class Column:
     """The graph of one version, with its `captions` after each step, and its `faults` by step.
 
-    fixed: the graph of the fixed version, if it is at hand.
+    fixed: the graph of the fixed version.
     explain: whether to mark the step at fault, and to show what is stored.
     focus: the only step to show. After all other steps, the graph is empty.
     """
@@ -58,7 +58,7 @@ class Column:
     def __init__(
         self,
         graph: StateGraph,
-        fixed: StateGraph | None,
+        fixed: StateGraph,
         explain: bool,
         focus: Focus | None = None,
     ):
@@ -67,15 +67,13 @@ class Column:
             self.states = focus.states(graph)  # all that are ever drawn
             self.captions = [Caption("good", "")] * focus.step + [step_caption(graph, focus.step)]
         else:
-            self.states = list(range(len(graph.states)))
+            self.states = list(graph.numbers)
             self.captions = captions(graph, explain)
         self.lasting = lasting_moves(graph)
         self.faults: dict[int, Fault] = {}
         for caption in self.captions:
             if caption.step and caption.step not in self.faults:
-                fixed = fixed or StateGraph(graph.trace.twin)
                 self.faults[caption.step] = find_fault(graph, fixed, caption.step)
-        self.fixed = fixed
 
     def visible(self, k: int) -> list[int]:
         """Return the states that are drawn after k steps."""
@@ -118,8 +116,8 @@ class Column:
         fault = self.fault(k)
         moves = [move for move in self.lasting if move.step < k]
         moves += [move for move in self.graph.moves_in(k) if move.start != move.end]
-        visible = set(self.visible(k))
-        moves = [move for move in moves if {move.start, move.end} <= visible]
+        visible = self.visible(k)
+        moves = within(moves, visible)
         solid: dict[Track, Link] = {}  # the arrow of the current step replaces an earlier one on its track
         for move in moves:
             if not fault or move != fault.move:
@@ -129,8 +127,8 @@ class Column:
         taken = {*solid, *(link.track for link in marked)}
         steps = {move.step for move in moves}
         dotted: dict[Track, Link] = {}
-        for move in self.graph.inputs:
-            if move.step in steps and {move.start, move.end} <= visible:
+        for move in within(self.graph.inputs, visible):
+            if move.step in steps:
                 track = self.track(move, grid)
                 if track not in taken:
                     dotted[track] = Link(track, "dotted", move)
@@ -139,12 +137,11 @@ class Column:
     def fault_links(self, fault: Fault, grid: Grid) -> Iterator[Link]:
         """Yield the arrow that a replica should have taken, and that of the fault."""
         faulty = self.track(fault.move, grid)
-        drawn = set(self.states)
-        moves = {move for move in self.graph.moves if {move.start, move.end} <= drawn}
-        others = {self.track(move, grid) for move in moves - {fault.move}}
+        moves = within(self.graph.moves, self.states)
+        others = {self.track(move, grid) for move in moves if move != fault.move}
         if fault.missed and fault.right:
             start, end, _ = self.track(fault.missed, grid)
-            right = Track(start, grid.place(*fault.right))
+            right = Track(start, grid.places[fault.right])
             if right.end not in (start, end):
                 lane = 2 if right in others or right == faulty else 0
                 yield Link(right._replace(lane=lane), "missed", fault.missed)
@@ -153,8 +150,13 @@ class Column:
 
     def track(self, move: Move, grid: Grid) -> Track:
         """Return the track of a move."""
-        start = grid.place(self.graph, move.start)
-        return Track(start, grid.place(self.graph, move.end))
+        start = grid.places[self.graph, move.start]
+        return Track(start, grid.places[self.graph, move.end])
+
+
+def within(moves: list[Move], states: list[int]) -> list[Move]:
+    """Return the moves that start and end in some states."""
+    return [move for move in moves if move.start in states and move.end in states]
 
 
 def find_fault(graph: StateGraph, fixed: StateGraph, step: int) -> Fault:
@@ -196,7 +198,7 @@ def missing_fields(graph: StateGraph, move: Move, right: Node) -> list[Position]
 
 def lasting_moves(graph: StateGraph) -> list[Move]:
     """Return the moves whose arrows stay after their step, because earlier arrows do not already lead that way."""
-    reachable = [{state} for state in range(len(graph.states))]
+    reachable = [{state} for state in graph.numbers]
     lasting = []
     for move in graph.moves:
         if move.end not in reachable[move.start]:

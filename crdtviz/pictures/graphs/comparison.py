@@ -3,17 +3,16 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from functools import cache
+from dataclasses import replace
 from math import ceil, floor, inf
 
-from .boxes import Content
 from .captions import legend
 from .column import Column, Track
 from .drawing import Drawing, Positions
 from .focus import focus_on
 from .grid import Grid
 from .labels import add_labels
-from .layout import ROOM, Box, Edge, Layout
+from .layout import ROOM, Edge, Layout, Slot
 from .model import StateGraph
 from .shapes import Arrow, Point, Shape, extent
 from .space import Bounds, Space, length
@@ -40,16 +39,16 @@ class Comparison:
         focus = focus_on(graphs, step) if step else None
         self.legend = legend(graphs, explain)
         by_version = {graph.trace.version: graph for graph in graphs}
-        fixed = by_version.get(graphs[0].trace.family.fixed)
-        columns, missed = [], {}
-        for graph in graphs:
-            column = Column(graph, fixed, explain, focus)
-            columns.append(column)
-            fixed = column.fixed
+        first = graphs[0].trace
+        fixed = by_version.get(first.family.fixed) or StateGraph(first.twin)
+        columns = [Column(graph, fixed, explain, focus) for graph in graphs]
+        drawn, missed = {}, {}
+        for column in sorted(columns, key=lambda column: column.graph is not fixed):
+            graph = column.graph
+            drawn[graph] = column.states
             missed[graph] = [fault.right for fault in column.faults.values() if fault.right]
-        self.grid = Grid(sorted(graphs, key=lambda graph: graph is not fixed), missed, focus)
-        content = cache(Content)  # most boxes are the same in all versions
-        self.drawings = [Drawing(column, self.grid, content) for column in columns]
+        self.grid = Grid(drawn, missed)
+        self.drawings = [Drawing(column, self.grid) for column in columns]
         positions = self.positions()
         for drawing in self.drawings:
             drawing.draw(positions)
@@ -66,7 +65,7 @@ class Comparison:
         linked = {place for track in edges for place in (track.start, track.end)}
         for place, box in enumerate(boxes):
             if place not in linked:  # no arrow should have to go around it
-                boxes[place] = box._replace(rank=inf)
+                box.rank = inf
         layout = Layout(boxes, list(edges.values()))
         lines = {track: tuple(line) for track, line in zip(edges, layout.lines)}
         token_rooms = [layout.token_room(place) for place in range(len(boxes))]
@@ -104,10 +103,11 @@ class Comparison:
                     steps[track] = max(move.step, steps.get(track, 0))
         return steps
 
-    def box(self, place: int) -> Box:
+    def box(self, place: int) -> Slot:
         """Return the room that a place needs in the version that needs most."""
         needs = [need for drawing in self.drawings if (need := drawing.box(place))]
-        return needs[0]._replace(
+        return replace(
+            needs[0],
             width=max(need.width for need in needs),
             height=max(need.height for need in needs),
             tokens=max(need.tokens for need in needs),

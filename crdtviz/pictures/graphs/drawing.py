@@ -2,16 +2,17 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
+from functools import lru_cache
 from itertools import chain
 from typing import NamedTuple
 
 from ...types.roles import gone
 from ..colours import replica_colours
-from .boxes import Content, FrozenRows
+from .boxes import Content
 from .column import Column, Link, Track
 from .grid import Grid
-from .layout import DOT, GAP, Box
+from .layout import DOT, GAP, Slot
 from .model import StateGraph
 from .shapes import LEADING, Arrow, Point, Rect, Shape, Text, moved, shortened, text_width
 from .space import Bounds
@@ -19,6 +20,8 @@ from .space import Bounds
 MOST_STATES, MOST_STEPS = 20, 30
 PAD = 4  # around the text of a box or a token
 HEADROOM = 8  # where labels are crowded: above the start, a missed state, and the end of a purge
+
+content_of = lru_cache(Content)  # most boxes are the same in all versions
 
 
 class Positions(NamedTuple):
@@ -58,23 +61,23 @@ class Drawing:
     tokens: the marker of each replica.
     """
 
-    def __init__(self, column: Column, grid: Grid, content: Callable[[FrozenRows], Content]):
+    def __init__(self, column: Column, grid: Grid):
         self.column, self.grid = column, grid
         self.graph, self.captions = column.graph, column.captions
         self.colours = replica_colours(self.graph.trace.replicas)
         self.steps = range(len(self.captions))
         self.links = [column.links(k, grid) for k in self.steps]
         self.all_links = list(dict.fromkeys(chain(*self.links)))
-        self.places = {state: grid.place(self.graph, state) for state in column.states}
+        self.places = {state: grid.places[self.graph, state] for state in column.states}
         self.names = [self.names_by_place(k) for k in self.steps]
         rows = map(column.rows, column.states)
-        self.contents = dict(zip(self.places.values(), map(content, rows)))
+        self.contents = dict(zip(self.places.values(), map(content_of, rows)))
         self.missed: dict[int, Content] = {}  # by place
         self.marked: set[int] = set()  # those with a dashed frame inside their own, which needs more room
         for fault in column.faults.values():
             if fault.right:
-                place = grid.place(*fault.right)
-                self.missed[place] = content(column.missed_rows(fault.right))
+                place = grid.places[fault.right]
+                self.missed[place] = content_of(column.missed_rows(fault.right))
                 if fault.missing_fields:
                     self.marked.add(place)
         self.dot = next(filter(grid.is_empty_start, self.contents), None)
@@ -99,7 +102,7 @@ class Drawing:
             names.setdefault(self.places[state], {})[name] = text
         return names
 
-    def box(self, place: int) -> Box | None:
+    def box(self, place: int) -> Slot | None:
         """Return the room that this version needs in a place, if it ever draws there."""
         contents = [table[place] for table in (self.contents, self.missed) if place in table]
         if not contents:
@@ -110,13 +113,13 @@ class Drawing:
         if place == self.dot:
             widths = [tokens_width(half) for texts in together for half in halves(texts)]
             widest_half = max(widths, default=0)
-            return Box(row, DOT, DOT, widest_half, rank=0, headroom=HEADROOM, is_dot=True)
+            return Slot(row, 0, DOT, DOT, widest_half, HEADROOM, is_dot=True)
         pad = PAD + 2 if place in self.marked else PAD
         width = max(content.width for content in contents) + 2 * pad
         height = max(content.height for content in contents) + pad + 2
         headroom = HEADROOM if place in self.missed or self.is_entered_from_above(place) else 0
         tokens = max(map(tokens_width, together), default=0)
-        return Box(row, width, height, tokens, self.grid.rank(place), headroom)
+        return Slot(row, self.grid.rank(place), width, height, tokens, headroom)
 
     def is_entered_from_above(self, place: int) -> bool:
         """Return whether an arrow leads down to a place."""
@@ -204,7 +207,7 @@ class Drawing:
         fault = self.column.fault(k)
         if not fault or not fault.right:
             return None
-        place = self.grid.place(*fault.right)
+        place = self.grid.places[fault.right]
         return None if place in self.reached(k) else place
 
     def frames(self, k: int) -> Iterator[Rect]:

@@ -12,6 +12,7 @@ from ...runs.trace import Trace
 from ...schedules.writing import sentence
 from ..messages import departure
 from .captions import limitation
+from .grid import Grid
 from .model import StateGraph
 
 if TYPE_CHECKING:
@@ -68,9 +69,11 @@ def add_states(graph: networkx.DiGraph, found: StateGraph) -> None:
     """Add a node for each different state, and the edges between them."""
     graph.graph["note"] = limitation(found)
     wrong = found.trace.wrong(len(found.trace))
-    for number, state in enumerate(found.states):
+    for number, row in enumerate(Grid({found: found.numbers}, {}).rows):
+        state = found.states[number]
         here = [name for name, place in found.places[-1].items() if place == number]
-        graph.add_node(number, shows=shown(state.shows), stores=None, includes=None, row=found.rows[number])
+        graph.add_node(number, shows=shown(state.shows), stores=None, includes=None)
+        graph.nodes[number]["row"] = row
         graph.nodes[number].update(replicas=here, wrong=[name for name in here if name in wrong])
         if found.exact:
             graph.nodes[number].update(stores=state.stores, includes=sorted(found.includes[number] - {number}))
@@ -92,7 +95,7 @@ def add_events(graph: networkx.DiGraph, trace: Trace) -> None:
     for k, letters in enumerate(states(trace)):
         event = trace.schedule[k - 1] if k else ()
         source, at = trace.parties(k)
-        sent = departure(trace, k) if k else None
+        sent = departure(trace, k)
         made = k - 1 if sent is None else sent
         last.append(dict(last[-1]) if k else {})
         for lane, name in enumerate(trace.replicas):

@@ -8,7 +8,7 @@ from typing import NamedTuple
 from ...base.errors import ScheduleError
 from ...base.words import short
 from ...runs.trace import Trace
-from ..messages import source_step
+from ..timeline import one_schedule
 from .model import StateGraph
 
 Moment = tuple[int, str]  # a number of steps and a replica; in each version, it stands for the state of that replica
@@ -25,14 +25,16 @@ class Focus(NamedTuple):
         return sorted({graph.places[k][name] for k, name in self.moments})
 
 
-def check_step(trace: Trace, step: int | None) -> None:
-    """Raise ScheduleError unless `step` is None or the number of a step of the schedule."""
-    if step is None:
-        return
-    if not trace.schedule:
-        raise ScheduleError("step: the schedule has no steps")
-    if type(step) is not int or not 1 <= step <= len(trace):
-        raise ScheduleError(f"step: choose a step of the schedule, from 1 to {len(trace)}, not {short(step)}")
+def figure_graphs(given: Trace | list[Trace], step: int | None) -> list[StateGraph]:
+    """Return the graphs for a figure. Raises ScheduleError unless `step` is None or a step of the schedule."""
+    traces = one_schedule(given)
+    last = len(traces[0])
+    if step is not None:
+        if last == 0:
+            raise ScheduleError("step: the schedule has no steps")
+        if type(step) is not int or not 1 <= step <= last:
+            raise ScheduleError(f"step: choose a step of the schedule, from 1 to {last}, not {short(step)}")
+    return [StateGraph(trace) for trace in traces]
 
 
 def focus_on(graphs: Sequence[StateGraph], k: int) -> Focus:
@@ -50,7 +52,7 @@ def involved(graph: StateGraph, k: int) -> Iterator[Moment]:
     before, after = graph.places[k - 1][at], graph.places[k][at]
     earlier = set()
     if source:
-        then = source_step(graph.trace, k)
+        then = graph.trace.source_step(k)
         yield then, source
         sent = graph.places[then][source]
         if sent != before:  # the state in which their paths split

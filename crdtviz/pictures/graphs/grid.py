@@ -5,13 +5,13 @@ Two states correspond if the same replica has them after the same step.
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping
 from itertools import product
 from typing import NamedTuple
 
-from .focus import Focus
 from .model import StateGraph
-from .rows import Rows
+
+EMPTY: list[list] = [[], [0]]  # the views of a start that is drawn as a dot
 
 
 class Node(NamedTuple):
@@ -30,55 +30,54 @@ class Node(NamedTuple):
         """What the state shows."""
         return self.graph.states[self.state].shows
 
+    def below(self) -> set[Node]:
+        """Return the states that must be drawn below this one."""
+        return {Node(self.graph, low) for low in self.graph.below(self.state)}
+
 
 class Grid:
-    """The places of the states of some graphs, numbered from 0, and the `rows` of these places.
+    """The `places` of the states of some graphs, numbered from 0, and the `rows` of these places.
 
-    graphs: the graphs that are drawn. The states of later ones choose their places among those of earlier ones.
+    A state is above those that it includes. A move that goes neither up nor down stays in one row if it can.
+
+    drawn: the states to draw, by graph. Those of later graphs choose their places among those of earlier ones.
     missed: for each graph, the states of the fixed version that it draws as well, because a replica missed them.
-    focus: if it is given, only its states and the missed ones get a place.
     """
 
     def __init__(
         self,
-        graphs: Sequence[StateGraph],
+        drawn: Mapping[StateGraph, Iterable[int]],
         missed: dict[StateGraph, list[Node]],
-        focus: Focus | None = None,
     ):
         extra = [node for nodes in missed.values() for node in nodes]
         fixed = [node.graph for node in extra]
-        self.graphs = list(dict.fromkeys([*fixed, *graphs]))
+        self.graphs = list(dict.fromkeys([*fixed, *drawn]))
         self.missed = missed
-        self.nodes = nodes_of(self.graphs)
-        self.order = Rows({node: below(node) for node in self.nodes})
-        self.sharing = {node: [node] for node in self.nodes}  # all nodes in the place of each
+        self.nodes = [Node(graph, state) for graph in self.graphs for state in graph.numbers]
+        self.below = {node: node.below() for node in self.nodes}  # all that must be in a lower row
+        self.level = {node: {node} for node in self.nodes}  # all that must be in the same row
+        self.sharing = {node: [node] for node in self.nodes}  # all in the same place
         self.match_equal_states()
         for graph in self.graphs:
-            for move in graph.level_moves():
-                self.order.align(Node(graph, move.start), Node(graph, move.end))
+            for _, _, start, end in graph.moves:
+                self.align(Node(graph, start), Node(graph, end))
         self.match_corresponding_states()
-        own = nodes_of(graphs)
-        if focus:
-            own = [node for node in own if node.state in focus.states(node.graph)]
-        drawn = [self.sharing[node][0] for node in own + extra]
-        self.numbers = {node: number for number, node in enumerate(dict.fromkeys(drawn))}
-        rows = self.order.lowest(self.numbers)
-        self.rows = [rows[node] for node in self.numbers]
-
-    def place(self, graph: StateGraph, state: int) -> int:
-        """Return the number of the place of a state."""
-        first = self.sharing[Node(graph, state)][0]
-        return self.numbers[first]
+        own = [Node(graph, state) for graph in drawn for state in drawn[graph]]
+        firsts = [self.sharing[node][0] for node in own + extra]
+        self.firsts = list(dict.fromkeys(firsts))  # one node for each place
+        self.places: dict[tuple[StateGraph, int], int] = {}
+        for place, first in enumerate(self.firsts):
+            self.places |= dict.fromkeys(self.sharing[first], place)
+        self.rows = self.lowest_rows()
 
     def is_empty_start(self, place: int) -> bool:
         """Return whether a place has only states in which replicas start, and which show nothing or 0."""
-        nodes = self.sharing[list(self.numbers)[place]]
-        empty: list[list] = [[], [0]]
-        return all(node.state == 0 and node.shows in empty for node in nodes)
+        nodes = self.sharing[self.firsts[place]]
+        return all(node.state == 0 and node.shows in EMPTY for node in nodes)
 
     def rank(self, place: int) -> int:
         """Return the number of the replica that first gets to a place."""
-        graph, state = list(self.numbers)[place]
+        graph, state = self.firsts[place]
         return graph.trace.replicas.index(graph.states[state].replica)
 
     def match_equal_states(self) -> None:
@@ -102,7 +101,7 @@ class Grid:
                 return
             if self.hides(first, second) or self.hides(second, first):
                 return
-        if self.order.align(one, other):
+        if self.align(one, other):
             together = self.sharing[one] + self.sharing[other]
             for node in together:
                 self.sharing[node] = together
@@ -111,15 +110,27 @@ class Grid:
         """Return whether a state, in the place of another one, would hide a state that its graph draws as missed."""
         return other in self.missed.get(node.graph, []) and not alike(node, other)
 
+    def align(self, one: Node, other: Node) -> bool:
+        """Put two states into the same row, unless one of them must be above the other. Return whether it worked."""
+        if one in self.below[other] or other in self.below[one]:
+            return False
+        level = self.level[one] | self.level[other]
+        lower = self.below[one] | self.below[other]
+        for node, below in self.below.items():
+            if node in level:
+                self.level[node] = level
+                below |= lower
+            elif one in below or other in below:
+                below |= level | lower
+        return True
 
-def nodes_of(graphs: Iterable[StateGraph]) -> list[Node]:
-    """Return all states of some graphs."""
-    return [Node(graph, state) for graph in graphs for state in range(len(graph.states))]
-
-
-def below(node: Node) -> list[Node]:
-    """Return the states that must be drawn below a state."""
-    return [Node(node.graph, low) for low in node.graph.below(node.state)]
+    def lowest_rows(self) -> list[int]:
+        """Return the lowest possible row of each place, from 0. States that are not drawn take no room."""
+        rows: dict[Node, int] = {}
+        for node in sorted(self.firsts, key=lambda node: len(self.below[node])):
+            lower = [rows[low] for low in self.below[node] if low in rows]
+            rows[node] = max(lower, default=-1) + 1
+        return [rows[node] for node in self.firsts]
 
 
 def comparable(graph: StateGraph) -> bool:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from itertools import chain
 
-from .captions import action, evidence, remark
+from .captions import action, remark
 from .column import Fault, Link
 from .drawing import Drawing
 from .model import Move
@@ -47,7 +47,7 @@ def add_fault(drawing: Drawing, fault: Fault) -> None:
         anchors = beside(extent(alone))
         start, end = drawing.frame(move.start), drawing.frame(move.end)
         if start.bottom == end.bottom:  # in one row, there is little room next to an arrow
-            anchors += [*sides(end), (end.x + end.width / 2, end.bottom)]
+            anchors += sides(end)
         label = alone + space.place(words, anchors)
     for k in steps:
         drawing.shapes[k] += label + directions.get(k, [])
@@ -57,7 +57,7 @@ def directions_by_step(drawing: Drawing, fault: Fault, steps: list[int], space: 
     """Return the words at the state that a fault missed, for some steps. They change, but stay in one spot."""
     if not fault.missed or not fault.right:
         return {}
-    frame = drawing.positions.frames[drawing.grid.place(*fault.right)]
+    frame = drawing.positions.frames[drawing.grid.places[fault.right]]
     wrong = drawing.frame(fault.missed.end)
     if frame is wrong:
         return {}
@@ -119,8 +119,12 @@ def free_space(drawing: Drawing, steps: list[int]) -> Space:
 
 
 def evidence_of(drawing: Drawing, k: int) -> list[str]:
-    """Return what step k depended on besides the state, if the picture explains."""
-    return evidence(drawing.graph, k) if drawing.column.explain else []
+    """Return lines on what step k depended on besides the state, if there are any and the picture explains."""
+    trace, notation = drawing.graph.trace, drawing.graph.notation
+    if drawing.column.explain and notation and notation.evidence:
+        before, after = trace.worlds[k - 1 : k + 1]
+        return notation.evidence(trace.schedule[k - 1], before, after)
+    return []
 
 
 def forms(drawing: Drawing, move: Move, says: str, ink: str) -> list[Form]:

@@ -26,24 +26,6 @@ Range = tuple[float, float]  # the least and the greatest x
 Gate = tuple[float, Range]  # a y, and where an arrow may pass there
 
 
-class Box(NamedTuple):
-    """What a place needs.
-
-    tokens: the width of its tokens.
-    rank: where it makes no other difference, a lower rank is further left.
-    headroom: more space above its row, for words.
-    is_dot: whether it is only a dot, with its tokens on both sides.
-    """
-
-    row: int
-    width: float
-    height: float
-    tokens: float
-    rank: float
-    headroom: float = 0
-    is_dot: bool = False
-
-
 class Edge(NamedTuple):
     """An arrow between two boxes, by their numbers.
 
@@ -59,17 +41,33 @@ class Edge(NamedTuple):
 
 @dataclass(eq=False)
 class Slot:
-    """The room for a box or, without one, for a passing arrow. x is its centre; y grows downwards, and rows upwards."""
+    """The room for a box or, without a height, for a passing arrow. y grows downwards, and rows upwards.
+
+    rank: where it makes no other difference, a lower rank is further left.
+    tokens: the width of its tokens.
+    headroom: more space above its row, for words.
+    is_dot: whether it is only a dot, with its tokens on both sides.
+
+    The layout sets the other fields, and can increase the width. x is the centre.
+    """
 
     row: int
     rank: float
-    box: Box | None = None
     width: float = 0
+    height: float = 0
+    tokens: float = 0
+    headroom: float = 0
+    is_dot: bool = False
     margin: float = 0  # more room on its right, for a horizontal arrow
     x: float = 0
     tokens_x: float = 0
     neighbours: list[tuple[Slot, Edge]] = field(default_factory=list)  # the next slots on its routes
     pulls: list[tuple[Slot, float]] = field(default_factory=list)  # the boxes that it should be near, with weights
+
+    @property
+    def is_box(self) -> bool:
+        """Whether it has a box."""
+        return self.height > 0
 
 
 @dataclass(eq=False)
@@ -100,13 +98,10 @@ class Route:
 class Layout:
     """The `frames` of some boxes and the `lines` of some edges, in the order of the arguments."""
 
-    def __init__(self, boxes: Sequence[Box], edges: Sequence[Edge]):
+    def __init__(self, boxes: Sequence[Slot], edges: Sequence[Edge]):
         top_row = max(box.row for box in boxes)
         self.rows: list[list[Slot]] = [[] for _ in range(top_row + 1)]
-        self.slots = []
-        for box in boxes:
-            slot = Slot(box.row, box.rank, box, box.width)
-            self.slots.append(self.add(slot))
+        self.slots = [self.add(box) for box in boxes]
         self.routes = [self.route(edge) for edge in edges]
         self.order()
         self.flatten()
@@ -184,11 +179,11 @@ class Layout:
         """Make one arrow horizontal between each two boxes that have no other box between them."""
         for route in self.routes:
             start, end = route.first.slot, route.last.slot
-            if start.row != end.row or is_dot(start) or is_dot(end):
+            if start.row != end.row or start.is_dot or end.is_dot:
                 continue
             row = self.rows[start.row]
             left, right = sorted((row.index(start), row.index(end)))
-            boxes_between = [slot for slot in row[left + 1 : right] if slot.box]
+            boxes_between = [slot for slot in row[left + 1 : right] if slot.is_box]
             if left < right and not boxes_between and not row[left].margin:
                 route.is_horizontal = True
                 row[left].margin = REACH - GAP
@@ -196,13 +191,12 @@ class Layout:
     def widen(self) -> None:
         """Make room on each box for its tokens and the ends of its arrows."""
         for slot in self.slots:
-            assert slot.box
             on_top = PORT * len(self.ends_of(slot, on_top=True))
             below = PORT * len(self.ends_of(slot, on_top=False))
-            if slot.box.is_dot:
-                slot.width = DOT + 2 * (GAP + slot.box.tokens)
+            if slot.is_dot:
+                slot.width = DOT + 2 * (GAP + slot.tokens)
             else:
-                slot.width = max(slot.width, slot.box.tokens + on_top + 4, below + PORT)
+                slot.width = max(slot.width, slot.tokens + on_top + 4, below + PORT)
 
     def place_across(self) -> None:
         """Move each slot towards the boxes that its arrows lead to."""
@@ -217,7 +211,7 @@ class Layout:
         tops, bottoms = [], []
         bottom = 0.0
         for row in self.rows:
-            boxes = [slot.box for slot in row if slot.box]
+            boxes = [slot for slot in row if slot.is_box]
             top = bottom - max(box.height + (0 if box.is_dot else RISE) for box in boxes)
             tops.append(top)
             bottoms.append(bottom)
@@ -226,19 +220,17 @@ class Layout:
 
     def frame(self, slot: Slot) -> Rect:
         """Return the frame of a box, which stands on the bottom of its row."""
-        assert slot.box
-        width = DOT if slot.box.is_dot else slot.width
-        top = self.bottoms[slot.row] - slot.box.height
-        return Rect(slot.x - width / 2, top, width, slot.box.height, "state")
+        width = DOT if slot.is_dot else slot.width
+        top = self.bottoms[slot.row] - slot.height
+        return Rect(slot.x - width / 2, top, width, slot.height, "state")
 
     def token_room(self, place: int) -> Rect:
         """Return the room for the tokens of a box. That of the dot has the dot in its middle."""
         slot, frame = self.slots[place], self.frames[place]
-        assert slot.box
         height = LEADING + 1
-        if slot.box.is_dot:
+        if slot.is_dot:
             return Rect(side(slot, -1), frame.y + 1, slot.width, height, "")
-        width = slot.box.tokens
+        width = slot.tokens
         return Rect(slot.tokens_x - width / 2, frame.y - RISE, width, height, "")
 
     def ends_of(self, slot: Slot, on_top: bool) -> list[End]:
@@ -248,9 +240,8 @@ class Layout:
 
     def place_top_ends(self, slot: Slot) -> None:
         """Share the top edge of a box: arrows to the left, then the tokens, then arrows to the right."""
-        assert slot.box
         ends = self.ends_of(slot, on_top=True)
-        if slot.box.is_dot:
+        if slot.is_dot:
             for index, end in enumerate(ends):
                 end.x = slot.x + DOT * ((index + 0.5) / len(ends) - 0.5)
             return
@@ -261,15 +252,15 @@ class Layout:
         if left and right:
             wish = slot.x
         items = [Wish(preferred_x(end), PORT, 1) for end in ends]
-        items.insert(len(left), Wish(wish, slot.box.tokens, 0.01))
+        items.insert(len(left), Wish(wish, slot.tokens, 0.01))
         xs = spread(items, slot.x, slot.width - 4)
         slot.tokens_x = xs.pop(len(left))
         for end, x in zip(ends, xs):
             end.x = x
             if end in left:
-                end.gate = edges[0], slot.tokens_x - slot.box.tokens / 2 - 4
+                end.gate = edges[0], slot.tokens_x - slot.tokens / 2 - 4
             else:
-                end.gate = slot.tokens_x + slot.box.tokens / 2 + 4, edges[1]
+                end.gate = slot.tokens_x + slot.tokens / 2 + 4, edges[1]
 
     def place_bottom_ends(self, slot: Slot) -> None:
         """Spread the arrows on the bottom edge of a box. One from the box directly below is vertical if it can be."""
@@ -282,13 +273,12 @@ class Layout:
                 wish = next((lower.x for lower in lower_ends if lower.toward is slot), wish)
             items.append(Wish(wish, PORT, 1))
         for end, x in zip(ends, spread(items, slot.x, slot.width - PORT)):
-            end.x = slot.x if is_dot(slot) else x
+            end.x = slot.x if slot.is_dot else x
 
     def point(self, end: End) -> Point:
         """Return where an arrow touches a box."""
-        assert end.slot.box
         bottom = self.bottoms[end.slot.row]
-        return end.x, bottom - end.slot.box.height if end.on_top else bottom
+        return end.x, bottom - end.slot.height if end.on_top else bottom
 
     def line(self, route: Route) -> list[Point]:
         """Return the line of an arrow. It is as straight as its slots allow."""
@@ -304,7 +294,7 @@ class Layout:
             return [start, (first.x, turn), (last.x, turn), goal]
         gates = []
         for end in (first, last):
-            if end.on_top and not is_dot(end.slot):
+            if end.on_top and not end.slot.is_dot:
                 gates.append((self.tops[end.slot.row], end.gate))
         for slot in route.passed:
             gate = corridor(self.rows[slot.row], slot)
@@ -312,11 +302,6 @@ class Layout:
             gates += [(top, gate), (bottom, gate)]
         gates.sort(reverse=start[1] > goal[1])
         return [start, *corners(start, gates, goal), goal]
-
-
-def is_dot(slot: Slot) -> bool:
-    """Return whether a slot is that of the start."""
-    return bool(slot.box and slot.box.is_dot)
 
 
 def side(slot: Slot, way: int) -> float:
@@ -362,7 +347,7 @@ def channel_above(row: list[Slot]) -> float:
             between_centres = abs(upper.x - slot.x)
             across = max(across, between_centres - (upper.width + slot.width) / 2)
     for_numbers = 5 * max(arrows - 4, 0)
-    headroom = max(slot.box.headroom for slot in row if slot.box)
+    headroom = max(slot.headroom for slot in row)
     return CHANNEL + headroom + min(across / 6 + for_numbers, 3 * CHANNEL)
 
 
@@ -372,7 +357,7 @@ def move_slots(row: list[Slot], wishes: Sequence[float], room: float) -> None:
     gap = GAP + min(2 * GAP, spare)
     items = []
     for slot, wish in zip(row, wishes):
-        weight = 1 if slot.box else 0.01
+        weight = 1 if slot.is_box else 0.01
         width = slot.width + slot.margin + gap
         items.append(Wish(wish + slot.margin / 2, width, weight))
     for slot, x in zip(row, spread(items, 0, room + gap)):
@@ -392,7 +377,7 @@ def corridor(row: list[Slot], slot: Slot) -> Range:
 
 def limit(slot: Slot, neighbour: Slot, way: int) -> float:
     """Return how near the arrow of a slot may come to its neighbour, on whose left (-1) or right (1) it is."""
-    if neighbour.box:
+    if neighbour.is_box:
         return side(neighbour, way) + way * (GAP - 1)
     return (neighbour.x + slot.x) / 2 + 2 * way
 

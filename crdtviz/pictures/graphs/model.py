@@ -2,19 +2,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Hashable, Sized
-from contextlib import suppress
+from collections.abc import Sized
 from functools import cached_property
+from itertools import pairwise
 from typing import Any, NamedTuple
 
 from ...base.copies import Freezer
 from ...base.words import shown
 from ...runs.states import state_of, steady
 from ...runs.trace import Trace
-from ...types import Family
 from ...types.notation import Notation
-from ..messages import is_merge, source_step
-from .rows import Rows
 
 
 class State(NamedTuple):
@@ -40,7 +37,7 @@ class StateGraph:
 
     exact: whether stored data was compared. That is impossible for a user's own class: there, a state is the updates
         that a replica has received together with what it shows, and it includes the states with fewer updates.
-    states: the different states.
+    states, numbers: the different states, and their numbers.
     contents: for each of them, a value that is equal for equal states, also in the graphs of different versions.
     places: the state of each replica after 0, 1, … steps.
     moves: one for the replica where each step happens, and one for any other replica that the step changes.
@@ -48,22 +45,22 @@ class StateGraph:
     """
 
     def __init__(self, trace: Trace):
-        self.trace, self.exact = trace, False
-        if trace.is_known:
-            with suppress(Exception):  # a learner's rule can store data that the fixed version cannot read
+        self.trace, self.exact = trace, trace.is_known
+        if self.exact:
+            try:
                 self.compare_stored_data()
-                self.exact = True
+            except Exception:  # a learner's rule can store data that the fixed version cannot read
+                self.exact = False
         if not self.exact:
-            self.collect(lambda k, name: trace.received[k][name], lambda k, name: [f"has {self.received(k, name)}"])
+            self.collect()
         self.moves: list[Move] = []
         self.inputs: list[Move] = []
-        for k, event in enumerate(trace.schedule, 1):
-            before, after = self.places[k - 1], self.places[k]
-            source, at = trace.family.parties(event)
+        for k, (before, after) in enumerate(pairwise(self.places), 1):
+            source, at = trace.parties(k)
             moved = [name for name in trace.replicas if name == at or before[name] != after[name]]
             self.moves += [Move(k, name, before[name], after[name]) for name in moved]
-            if source and is_merge(trace, k):
-                sent = self.places[source_step(trace, k)][source]
+            if source and trace.is_merge(k):
+                sent = self.places[trace.source_step(k)][source]
                 if after[at] not in (sent, before[at]):
                     self.inputs.append(Move(k, source, sent, after[at]))
 
@@ -75,41 +72,40 @@ class StateGraph:
 
     def compare_stored_data(self) -> None:
         """Find the states from what replicas store. Raises an exception if the fixed version cannot merge them."""
-        trace = self.trace
-
-        def data(k: int, name: str) -> frozenset:
-            state = state_of(trace.worlds[k][name], trace.family)
-            return frozenset(state.items())
-
-        def lines(k: int, name: str) -> list[str]:
-            return stored(trace.family, trace.worlds[k][name])
-
-        self.collect(data, lines)
+        self.collect()
         self.freezer = Freezer()
-        self.frozen = [self.freezer.freeze(trace.worlds[state.step][state.replica]) for state in self.states]
+        replicas = [self.trace.worlds[state.step][state.replica] for state in self.states]
+        self.frozen = [*map(self.freezer.freeze, replicas)]
         self.sources = [*map(self.freezer.thaw, self.frozen)]
         # a wrong version can store what any correct merge would tidy up
-        self.tidied = [self.merged(number, number) for number in range(len(self.states))]
+        self.tidied = [self.merged(number, number) for number in self.numbers]
 
-    def collect(self, identity: Callable[[int, str], Hashable], describe: Callable[[int, str], list[str]]) -> None:
-        """Find the states and places. Both arguments are functions of a step and the name of a replica."""
+    def collect(self) -> None:
+        """Find the states and places."""
+        trace = self.trace
         numbers: dict[tuple, int] = {}
         self.states: list[State] = []
-        self.places: list[dict[str, int]] = [{} for _ in self.trace.worlds]
+        self.places: list[dict[str, int]] = [{} for _ in trace.worlds]
         for k, places in enumerate(self.places):
-            for name in self.trace.replicas:
-                view = self.trace.view(k, name)
-                places[name] = numbers.setdefault((identity(k, name), *view), len(numbers))
+            for name in trace.replicas:
+                view, data = trace.view(k, name), trace.received[k][name]
+                if self.exact:
+                    data = frozenset(state_of(trace.worlds[k][name], trace.family).items())
+                places[name] = numbers.setdefault((data, *view), len(numbers))
                 if places[name] == len(self.states):
-                    self.states.append(State(view, describe(k, name), k, name))
+                    self.states.append(State(view, self.stored(k, name), k, name))
         self.contents = list(numbers)
+        self.numbers = range(len(numbers))
 
-    def received(self, k: int, name: str) -> str:
-        """Name the updates that a replica has after k steps: "steps 1, 3"."""
-        steps = self.trace.received_steps(k, name)
-        if not steps:
-            return "no updates"
-        return f"{'steps' if len(steps) > 1 else 'step'} {shown(steps)}"
+    def stored(self, k: int, name: str) -> list[str]:
+        """Return the data of a replica that merges copy, as lines of text; if that is unknown, the updates it has."""
+        if not self.exact:
+            steps = self.trace.received_steps(k, name)
+            return [f"has {'steps' if len(steps) > 1 else 'step'} {shown(steps)}" if steps else "has no updates"]
+        family, replica = self.trace.family, self.trace.worlds[k][name]
+        if family.stores:
+            return list(family.stores(replica))
+        return [f"{key}: {steady(held)}" for key, held in vars(replica).items() if key not in family.private]
 
     def merged(self, into: int, source: int) -> dict[str, Any]:
         """Return the attributes of a state after it merges another one with the fixed rule."""
@@ -121,8 +117,8 @@ class StateGraph:
     def adds_nothing(self, high: int, low: int) -> bool:
         """Return whether a correct merge of state `low` into state `high` adds nothing."""
         if not self.exact:
-            more, fewer = (self.trace.received[self.states[n].step][self.states[n].replica] for n in (high, low))
-            return more >= fewer
+            received: frozenset = self.contents[high][0]
+            return received.issuperset(self.contents[low][0])
         try:
             before, after = self.tidied[high], self.merged(high, low)
         except Exception:  # a learner's rule can store values that cannot be compared with each other
@@ -133,7 +129,7 @@ class StateGraph:
     @cached_property
     def includes(self) -> list[set[int]]:
         """For each state, the states that it includes, itself among them. Different states can include each other."""
-        numbers = range(len(self.states))
+        numbers = self.numbers
         found = [{low for low in numbers if low == high or self.adds_nothing(high, low)} for high in numbers]
         for middle in numbers:  # transitive even if the merge of a data type is not a join
             for included in found:
@@ -153,24 +149,9 @@ class StateGraph:
         """Return the states that a state includes, and that do not include it."""
         return [low for low in self.includes[high] if high not in self.includes[low]]
 
-    def level_moves(self) -> list[Move]:
-        """Return the moves that go neither up nor down."""
-        level = "sideways", "equivalent"
-        return [move for move in self.moves if self.direction(move.start, move.end) in level]
-
     def moves_in(self, k: int) -> list[Move]:
         """Return the moves of step k."""
         return [move for move in self.moves if move.step == k]
-
-    @cached_property
-    def rows(self) -> list[int]:
-        """The row of each state, from 0: above those it includes. A sideways move stays in one row if it can."""
-        numbers = range(len(self.states))
-        rows = Rows({number: self.below(number) for number in numbers})
-        for move in self.level_moves():
-            rows.align(move.start, move.end)
-        found = rows.lowest(numbers)
-        return [found[number] for number in numbers]
 
 
 def same_data(one: Any, other: Any) -> bool:
@@ -180,10 +161,3 @@ def same_data(one: Any, other: Any) -> bool:
     if isinstance(one, Sized) and isinstance(other, Sized) and len(one) != len(other):
         return False  # and there is no need to write them as text, which is slow
     return steady(one) == steady(other)
-
-
-def stored(family: Family, replica: Any) -> list[str]:
-    """Return the part of a replica's data that merges copy, as lines of text."""
-    if family.stores:
-        return list(family.stores(replica))
-    return [f"{key}: {steady(held)}" for key, held in vars(replica).items() if key not in family.private]

@@ -186,14 +186,14 @@ def point_at(points: Points, distance: float) -> Point:
 
 
 def sides(frame: Rect) -> list[Point]:
-    """Return the middle of the right and of the left side of a rectangle."""
+    """Return the middle of the right, the left and the lower side of a rectangle."""
     middle = frame.y + frame.height / 2
-    return [(frame.right, middle), (frame.x, middle)]
+    below = frame.x + frame.width / 2, frame.bottom
+    return [(frame.right, middle), (frame.x, middle), below]
 
 
 def beside(frame: Rect) -> list[Point]:
     """Return points on the edges of a box: the middle of each, and then its corners."""
-    middle = frame.x + frame.width / 2
+    top = frame.x + frame.width / 2, frame.y
     corners = product((frame.right, frame.x), (frame.y, frame.bottom))
-    top, bottom = (middle, frame.y), (middle, frame.bottom)
-    return [top, *sides(frame), bottom, *corners]
+    return [top, *sides(frame), *corners]

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
+from functools import cache
 from html import escape
 
 from ...base.words import isolate
@@ -30,11 +31,9 @@ def listed(points: list[Point]) -> str:
     return " ".join(f"{x:.0f},{y:.0f}" for x, y in points)
 
 
-def frames(drawing: Drawing, written: Callable = element) -> Iterator[str]:
-    """Yield the content of the picture after 0, 1, … steps. Each token says where it comes from, to move from there.
-
-    written: what to use in place of `element`, such as a cache of it.
-    """
+def frames(drawing: Drawing) -> Iterator[str]:
+    """Yield the content of the picture after 0, 1, … steps. Each token says where it comes from, to move from there."""
+    written = cache(element)  # most shapes are the same in all steps
     before = drawing.tokens[0]
     for k, tokens in enumerate(drawing.tokens):
         parts = [*map(written, drawing.picture(k))]

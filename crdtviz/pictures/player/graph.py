@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from functools import cache
 from typing import Any
 
 from markupsafe import Markup
@@ -12,11 +11,10 @@ from ...runs.trace import Trace
 from ..graphs.captions import description, limitation
 from ..graphs.comparison import Comparison
 from ..graphs.drawing import too_large
-from ..graphs.focus import check_step
+from ..graphs.focus import figure_graphs
 from ..graphs.model import StateGraph
 from ..graphs.sheet import Sheet
 from ..graphs.svg import element, frames
-from ..timeline import one_schedule
 from .pages import PAGES, css
 
 # In pixels: the height that graphs, lanes and lines of code share on a laptop's screen; that of a lane, and of a line.
@@ -38,11 +36,10 @@ def graph_view(
     if message := too_large(graphs):
         return {"message": message}
     comparison = Comparison(graphs, explain)
-    written = cache(element)  # most shapes are the same in all steps and versions
     versions = []
     for graph, drawing in zip(graphs, comparison.drawings):
         pictures = []
-        for k, svg in enumerate(frames(drawing, written)):
+        for k, svg in enumerate(frames(drawing)):
             pictures.append((Markup(svg), description(graph, k, explain)))
         versions.append({"captions": drawing.captions, "pictures": pictures, "limitation": limitation(graph)})
     room = HEIGHT - LANE * len(traces[0].replicas) - LINE * lines_above
@@ -54,9 +51,7 @@ class GraphFigure:
     """The figure of `draw_merge_graph` as SVG, for notebooks in a browser that has not loaded matplotlib."""
 
     def __init__(self, trace: Trace | list[Trace], *, step: int | None = None):
-        traces = one_schedule(trace)
-        check_step(traces[0], step)
-        self.graphs, self.step = [StateGraph(one) for one in traces], step
+        self.graphs, self.step = figure_graphs(trace, step), step
 
     def _repr_mimebundle_(self, **_: Any) -> dict[str, str]:
         if message := too_large(self.graphs):

@@ -3,8 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass
-from itertools import chain
 from pathlib import Path
 from typing import Any, Literal
 
@@ -31,37 +29,18 @@ ALONE = {"broken": "broken version", "fixed": "fixed version"}  # the label of a
 STYLE, GRAPH_STYLE = ("page", "phones", "steps"), ("graph", "plot")  # the second for graphs and code
 
 
-def new_violation(trace: Trace, k: int) -> str:
-    """Describe one violation in step k, if possible one that no earlier step has."""
-    earlier = [*chain(*trace.violations[:k])]
-    _, text = min(trace.violations[k], key=earlier.count)
-    return text
+def timeline_width(steps: Sequence[dict]) -> int:
+    """Return the pixels that the timeline needs for the words of its events. With fewer, it shows only their signs."""
+    longest = max(len(step["does"][1]) for step in steps)
+    column = 7 * min(longest, LABEL) + 32
+    return column * (len(steps) - 1) + 165
 
 
-@dataclass
-class Page:
-    """What page.html shows of a player."""
-
-    player: Player
-    steps: Sequence[dict]  # what `Player.step` returns after 0, 1, … events
-    below: str | None  # the label of the checkbox that shows more below the phones
-    rules: Rules | None
-    graphs: Mapping[str, Any]  # what `graph_view` returns
-    graphs_first: bool  # whether it opens with the graphs instead of the phones
-
-    @property
-    def width(self) -> int:
-        """The pixels that the timeline needs for the words of its events. With fewer, it shows only their signs."""
-        longest = max(len(step["does"][1]) for step in self.steps)
-        column = 7 * min(longest, LABEL) + 32
-        return column * (len(self.steps) - 1) + 165
-
-    @property
-    def rows(self) -> int:
-        """For how many rows each phone has room."""
-        worlds = [world for step in self.steps for world in step["worlds"]]
-        most = max(len(phone["rows"]) for world in worlds for phone in world["phones"])
-        return min(max(most, 2), 6)
+def phone_rows(steps: Sequence[dict]) -> int:
+    """Return for how many rows each phone has room."""
+    worlds = [world for step in steps for world in step["worlds"]]
+    most = max(len(phone["rows"]) for world in worlds for phone in world["phones"])
+    return min(max(most, 2), 6)
 
 
 class Player(CellOutput):
@@ -159,16 +138,19 @@ class Player(CellOutput):
             lines = rules.code_lines + rules.call_lines
         if self.graph:
             graphs = graph_view(self.traces, self.faults, lines_above=lines)
-        page = Page(
+        steps = [self.step(k) for k in range(len(self.schedule) + 1)]
+        style = css(*STYLE, *GRAPH_STYLE) if rules or graphs else css(*STYLE)
+        return PAGES.get_template("page.html").render(
             player=self,
-            steps=[self.step(k) for k in range(len(self.schedule) + 1)],
+            steps=steps,
+            need=timeline_width(steps),
+            rows=phone_rows(steps),
             below=BELOW.get(self.explain),
             rules=rules,
-            graphs=graphs,
-            graphs_first=self.graph != "offered",
+            view=graphs,
+            style=style,
+            window=css("window"),
         )
-        style = css(*STYLE, *GRAPH_STYLE) if rules or graphs else css(*STYLE)
-        return PAGES.get_template("page.html").render(page=page, style=style, window=css("window"))
 
     def save_html(self, file: str | Path) -> None:
         """Write a page that fills a projector's screen.
@@ -256,10 +238,7 @@ class Player(CellOutput):
     def verdict(self, trace: Trace, k: int) -> Verdict:
         """Return how a version did after k events, with as much explanation as this player gives."""
         if (trace, k) not in self.judged:
-            found = verdict(trace, k, self.faults)
-            if found.status == "soon" and self.faults and trace.violations[k]:
-                found = found._replace(cause=new_violation(trace, k))
-            self.judged[trace, k] = found
+            self.judged[trace, k] = verdict(trace, k, self.faults)
         return self.judged[trace, k]
 
     def verdicts(self, k: int) -> Iterator[tuple[str, str, str, str]]:

@@ -16,7 +16,6 @@ from ...runs.states import steady
 from ...runs.trace import Trace
 from ..graphs.captions import root_faults
 from ..graphs.shapes import shortened
-from ..messages import is_merge
 
 COLUMNS = 38  # the characters in a line, if three versions share a laptop's screen
 MOST_LINES = 12
@@ -93,27 +92,18 @@ def calls_as_text(trace: Trace) -> list[Calls]:
     found: list[Calls] = [[] for _ in trace.worlds]
     if not trace.is_known:
         return found
-    if rule == "merge":
-        for k in range(1, len(found)):
-            if is_merge(trace, k):
-                found[k].append(merge_as_text(trace, k))
-        return found
     results = [call.result for calls in rule_calls(trace.twin) for call in calls]
-    only_stores = all(result is None for result in results)  # as the rule of a counter does
+    only_stores = all(result is None for result in results)  # as a merge does, or the rule of a counter
     for k, calls in enumerate(rule_calls(trace)):
+        source, at = trace.parties(k)
         for call in calls:
             arguments = ", ".join(map(as_text, call.arguments))
+            text = f"{at}.merge({source})" if source and rule == "merge" else f"{rule}({arguments})"
             if only_stores:
-                found[k].append(ShownCall(k, f"{rule}({arguments}) changes", changed_attributes(trace, k)))
+                found[k].append(ShownCall(k, f"{text} changes", changed_attributes(trace, k)))
             else:
-                found[k].append(ShownCall(k, f"{rule}({arguments}) →", as_text(call.result)))
+                found[k].append(ShownCall(k, f"{text} →", as_text(call.result)))
     return found
-
-
-def merge_as_text(trace: Trace, k: int) -> ShownCall:
-    """Return the merge of step k. It returns nothing, so its result is which attributes it changes."""
-    source, at = trace.parties(k)
-    return ShownCall(k, f"{at}.merge({source}) changes", changed_attributes(trace, k))
 
 
 def changed_attributes(trace: Trace, k: int) -> str:

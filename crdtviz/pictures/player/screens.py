@@ -11,7 +11,7 @@ from ...runs.trace import Trace
 from ...schedules.events import Event
 from ...types.notation import Tombstone
 from ...types.operations import without_log
-from ..messages import is_merge, source_step
+from ..messages import removals
 
 
 class Change(NamedTuple):
@@ -88,8 +88,8 @@ def transfer(trace: Trace, k: int, source: str, at: str) -> dict[str, list[str]]
     if not {*map(element, [*was, *now, *right])} <= {part for event in trace.schedule for part in event[1:]}:  # a sum?
         how = "came" if now == right else "lost" if now == was else "odd"
         return {"came": [], "odd": [], "lost": [], "back": []} | {how: [shown(right) if how == "lost" else shown(now)]}
-    sent = source_step(trace, k)
-    merged = is_merge(trace, k)  # a delta may be older than what its source shows
+    sent = trace.source_step(k)
+    merged = trace.is_merge(k)  # a delta may be older than what its source shows
     updates = received(trace, sent + 1, source)
     known = {event[2] for event in updates if event[2:]}
     there = trace.view(sent, source)
@@ -123,13 +123,9 @@ def received(trace: Trace, k: int, name: str) -> list[Event]:
 
 def confirmation(trace: Trace, k: int, source: str, at: str) -> str:
     """Return what `source` confirms to `at` at event k: which of the removals that `at` knows it has received."""
-
-    def removed(name: str) -> list:
-        updates = received(trace, k, name)
-        return [event[2] for event in updates if event[0] == trace.family.removal]
-
-    has = removed(source)
-    answers = [f"I {'know' if item in has else 'do not know'} that {item} was removed" for item in removed(at)]
+    has = removals(trace, k - 1, source)
+    asked = removals(trace, k - 1, at)
+    answers = [f"I {'know' if item in has else 'do not know'} that {item} was removed" for item in asked]
     return "; ".join(answers) or "I know of no removals"
 
 

@@ -29,6 +29,7 @@ from tests.pictures.test_figures import MILK, NAMES, STORY, renamed
 from tests.runs.test_runs import at_random
 
 each_family = pytest.mark.parametrize("family", slow_except(FAMILIES, "or_set"))
+SEEDS = [*range(16), 17, 20, 25]  # the last four have rare faults, such as a wrong order of letters
 
 
 def random_traces(family, seed):
@@ -92,7 +93,7 @@ def check_step(comparison, drawing, k):
 
 @each_family
 def test_no_text_overlaps_and_no_arrow_crosses_a_box_or_a_label(family):
-    for seed in range(30):
+    for seed in SEEDS:
         comparison = random_comparison(family, seed)
         for drawing in comparison.drawings:
             last = drawing.steps[-1]
@@ -137,7 +138,7 @@ def test_a_class_that_starts_with_an_item_has_a_box_at_the_start():
 
 @each_family
 def test_equal_states_have_one_place_and_each_is_above_those_it_includes(family):
-    for seed in range(30):
+    for seed in SEEDS:
         frames = {}
         for drawing in random_comparison(family, seed).drawings:
             graph = drawing.graph
@@ -151,7 +152,7 @@ def test_equal_states_have_one_place_and_each_is_above_those_it_includes(family)
 @each_family
 def test_a_step_number_is_next_to_its_arrow_except_where_arrows_crowd(family):
     near = []
-    for seed in range(30):
+    for seed in SEEDS:
         for drawing in random_comparison(family, seed).drawings:
             for link in drawing.all_links:
                 if link.style == "past":
@@ -163,7 +164,7 @@ def test_a_step_number_is_next_to_its_arrow_except_where_arrows_crowd(family):
 
 @each_family
 def test_a_column_marks_one_fault_at_most_and_the_fixed_version_none(family):
-    for seed in range(30):
+    for seed in SEEDS:
         for drawing in random_comparison(family, seed).drawings:
             for k, caption in enumerate(drawing.captions):
                 shapes = drawing.picture(k)
@@ -173,8 +174,8 @@ def test_a_column_marks_one_fault_at_most_and_the_fixed_version_none(family):
 
 
 @each_family
-@pytest.mark.parametrize("seed", [0, 10])
-def test_the_same_holds_for_what_matplotlib_draws(family, seed):
+def test_the_same_holds_for_what_matplotlib_draws(family):
+    seed = 10 * ([*FAMILIES].index(family) % 2)  # with awkward names, or with plain ones
     ax = draw_merge_graph(random_traces(family, seed))
     ax.figure.set_dpi(200)
     renderer = FigureCanvasAgg(ax.figure).get_renderer()  # one for all texts

@@ -232,7 +232,7 @@ def test_right_to_left_names_leave_the_sentence_in_order():
 
 def test_a_page_is_the_same_in_every_run():
     schedule = list(at_random("or_set", 12, 5))
-    code = f"from crdtviz.player import Player; print(Player('or_set', {schedule!r}, ['c', 'a', 'b']).html())"
+    code = f"from crdtviz import Player; print(Player('or_set', {schedule!r}, ['c', 'a', 'b']).html())"
     command = [sys.executable, "-c", code]
     runs = [subprocess.check_output(command, env={"PYTHONHASHSEED": seed}) for seed in ("1", "2")]
     assert runs[0] == runs[1] and len(runs[0]) > 10_000
