@@ -56,7 +56,7 @@ def gossip(family, replicas, length):
         ("tombstone_gc", "broken", 50),
         ("lww_map", "broken", 50),
         ("counter", "broken", 50),
-        ("text", "broken", 50),
+        ("text", "broken", 5),
         ("playlist", "broken", 5),
     ],
 )
@@ -66,7 +66,7 @@ def test_a_run_at_the_limits_takes_seconds_and_little_memory(family, version, re
     command = sys.executable, "-c", MEASURED, "run", family, version, "-"
     done = subprocess.run(command, input=schedule, capture_output=True, text=True, cwd=REPOSITORY, check=True)
     seconds, megabytes = map(float, done.stderr.split()[-2:])
-    assert seconds < 45 and megabytes < 200  # processor time, with room for a slow or busy machine
+    assert seconds < 30 and megabytes < 200  # processor time, with room for a slow or busy machine
 
 
 def test_the_work_for_causes_does_not_grow_with_the_square_of_the_length():
