@@ -2,7 +2,6 @@
 
 from collections import defaultdict
 from collections.abc import Iterator
-from functools import partial
 from math import inf
 
 from ..base.messages import Message
@@ -131,7 +130,7 @@ FAMILY = Family(
     versions={"broken": CounterBroken, "attempt": CounterAttempt, "fixed": CounterFixed},
     law=reaches_a_new_high,
     promises={"grow-only": GrowOnly},
-    picture=partial(picture_of, tables),
+    picture=picture_of(tables),
     telling=True,
     stores=Notation(stores, rows, "Cells: each replica's entry, {name} first. Grey: shared."),
     signs={"increment": ("+", "1"), "decrement": ("\u2212", "1")},

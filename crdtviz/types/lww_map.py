@@ -1,6 +1,6 @@
 """Last-writer-wins map: a last-writer-wins register for each key (after Shapiro et al. 2011, INRIA RR-7506)."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 from sys import intern
 
 from ..schedules.events import grammar
@@ -77,7 +77,8 @@ def one_is_later(event, before, after):
     If their times differ, it is the one with the later time; if not, one that has seen the other.
     """
     kind, first, *rest = event
-    me, local = (first, True) if kind != "merge" else (rest[0], False)
+    local = kind != "merge"
+    me = first if local else rest[0]
     made = {rest[0]: before[me].written(rest[0], rest[1] if kind == "set" else "", rest[-1])} if local else {}
     for element, new in (made or before[first].entries).items():
         old, kept = before[me].entries.get(element, NOTHING), after[me].entries.get(element, NOTHING)
@@ -100,7 +101,7 @@ def overruled(schedule, worlds):
     """Yield a sentence for each write that has no effect because of a clock, or because another one has its time."""
     (kind, *parts), (before, after) = schedule[-1], worlds[-2:]
     if kind != "merge":
-        me, element, time = parts[0], parts[1], parts[-1]
+        me, element, *_, time = parts
         new, kept = before[me].written(element, parts[2] if kind == "set" else "", time), after[me].entries[element]
         if kept[0] > time:
             seen = f"{me} had already seen time {kept[0]} for {element}"
@@ -108,13 +109,16 @@ def overruled(schedule, worlds):
         elif kept != new:
             yield tie(element, kept, new, after[me])
         return
-    theirs, mine, order = before[parts[0]].entries, before[parts[1]].entries, after[parts[1]].order
+    source, me = parts
+    theirs, mine = before[source].entries, before[me].entries
+    replica = after[me]
     for element in [element for element in theirs if element in mine]:
-        lost, won = sorted([theirs[element], mine[element]], key=lambda entry: order(*entry))
+        both = theirs[element], mine[element]
+        lost, won = sorted(both, key=lambda entry: replica.order(*entry))
         if lost[3] != won[3] and lost not in replaced(element, won, worlds):
             later = f"{called(element, won)} is later ({won[0]} > {lost[0]})"
             effect = f"{later}, so {called(element, lost)} has no effect"
-            yield effect if won[0] > lost[0] else tie(element, won, lost, after[parts[1]])
+            yield effect if won[0] > lost[0] else tie(element, won, lost, replica)
 
 
 def replaced(element, entry, worlds):
@@ -151,9 +155,7 @@ def rows(world: World, me: str) -> Iterator[Row]:
         yield row
 
 
-def latest(worlds: Sequence[World], me: str) -> Iterator[tuple[str, Row]]:
-    """Yield what `me` stores."""
-    return picture_of(rows, worlds, me)
+latest = picture_of(rows)
 
 
 def stores(replica):

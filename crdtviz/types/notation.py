@@ -170,13 +170,17 @@ def facts(rows: Rows, ignored: Sequence) -> Iterator[tuple[Position, tuple]]:
                 yield (row_number, number), (subject, field.text, field.note, *words)
 
 
-def picture_of(rows: RowsOf, worlds: Sequence[World], me: str) -> Iterator[tuple]:
-    """Yield the rows of a replica for `Family.picture`. Fields that the last event changed also have the word "new"."""
-    now = list(rows(worlds[-1], me))
-    before = previous(worlds)
-    if before[me] is not worlds[-1][me]:
-        for row_number, number in differing(now, list(rows(before, me))):
-            field = now[row_number][number]
-            now[row_number][number] = field._replace(state=f"{field.state} new")
-    for row in now:
-        yield "", row
+def picture_of(rows: RowsOf) -> Callable:
+    """Return a `Family.picture` that shows these rows. Fields that the last event changed also have the word "new"."""
+
+    def picture(worlds: Sequence[World], me: str) -> Iterator[tuple]:
+        now = list(rows(worlds[-1], me))
+        before = previous(worlds)
+        if before[me] is not worlds[-1][me]:
+            for row_number, number in differing(now, list(rows(before, me))):
+                field = now[row_number][number]
+                now[row_number][number] = field._replace(state=f"{field.state} new")
+        for row in now:
+            yield "", row
+
+    return picture
