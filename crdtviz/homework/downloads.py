@@ -6,7 +6,7 @@ import os
 import re
 import shutil
 from collections.abc import Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 from pathlib import Path
 from tempfile import mkdtemp
 
@@ -33,7 +33,7 @@ class Submission:
     """All that a student handed in, or a group of students together."""
 
     students: list[Student]
-    uploads: list[Upload] = field(default_factory=list)
+    uploads: list[Upload]
 
 
 def single(path: Path) -> Submission:
@@ -85,23 +85,28 @@ class Download:
         depth: how many archives it is in.
         wrapped: whether a folder or archive that is alone in it holds the whole class, and not one student's work.
         """
-        paths = contents(folder)
+        uploads = {}  # those that no system has named
+        for path in contents(folder):
+            uploads[path] = Upload(path, above + path.name, path.name)
         if (folder / GRADESCOPE_LIST).is_file():
-            paths = self.read_gradescope(folder, above)
-        paths = self.read_moodle(paths, above)
-        paths = self.read_canvas(paths, above)
-        # the marks may be among the submissions
-        paths = [path for path in paths if not self.out.is_relative_to(os.path.realpath(path)) or has_code(path)]
-        reasons = {path: why_no_submission(path) for path in paths}
-        work = [path for path in paths if not reasons[path]]
+            self.read_gradescope(uploads, folder, above)
+        self.read_moodle(uploads)
+        self.read_canvas(uploads)
+        reasons = {}
+        for path in uploads:
+            # the marks may be among the submissions
+            if not self.out.is_relative_to(os.path.realpath(path)) or has_code(path):
+                reasons[path] = why_no_submission(path)
+        work = [path for path in reasons if not reasons[path]]
         alone = wrapped and len(work) == 1 and not self.found
         for path in work:
             if not self.read_inner_download(path, above + path.name, depth, alone):
                 name = bare_name(path)
-                self.add(("plain", above, name), [Student(name)], Upload(path, above + path.name, path.name))
+                self.add(("plain", above, name), [Student(name)], uploads[path])
         for path, reason in reasons.items():
-            if reason == NO_STUDENT and ("plain", above, path.stem) in self.found:  # ana.pdf next to ana.py
-                self.found["plain", above, path.stem].uploads.append(Upload(path, above + path.name, path.name))
+            owner = self.found.get(("plain", above, path.stem))
+            if reason == NO_STUDENT and owner:  # ana.pdf next to ana.py
+                owner.uploads.append(uploads[path])
             elif reason:
                 self.unused[above + path.name] = reason
 
@@ -129,34 +134,35 @@ class Download:
 
     def add(self, key: tuple[str, ...], students: Sequence[Student], upload: Upload) -> None:
         """Add an upload to the submission with a key."""
-        self.found.setdefault(key, Submission([*students])).uploads.append(upload)
+        submission = self.found.setdefault(key, Submission([*students], []))
+        submission.uploads.append(upload)
 
-    def read_moodle(self, paths: Sequence[Path], above: str) -> list[Path]:
-        """Add the paths that Moodle has named, and return the others."""
-        matches = from_moodle(paths)
-        for path, match in matches.items():
+    def read_moodle(self, uploads: dict[Path, Upload]) -> None:
+        """Move the uploads that Moodle has named to their submissions."""
+        for path, match in from_moodle(uploads).items():
             student = Student(match["student"], match["id"] or "")
-            self.add(("Moodle", *student), [student], Upload(path, above + path.name, match["file"] or path.name))
-        return [path for path in paths if path not in matches]
+            upload = uploads.pop(path)._replace(name=match["file"] or path.name)
+            self.add(("Moodle", *student), [student], upload)
 
-    def read_canvas(self, paths: Sequence[Path], above: str) -> list[Path]:
-        """Add the paths that Canvas has named, the latest first, and return the others."""
-        matches = from_canvas(paths)
+    def read_canvas(self, uploads: dict[Path, Upload]) -> None:
+        """Move the uploads that Canvas has named to their submissions, the latest first."""
+        matches = from_canvas(uploads)
         seen = set()
         for path, match in sorted(matches.items(), key=lambda item: -int(item[1]["number"] or 0)):
             student = Student(match["student"] or "", match["id"])
             name = name_before_canvas(match["file"] or path.name)
-            self.add(("Canvas", *student), [student], Upload(path, above + path.name, name, (student, name) in seen))
+            upload = uploads.pop(path)._replace(name=name, replaced=(student, name) in seen)
+            self.add(("Canvas", *student), [student], upload)
             seen.add((student, name))
-        return [path for path in paths if path not in matches]
 
-    def read_gradescope(self, folder: Path, above: str) -> list[Path]:
-        """Add the submissions in Gradescope's list, also those whose files are missing. Return the other paths."""
+    def read_gradescope(self, uploads: dict[Path, Upload], folder: Path, above: str) -> None:
+        """Move the uploads in Gradescope's list to their submissions, and add those whose files are missing."""
         listed = gradescope_students(folder / GRADESCOPE_LIST, above + GRADESCOPE_LIST)
+        uploads.pop(folder / GRADESCOPE_LIST, None)
         for name, students in listed.items():
             if Path(name).name == name and name != "..":  # not a path to another folder
+                uploads.pop(folder / name, None)
                 self.add(("Gradescope", name), students or [Student(name)], Upload(folder / name, above + name, name))
-        return [path for path in contents(folder) if path.name not in listed and path.name != GRADESCOPE_LIST]
 
     def keep_latest_on_gradescope(self) -> None:
         """Leave each student only in the submission with the highest number."""

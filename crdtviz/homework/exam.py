@@ -102,6 +102,11 @@ def points(tests: Sequence[Test], results: Mapping[int, float], right: bool = Fa
     return earned
 
 
+def total(result: dict[str, Any]) -> int:
+    """Return the points of all parts of a result together."""
+    return int(sum(result["parts"].values()))
+
+
 def not_marked(tests: Sequence[Test], reason: str) -> dict[str, Any]:
     """Return the result for a submission that could not be tested. Its points are never shown."""
     return {"parts": points(tests, {}), "remarks": [f"Not marked: {reason}"], "unmarked": reason}

@@ -27,7 +27,7 @@ from ..search.judge import Judge
 from ..search.shrink import shrink
 from ..types import Family, find
 from ..types.playlist import task
-from .exam import ELEMENTS, NAMES, PARTS, SECONDS, Test
+from .exam import ELEMENTS, NAMES, PARTS, SECONDS, Test, total
 
 TEMPLATES = PAGES.overlay(loader=FileSystemLoader(Path(__file__).parent))
 FOR_ENGINEERS = "intended", "package", "other-type", "fewer-events", "reliance"  # students do not get this advice
@@ -60,11 +60,19 @@ def explain(
         if failed:  # only a short example is needed
             found = hunt(family, version, replicas=replicas, elements=ELEMENTS, seconds=10, omit_advice=FOR_ENGINEERS)
         else:
-            limits: dict[str, Any] = {"seconds": 0.3 * seconds, "total": seconds}
-            found = Judge(family, version, "shows", replicas, ELEMENTS, **limits, omit_advice=FOR_ENGINEERS).verdict()
+            found = Judge(
+                family,
+                version,
+                "shows",
+                replicas,
+                ELEMENTS,
+                seconds=0.3 * seconds,
+                total=seconds,
+                omit_advice=FOR_ENGINEERS,
+            ).verdict()
         if found.schedule is None:  # a slow class keeps its points, with a remark
-            right = True
-            if found.error and not failed:
+            right = not failed
+            if right and found.error:
                 hint = SLOW
         elif not found.schedule:
             hint = str(found)
@@ -87,7 +95,7 @@ def explain(
     for steps, names, title in shown + published[:1]:
         renew()
         examples.append(example(family, version, steps, names, title))
-    return examples, "" if told and examples else hint, right and not failed
+    return examples, "" if told and examples else hint, right
 
 
 def example(family: Family, version: type, schedule: Sequence[Any], replicas: Sequence[str], title: str) -> dict:
@@ -128,8 +136,9 @@ def for_any_shell(word: str) -> str:
 def write_page(to: Path, most: dict[str, int], result: dict[str, Any], **shown: Any) -> None:
     """Write the feedback page for the `result` of a submission. `most` has the most points that each part can earn."""
     parts, file = result["parts"], result.get("own_name") or Path(result["file"]).name
-    shown |= result | {"total": sum(parts.values()), "made": Markup(MADE)}
-    shown["task"] = task(find(shown["family"]).fixed) if find(shown["family"]).bounded else ""
+    shown |= result | {"total": total(result), "made": Markup(MADE)}
+    family = find(shown["family"])
+    shown["task"] = task(family.fixed) if family.bounded else ""
     shown["table"] = [(PARTS[part][1], parts[part], most[part]) for part in parts]
     shown["place"] = for_any_shell(f"{file}:{result.get('class')}") if file.endswith(".py") else ""
     page = TEMPLATES.get_template("feedback.html").render(shown)

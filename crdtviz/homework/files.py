@@ -70,7 +70,8 @@ class Files:
             else:
                 target = folder / upload.name
             self.copy(upload.path, target, upload.place, 0)
-            self.uploads |= {file: upload for file in self.places if file not in self.uploads}
+            for file in self.places:
+                self.uploads.setdefault(file, upload)
 
     def copy(self, source: Path, target: Path, place: str, depth: int) -> None:
         """Copy a file, folder or archive, which is inside `depth` archives."""

@@ -15,7 +15,7 @@ from ..base.words import amount, series
 from ..compat.importer import restore_names
 from .archives import is_archive
 from .downloads import NO_STUDENT, REPLACED, Download, Submission, single, why_no_submission
-from .exam import SECONDS, Test, exam, not_marked, shares
+from .exam import SECONDS, Test, exam, not_marked, shares, total
 from .feedback import write_page
 from .files import CODE, Files, contents
 from .process import mark_file
@@ -122,11 +122,6 @@ def some(names: Sequence[str]) -> str:
     return series([*names[:NAMED], *more])
 
 
-def total(result: dict[str, Any]) -> int:
-    """Return the points of all parts together."""
-    return int(sum(result["parts"].values()))
-
-
 def mark(
     submission: Submission | Path,
     family: str,
@@ -151,11 +146,13 @@ def mark(
         code = {file: file.read_bytes() for file in programs}
         results = {}
         for file in programs:
-            results[file] = mark_file(folder, file, family, wanted, tests, stop, seconds=seconds)
+            job = {"family": family, "class": wanted, "file": str(file), "tests": tests, "seconds": seconds}
+            results[file] = mark_file(folder, job, stop)
             if total(results[file]) == 100:
                 break
     best = max(results, key=lambda file: (total(results[file]), not results[file].get("unmarked")))
-    result, used = results[best], {best, *map(Path, results[best].pop("imported", []))}
+    result = results[best]
+    used = {best, *map(Path, result.pop("imported", []))}
     problems = unreadable(files)
     if problems and total(result) == 0 and not result.get("unmarked"):  # the real program may be what was left out
         result = not_marked(tests, problems.pop(0))

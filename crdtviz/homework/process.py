@@ -8,7 +8,6 @@ import re
 import signal
 import subprocess
 import sys
-from collections.abc import Sequence
 from contextlib import suppress
 from pathlib import Path
 from threading import Event
@@ -17,45 +16,32 @@ from typing import Any
 
 from ..base.words import series
 from . import exam
-from .exam import Test, not_marked
 
 SECONDS = 600  # for one process, also on a busy machine; usually it takes a few
 ATTEMPTS = 5  # each leaves out what ended those before
 SETTINGS = {"PYTHONHASHSEED": "0", "PYTHONSAFEPATH": "1", "MPLBACKEND": "agg", "OPENBLAS_NUM_THREADS": "1"}
 
 
-def mark_file(
-    folder: Path,
-    file: Path,
-    family: str,
-    wanted: str,
-    tests: Sequence[Test],
-    stop: Event,
-    *,
-    seconds: float = exam.SECONDS,
-) -> dict[str, Any]:
-    """Return the result for one of the student's files, which are in the folder "files" inside `folder`."""
-    for name in ("result.json", "running"):  # of another file
-        (folder / name).unlink(missing_ok=True)
+def mark_file(folder: Path, job: dict, stop: Event) -> dict[str, Any]:
+    """Return the result for one of the student's files, which are in the folder "files" inside `folder`.
+
+    job: the data type ("family"), the "class" and the "file" to mark, the "tests", and the "seconds" for the search.
+    """
+    result = folder / "result.json"
+    for file in (result, folder / "running"):  # of another job
+        file.unlink(missing_ok=True)
     ended: dict[str, str] = {}
     while len(ended) < ATTEMPTS and not stop.is_set():
-        job = {
-            "family": family,
-            "class": wanted,
-            "file": str(file),
-            "tests": tests,
-            "ended": ended,
-            "seconds": seconds,
-        }
-        (folder / "job.json").write_text(json.dumps(job), encoding="utf-8")
-        run(folder, stop, patience=max(seconds / exam.SECONDS, 1))
-        if (folder / "result.json").exists():
-            return dict(json.loads((folder / "result.json").read_text(encoding="utf-8")))
+        text = json.dumps(job | {"ended": ended})
+        (folder / "job.json").write_text(text, encoding="utf-8")
+        run(folder, stop, patience=max(job["seconds"] / exam.SECONDS, 1))
+        if result.exists():
+            return dict(json.loads(result.read_bytes()))
         what, why = ending(folder)
         if what in ended:
             break
         ended[what] = why
-    return not_marked(tests, series([*ended.values()] or ["the run was stopped"]))
+    return exam.not_marked(job["tests"], series([*ended.values()] or ["the run was stopped"]))
 
 
 def run(folder: Path, stop: Event, *, patience: float = 1) -> None:

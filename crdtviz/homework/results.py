@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import Any
 
 from ..base.words import printable
-from .exam import Test, points
+from .exam import Test, shares, total
 from .feedback import MADE
 from .systems import MOODLE
 
@@ -48,11 +48,11 @@ def page_stem(name: str) -> str:
 
 def write_table(out: Path, rows: Sequence[dict[str, Any]], tests: Sequence[Test]) -> None:
     """Write marks.csv. What could not be marked has empty cells in place of points."""
-    lines: list[list[Any]] = [["submission", "total", *points(tests, {}), "page", "remark", "id", "name", "status"]]
+    lines: list = [["submission", "total", *shares(tests), "page", "remark", "id", "name", "status"]]
     for row in rows:
         remark = " | ".join(row["remarks"])
         remark = remark if len(remark) <= REMARK else f"{remark[:REMARK]}…"
-        numbers, status = [sum(row["parts"].values()), *row["parts"].values()], "marked"
+        numbers, status = [total(row), *row["parts"].values()], "marked"
         if row.get("unmarked"):
             numbers, status = [""] * len(numbers), "not marked"
         words = [text(cell, "'") for cell in (remark, row.get("id", ""), row.get("name", ""))]

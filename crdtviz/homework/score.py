@@ -87,10 +87,9 @@ def growth(family: Family, version: type, *, seconds: float = inf) -> str | None
             sizes.append(stored_size(replica))
 
     guarded(users_call, measure, seconds=seconds)
-    start, end = sizes[9:10], sizes[-1:]
-    if not start or end[0] <= 1.3 * start[0] + 50:
+    if len(sizes) < 10 or sizes[-1] <= 1.3 * sizes[9] + 50:
         return None
-    return f"it grows from {start[0]:,} to {end[0]:,} bytes in {(len(sizes) - 10) * len(turn)} steps"
+    return f"it grows from {sizes[9]:,} to {sizes[-1]:,} bytes in {(len(sizes) - 10) * len(turn)} steps"
 
 
 def table() -> tuple[str, int]:

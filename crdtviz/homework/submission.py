@@ -109,12 +109,11 @@ def defined_by(statement: ast.stmt) -> Iterator[str]:
 
 def choose(names: dict[str, Any], family: Family, wanted: str) -> type:
     """Return the class to mark: the one with the wanted name, or else the only suitable one. Or raise ScheduleError."""
-    kinds = family.updates
     found = {}
     for name, held in names.items():
         if not isinstance(held, type):
             continue
-        has_update = any(hasattr(held, kind) for kind in kinds)
+        has_update = any(hasattr(held, kind) for kind in family.updates)
         if has_update and "crdtviz" not in held.__module__:
             found[name] = held
     for same in (str, lambda name: name.casefold().replace("_", "")):
@@ -194,11 +193,12 @@ def mark(job: dict[str, Any], guard: Guard) -> dict[str, Any]:
         remarks.append(f"The class {version.__name__} was marked.")
     if issubclass(version, family.base):
         remarks.append(f"{version.__name__} inherits from a class of crdtviz.")
-    if len(earned) < len(tests):
+    cut_short = len(earned) < len(tests)
+    if cut_short:
         remarks.append(f"The class is slow: {len(earned)} of {len(tests)} tests were run.")
     if error:
         remarks.append(f"An error outside the class, which costs no points: {error}")
-    slow = len(earned) < len(tests) or "slow" in messages.kinds(hint)
+    slow = cut_short or "slow" in messages.kinds(hint)
     return {"parts": parts, "remarks": remarks, "examples": examples, "class": version.__name__, "slow": slow}
 
 
@@ -213,10 +213,7 @@ def no_solution(tests: Sequence[Test], family: Family, version: type, guard: Gua
 
     others: set[str] = set()
     for number, test in enumerate(tests):
-        result = guarded(rules_that_fit, test)
-        if result.failed:
-            return ""
-        alike = result.value
+        alike = guarded(rules_that_fit, test).value or set()  # none if the class fails
         others = others & alike if number else alike
         if not others:
             return ""

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import re
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Iterable
 from pathlib import Path
 from typing import NamedTuple
 from unicodedata import normalize
@@ -33,13 +33,13 @@ class Student(NamedTuple):
     id: str = ""
 
 
-def from_moodle(paths: Sequence[Path]) -> dict[Path, re.Match[str]]:
+def from_moodle(paths: Iterable[Path]) -> dict[Path, re.Match[str]]:
     """Return the paths that Moodle has named, with the parts of each name."""
     matches = {path: MOODLE.fullmatch(normalize("NFC", path.name)) for path in paths}  # macOS splits "ë" in two
     return {path: match for path, match in matches.items() if match and not path.name.startswith("._")}  # from macOS
 
 
-def from_canvas(paths: Sequence[Path]) -> dict[Path, re.Match[str]]:
+def from_canvas(paths: Iterable[Path]) -> dict[Path, re.Match[str]]:
     """Return the paths that Canvas has named, with the parts of each name.
 
     People choose such names too, as in sheet_3_4711_ana.py, so the numbers have to behave like those of Canvas.
