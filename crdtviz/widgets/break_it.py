@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Sequence
 from functools import partial
 from math import inf
 from typing import Any
@@ -15,7 +15,6 @@ from ..base.guard import Case, Outcome, Result, guarded
 from ..base.tracebacks import describe
 from ..base.words import capitalized, series, steps
 from ..pictures.player import Player
-from ..pictures.player.pages import SCOPE
 from ..pictures.timeline import STEPS, check_picture
 from ..runs.possible import following
 from ..runs.trace import Trace
@@ -27,7 +26,7 @@ from ..search.replay import check_copies
 from ..search.trial import Subject
 from ..search.user_classes import check_class
 from ..types import Family, find
-from .panel import AGAIN, Panel, focus, paragraphs
+from .panel import AGAIN, Panel, focus, paragraphs, touchable
 from .phones import Phones, instructions
 from .solved import solved
 
@@ -120,7 +119,7 @@ class BreakIt(Panel):
         self.phones = Phones(replicas, self.append, data_type)
         beside = w.VBox([self.says, w.HBox([self.back, self.again]).add_class("bar")]).add_class("beside")
         super().__init__([w.HBox([self.phones, beside]).add_class("floor"), self.page])
-        self.add_class("crdtviz").add_class(SCOPE).add_class("touch")
+        touchable(self)
         self.go([])
 
     def _ipython_display_(self) -> None:
@@ -146,11 +145,11 @@ class BreakIt(Panel):
         trace = player.traces[0]
         over = bool(problem) or trace.fails(self.law)
         is_full = len(past) == STEPS
-        able: Iterable[Event] = []
+        able = []
         if not over and not is_full:
-            times = [len(past) + 1]
-            able = following(trace.model, trace.family, self.elements, times)
-        self.phones.show(player, [event for event in able if event[0] != "observe"], self.elements)
+            events = following(trace.model, trace.family, self.elements, [len(past) + 1])
+            able = [event for event in events if event[0] != "observe"]
+        self.phones.show(player, able, self.elements)
         self.back.disabled = self.again.disabled = not past
         self.page.value = player.html() if past else ""
         said = [self.guide(trace)] if self.converge else self.verdict(player, over, problem)

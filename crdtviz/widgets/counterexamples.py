@@ -7,21 +7,19 @@ from typing import Literal
 from ..pictures.player import Player
 from ..schedules.writing import sentence
 from ..search.found import Found
-from ..types import Family, find
+from ..types import Family
 from . import reasons
 from .report import TRIED, Report
 
 
-def player_of(data_type: str | Family, version: type, found: Found) -> Player:
+def player_of(family: Family, version: type, found: Found) -> Player:
     """Return the player of a counterexample."""
-    family = find(data_type)
-    # with a judge, the fixed version has only one of the right results
-    beside = [] if family.telling or family.display.judge else ["fixed"]
-    name = "yours" if family.knows(version) else version.__name__
-    versions = {name: version} | {other: other for other in beside}
-    code: Literal["calls", False] = "calls" if family.knows(version) else False  # the fixed rule stays hidden
-    scene = data_type, found.schedule, found.replicas, versions
-    return Player(*scene, end=True, graph="offered", code=code)
+    is_rule = family.knows(version)
+    versions: dict[str, str | type] = {"yours" if is_rule else version.__name__: version}
+    if not family.telling and not family.display.judge:  # with a judge, it has only one of the right results
+        versions["fixed"] = "fixed"
+    code: Literal["calls", False] = "calls" if is_rule else False  # the fixed rule stays hidden
+    return Player(family, *found.case, versions, end=True, graph="offered", code=code)
 
 
 def report_stop(report: Report, found: Found) -> None:

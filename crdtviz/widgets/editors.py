@@ -5,19 +5,19 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 from os.path import commonprefix
 from time import monotonic
-from typing import Any, cast
 
 import ipywidgets as w
 
 from ..base.errors import ScheduleError
 from ..base.tracebacks import YOURS
 from ..pictures.colours import replica_colours
-from ..pictures.player.pages import PAGES, SCOPE, css
+from ..pictures.player.pages import css
 from ..runs.run import Run
 from ..schedules.events import Event
 from ..types.text import FAMILY, Text, tree
 from .break_it import run_versions
-from .panel import Panel, paragraphs
+from .panel import Panel, paragraphs, touchable
+from .phones import WIRES
 
 WRITERS = "ana", "ben"
 LETTERS = 80  # the most that can be typed, so that the trees stay readable
@@ -75,7 +75,7 @@ class Editors(Panel):
         sheet = w.HTML(f"<style>{style}</style>", layout={"display": "none"})
         below = w.HBox([self.again, self.says]).add_class("bar")
         super().__init__([sheet, w.HBox(columns).add_class("editors"), below])
-        self.add_class("crdtviz").add_class(SCOPE).add_class("touch")
+        touchable(self)
         self.restart()
 
     def column(self, name: str, other: str) -> w.VBox:
@@ -152,8 +152,7 @@ class Editors(Panel):
         for step in steps:
             old = self.view(name, step)
             choices[step] = edits(name, old, text, self.cursors[name])
-        step = min(steps, key=lambda step: len(choices[step]))
-        return step, choices[step]
+        return min(choices.items(), key=lambda choice: len(choice[1]))
 
     def play(self, events: Sequence[Event]) -> None:
         """Apply some events, and show the result."""
@@ -168,14 +167,13 @@ class Editors(Panel):
 
     def show(self) -> None:
         """Show the texts and the trees. After an error in the rule, the fields keep what was typed."""
-        templates = cast(Any, PAGES.get_template("wires.html").module)
         for name, field in self.fields.items():
             field.disabled = bool(self.problem)
             self.buttons[name].disabled = bool(self.problem or self.too_long)
             if not self.problem and name not in self.too_long:
                 field.value = self.view(name)
             rows = tree(self.run.worlds[-2:], name, explain=False)
-            self.trees[name].value = str(templates.stores([("", rows)]))
+            self.trees[name].value = str(WIRES.stores([("", rows)]))
         self.says.value = paragraphs([self.status()])
 
     def status(self) -> str:

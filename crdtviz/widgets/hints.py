@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 import tomllib
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from functools import cache
 from importlib.resources import files
 from typing import Any
@@ -49,7 +49,7 @@ def hints(family: str, wrong: str, also: Callable[[], str], *, returned: str = "
     return []
 
 
-def folded(steps: list[str]) -> Markup:
+def folded(steps: Sequence[str]) -> Markup:
     """Return hints as HTML, each inside the one before it: a reader opens one at a time."""
     page = Markup("")
     for number, step in reversed([*enumerate(steps, 1)]):

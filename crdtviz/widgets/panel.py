@@ -10,15 +10,16 @@ from uuid import uuid4
 import ipywidgets as w
 from markupsafe import Markup
 
-from ..pictures.player.pages import marked_up, shrink
+from ..pictures.player.pages import SCOPE, marked_up, shrink
 
 
 def paragraphs(lines: Sequence[str]) -> str:
     """Return texts as HTML paragraphs; those with a ✓ are bold, and line breaks stay."""
-    forms = {True: Markup("<p role=status><b>{}</b></p>"), False: Markup("<p role=status>{}</p>")}
-    return Markup("").join(
-        forms[line.startswith("✓")].format(marked_up(line).replace("\n", Markup("<br>"))) for line in lines
-    )
+    page = Markup("")
+    for line in lines:
+        form = "<p role=status><b>{}</b></p>" if line.startswith("✓") else "<p role=status>{}</p>"
+        page += Markup(form).format(marked_up(line).replace("\n", Markup("<br>")))
+    return page
 
 
 class Result:
@@ -109,6 +110,11 @@ class Panel(w.VBox):
         else:  # ipywidgets 7
             super()._ipython_display_()
         self.below = Result(AGAIN)
+
+
+def touchable(box: w.Box) -> w.Box:
+    """Give a box the classes that the style of the phones needs, and return it."""
+    return box.add_class("crdtviz").add_class(SCOPE).add_class("touch")
 
 
 def focus(button: w.Button) -> None:

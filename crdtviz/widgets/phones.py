@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Sequence
-from typing import Any, cast
+from typing import Any
 
 import ipywidgets as w
 
@@ -30,6 +30,7 @@ TAPS = {  # the label of a button, by kind of event, in the order on a phone; an
     "depart": "Leave",
     "reset": "Lose all data",
 }
+WIRES: Any = PAGES.get_template("wires.html").module  # its macros
 ROWS = {"merge": "merges", "purge": "rare"}  # where the button of an event is, if `row_of` has no other rule for it
 
 
@@ -86,6 +87,7 @@ class Phones(w.Box):
         self.names, self.tapped, self.family = names, tapped, family
         self.events: dict[Event, Event] = {}  # the possible events, by what identifies their buttons
         self.taps: dict[tuple, w.Button] = {}  # by (what identifies the event, number of the copy)
+        self.rows: dict[str, dict] = {}  # the boxes that hold the buttons of each phone, by `row_of`
         self.phones = {name: self.phone(name) for name in names}
         self.between = w.HTML().add_class("between")  # what the last event sent from phone to phone
         style = css("page", "phones", "touch")
@@ -99,8 +101,10 @@ class Phones(w.Box):
 
     def phone(self, name: str) -> w.VBox:
         """Return an empty phone, with room below it for what the replica stores."""
-        parts = [w.VBox().add_class(part) for part in ("things", "adds", "merges", "rare")]
-        screen = w.VBox([w.Label(isolate(name)).add_class("who"), *parts]).add_class("phone")
+        rows = {row: w.VBox().add_class(row) for row in ("things", "adds", "merges", "rare")}
+        self.rows[name] = rows
+        who = w.Label(isolate(name)).add_class("who")
+        screen = w.VBox([who, *rows.values()]).add_class("phone")
         return w.VBox([screen, w.HTML().add_class("stores")]).add_class("column")
 
     def show(self, player: Player, able: Iterable[Event], elements: Sequence[str], version: int = -1) -> None:
@@ -110,7 +114,7 @@ class Phones(w.Box):
         """
         self.events = {key_of(event, player.family): event for event in able}
         now = player.step(len(player.schedule))
-        world, templates = now["worlds"][version], cast(Any, PAGES.get_template("wires.html").module)
+        world = now["worlds"][version]
         kinds = [*TAPS]
         for event in sorted(self.events, key=lambda event: kinds.index(event[0]) if event[0] in kinds else -1):
             if not is_tap_on_screen(event, player.family):
@@ -126,10 +130,12 @@ class Phones(w.Box):
             if (event, which) not in on_screen:
                 there = is_offered(event, player.family, elements)
                 tap.disabled, tap._dom_classes = not there or event not in self.events, () if there else ("away",)
-        for name, stored in zip(self.names, world["stores"]):
-            alone = player.open and len(player.versions) == 1  # for several versions, the player shows it
-            self.phones[name].children[1].value = str(templates.stores(stored)) if alone else ""
-        wire = templates.wires(now, world["load"]) if now["flow"] else templates.tap(now) if now["at"] else ""
+        alone = player.open and len(player.versions) == 1  # for several versions, the player shows it
+        for column, stored in zip(self.phones.values(), world["stores"]):
+            column.children[1].value = str(WIRES.stores(stored)) if alone else ""
+        wire = WIRES.tap(now) if now["at"] else ""
+        if now["flow"]:
+            wire = WIRES.wires(now, world["load"])
         self.between.value = f"<div class=phones>{wire}</div>"
 
     def rest(self) -> None:
@@ -195,15 +201,15 @@ class Phones(w.Box):
         self.taps[event, which] = tap
         family = player.family
         at = event[1] if is_tap_on_screen(event, family) else family.parties(event)[1]
-        row = row_of(event, family)
-        (box,) = [box for box in self.phones[at].children[0].children if row in box._dom_classes]
+        box = self.rows[at][row_of(event, family)]
         box.children = [*box.children, tap]
 
     def nearest(self, tap: w.Button) -> w.Button | None:
         """Return the button that gets the focus after `tap` was disabled: the next enabled one, on this phone first."""
-        phones = [phone.children[0].children[1:] for phone in self.phones.values()]
-        rows = [[button for part in parts for button in part.children] for parts in phones]
-        this, *others = sorted(rows, key=lambda buttons: tap not in buttons)
+        phones = []
+        for rows in self.rows.values():
+            phones.append([button for row in rows.values() for button in row.children])
+        this, *others = sorted(phones, key=lambda buttons: tap not in buttons)
         place = this.index(tap)
         order = [*this[place:], *reversed(this[:place]), *(button for buttons in others for button in buttons)]
         return next((button for button in order if not button.disabled and "away" not in button._dom_classes), None)

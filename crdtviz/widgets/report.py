@@ -71,7 +71,7 @@ class Report:
     def html(self) -> Markup:
         """Return the report as HTML, with its style."""
         template = TEMPLATES.get_template("report.html")
-        hints = folded(list(self.hints))
+        hints = folded(self.hints)
         page = template.render(report=self, hints=hints, style=css("page"), prose=prose)
         return Markup(page)
 

@@ -28,7 +28,8 @@ done: set[str] = set()  # in this kernel, which means in this lesson: who goes o
 
 def solved(exercise: str, now: bool = True) -> Markup:
     """Return the mark for one of the EXERCISES if it is solved `now` or was before, or else ""."""
-    done.update([exercise] if now else [])
+    if now:
+        done.add(exercise)
     if exercise not in done:
         return Markup("")
     headings = [table[exercise] for table in (EXERCISES, FORMER_HEADINGS) if exercise in table]

@@ -273,7 +273,7 @@ class Workshop:
     def report_violation(self, version: type, found: Found, replicas: Sequence[str]) -> None:
         """Report a counterexample, in a player if one can show it."""
         family, report, schedule = find(self.family), self.report, found.schedule or ()
-        trace = Trace(self.family, version, *found.case)
+        trace = Trace(family, version, *found.case)
         report.reason = reasons.violation(found, trace)
         clue, evidence = ("", "") if found.law in STORAGE_LAWS else reasons.clue(trace)
         if clue:
@@ -292,7 +292,7 @@ class Workshop:
         if note := found.note.replace(evidence, "").strip():
             report.notes.append(note)
         report.label = "The shortest counterexample:" if found.how == SHORTEST else "A counterexample:"
-        player = player_of(self.family, version, found)
+        player = player_of(family, version, found)
         self.page, self.words = player.html(), player.words()
         report.player, report.steps = self.page, self.words
         if any(family.roles(event).get("timestamp") == 0 for event in schedule):

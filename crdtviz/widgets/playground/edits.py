@@ -160,8 +160,8 @@ def edit_replicas(text: str, change: Callable) -> str:
     """Apply `change` to every replica in the text of a schedule."""
 
     def change_event(event: list) -> list:
-        roles = ("kind", *GRAMMAR.get(event[0], ("replica",)))
-        places = [place for place, role in enumerate(roles) if role in REPLICA_ROLES]
+        roles = GRAMMAR.get(event[0], ["replica"])
+        places = [place for place, role in enumerate(roles, 1) if role in REPLICA_ROLES]
         return [change(part) if place in places else part for place, part in enumerate(event)]
 
     return edit(text, change_event)
@@ -187,7 +187,8 @@ def translate(text: str, family: Family) -> str:
         kind = kind if kind in family.events else SAME.get(kind, kind)
         if kind not in CHANGES or kind not in family.events or len(parts) not in (2, 3):
             return event
-        time = int(parts[2]) if len(parts) == 3 and str(parts[2]).isdecimal() and len(str(parts[2])) < 20 else None
+        last = str(parts[2]) if parts[2:] else ""
+        time = int(last) if last.isdecimal() and len(last) < 20 else None
         if kind in family.timed:
             now = max(now + 1 if time is None else time, now)
             return [kind, *parts] if len(parts) == 3 else [kind, *parts, now]

@@ -18,7 +18,6 @@ from ...base.guard import Outcome, guarded
 from ...base.words import isolate, steps
 from ...compat.playgrounds import FormerPlayground
 from ...pictures.player import Player
-from ...pictures.player.pages import SCOPE
 from ...pictures.timeline import STEPS, check_picture
 from ...runs.possible import following, latest
 from ...runs.trace import Trace
@@ -33,7 +32,7 @@ from ...types import FAMILIES, Family, find
 from ...types.roles import gone
 from .. import break_it
 from ..break_it import check_own_class, play, run_versions
-from ..panel import Panel, close, paragraphs
+from ..panel import Panel, close, paragraphs, touchable
 from ..phones import Phones
 from .draft import Draft
 from .edits import as_json, misread, rename, replicas_in, shifted, tidied, translate, with_arrows
@@ -183,7 +182,7 @@ class Playground(FormerPlayground, Panel):
         """Return the phones, with some widgets next to them."""
         column = w.VBox(beside).add_class("beside")
         self.floor = w.HBox([self.phones, column]).add_class("floor")
-        return w.VBox([self.floor]).add_class("crdtviz").add_class(SCOPE).add_class("touch")
+        return touchable(w.VBox([self.floor]))
 
     def full_form(self) -> list[w.Widget]:
         """Return the parts of a playground with all its controls."""
