@@ -15,6 +15,7 @@ from crdtviz.homework.results import page_names
 from tests import says
 from tests.cases import slow, slow_except
 from tests.homework.mocks import (
+    BRIEF,
     CANVAS,
     GRADESCOPE,
     HELPER,
@@ -30,7 +31,7 @@ from tests.homework.mocks import (
     zipped,
 )
 
-pytestmark = pytest.mark.usefixtures("shared_exams")
+pytestmark = pytest.mark.usefixtures("short_exams")
 NO_COLON = RIGHT.replace(b"source):", b"source)")
 DOWNLOADS = {"Canvas": CANVAS, "Moodle": MOODLE, "Gradescope": GRADESCOPE}
 STUDENTS = {  # id: name, and what the program is
@@ -78,7 +79,8 @@ def marked(tmp_path_factory):
     @cache
     def marks_of(system):
         place = lay_out(tmp_path_factory.mktemp(system), {"download.zip": zipped(DOWNLOADS[system])})
-        summary = mark_folder("or_set", place / "download.zip", place / "marks", "MySet", 2, lambda *_: None)
+        folders = place / "download.zip", place / "marks"
+        summary = mark_folder("or_set", *folders, "MySet", 2, lambda *_: None, seconds=BRIEF)
         return place / "marks", {row["id"]: row for row in table(place / "marks" / "marks.csv")}, summary
 
     return marks_of
@@ -239,8 +241,8 @@ def test_a_download_that_cannot_be_read_changes_nothing(content, said, tmp_path)
 
 
 @pytest.fixture
-def result_of(exams):
-    return lambda folder: mark(folder, "or_set", "MySet", exams("or_set"), Event())
+def result_of(samples):
+    return lambda folder: mark(folder, "or_set", "MySet", samples("or_set"), Event(), seconds=BRIEF)
 
 
 @pytest.mark.slow

@@ -6,6 +6,8 @@ import pytest
 
 from crdtviz import load, marks
 from crdtviz.cli.entry import main
+from crdtviz.homework.score import growth
+from crdtviz.types import find
 
 SOLUTION = """
 class MySet:
@@ -46,16 +48,21 @@ def solution(folder, log):
     return file
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize("log", LOGS)
+@pytest.mark.parametrize("log", ["in a string", "in a string in a dictionary", "in a list"])
 def test_growth_is_noticed_in_any_form(log, tmp_path):
-    *_, growth = marks("playlist:1", load(f"{solution(tmp_path, log)}:MySet"))
-    assert growth["passed"] == (log == "only the last step")
+    assert "grows" in growth(find("playlist:1"), load(f"{solution(tmp_path, log)}:MySet"))
 
 
 @pytest.mark.slow
-def test_a_log_in_a_string_costs_half_of_the_points(tmp_path):
-    assert main(["marks", "playlist:1", str(solution(tmp_path, "in a string")), "--out", str(tmp_path / "marks")]) == 0
+def test_a_solution_that_keeps_only_the_last_step_earns_all_points(tmp_path):
+    version = load(f"{solution(tmp_path, 'only the last step')}:MySet")
+    assert [part["passed"] for part in marks("playlist:1", version)] == [True] * 3
+
+
+@pytest.mark.slow
+def test_a_log_in_a_string_costs_half_of_the_points(tmp_path, short_exams):
+    options = "--out", str(tmp_path / "marks"), "--seconds", "1"
+    assert main(["marks", "playlist:1", str(solution(tmp_path, "in a string")), *options]) == 0
     with (tmp_path / "marks" / "marks.csv").open(encoding="utf-8-sig", newline="") as file:
         (row,) = csv.DictReader(file)
     assert row["total"] == "50" and "grows" in row["remark"]

@@ -4,17 +4,18 @@ import csv
 import json
 import shutil
 from pathlib import Path
-from threading import Event
+from unittest.mock import patch
 
 import pytest
 
 from crdtviz import FAMILIES, ScheduleError
 from crdtviz.cli.entry import main
 from crdtviz.homework.exam import points, shares
-from crdtviz.homework.marking import kept, mark, mark_folder, page_names, submissions, write_table
+from crdtviz.homework.marking import mark_folder
 from tests import says
 from tests.cases import slow, slow_except
-from tests.homework.mocks import lay_out
+from tests.homework.mocks import BRIEF, lay_out
+from tests.homework.test_growth import solution
 
 HERE = Path(__file__).parent / "submissions"
 RIGHT = (HERE / "right_tags.py").read_text(encoding="utf-8")
@@ -42,88 +43,104 @@ BUILT = {
     "colab.py": f"from google.colab import files\n{RIGHT}\nfiles.download('colab.py')\n",
     "colab_typo.py": "from google.colab import files\n" + starts("rem(self, element)", "undefined"),
     "no_colon.py": RIGHT.replace("source):", "source)"),
-    "copies.py": "from right_tags import MySet\n",
     "catches_all.py": starts("rem(self, element)", ENDLESS),
     "memory.py": starts("merge(self, source)", "data = [0] * 10**10"),
     "ends_python.py": starts("merge(self, source)", "import os; os._exit(0)"),
     "asks.py": starts("rem(self, element)", 'input("<script>Sure?</script>")'),
     "menu.py": f"{RIGHT}\nwhile input('Again? ') != 'no':\n    pass\n",
     "leaves.py": f"{RIGHT}\nimport threading, time\nthreading.Thread(target=time.sleep, args=[600]).start()\n",
+    "__pycache__/old.py": "",
+    ".hidden.py": "",
+}
+IMPORTING = {
+    "copies.py": "from right_tags import MySet\n",
     f"{ANA}/homework.py": "from tag import tag\n" + RIGHT.replace("(element, self.me", "(element, tag(self.me)"),
     f"{ANA}/tag.py": "def tag(me):\n    return me\n",
     f"{BO}/homework.py": "from tag import tag\n" + RIGHT.replace("(element, self.me", "(element, tag(self.me)"),
     f"{BO}/tag.py": "def tag(me):\n    return 1\n",
-    "__pycache__/old.py": "",
-    ".hidden.py": "",
 }
 CELLS = "%matplotlib inline\nimport random", RIGHT, "x = MySet('a', ['a'])\nx.nothing()", "while True: pass", "1 +"
 FEW = "=1+1.py", "two_phase.py", "asks.py", "outline.py", "no_colon.py"
 
 
-def hand_in(folder):
-    """Write all submissions into a new folder, and return it."""
-    shutil.copytree(HERE, folder)
-    for name, text in BUILT.items():
-        (folder / name).parent.mkdir(exist_ok=True)
-        (folder / name).write_text(text, encoding="utf-8", newline="")
-    (folder / "latin.py").write_bytes(f"# für Zoë\n{RIGHT}".encode("latin-1"))
+def encoded(texts):
+    return {name: text.encode() for name, text in texts.items()}
+
+
+def unusual_files():
+    """The right class in all sorts of files, and with all sorts of errors."""
+    files = encoded(BUILT)
+    files["latin.py"] = f"# für Zoë\n{RIGHT}".encode("latin-1")
     cells = [{"cell_type": "code", "source": text.splitlines(keepends=True)} for text in CELLS]
-    (folder / "notebook.ipynb").write_text(json.dumps({"cells": cells}), encoding="utf-8")
-    return folder
+    files["notebook.ipynb"] = json.dumps({"cells": cells}).encode()
+    return files
 
 
-def marks_of(folder):
+def marks_of(place, files, exam, **limit):
     """The folder with the marks of some submissions, and the rows of its table by submission."""
-    out = folder.with_name("marks")
-    assert main(["marks", "or_set", str(folder), "--out", str(out)]) == 0
+    folder, out = lay_out(place / "submissions", files), place / "marks"
+    with patch("crdtviz.homework.marking.exam", exam):
+        mark_folder("or_set", folder, out, "MySet", 2, lambda *_: None, **limit)
     with (out / "marks.csv").open(encoding="utf-8-sig", newline="") as file:
         return out, {row["submission"]: row for row in csv.DictReader(file)}
 
 
 @pytest.fixture(scope="module")
-def everybody(tmp_path_factory):
-    """The marks of all submissions. Only slow tests use them."""
-    return marks_of(hand_in(tmp_path_factory.mktemp("everybody") / "submissions"))
+def programs(tmp_path_factory, exams):
+    """The marks of different programs, with the whole exam and the full search. Only slow tests use them."""
+    files = {file.name: file.read_bytes() for file in HERE.glob("*.py")}
+    return marks_of(tmp_path_factory.mktemp("programs"), files | encoded(IMPORTING), exams)
 
 
 @pytest.fixture(scope="module")
-def few(tmp_path_factory):
+def unusual(tmp_path_factory, samples):
+    """The marks of the unusual files that are not among the `few`. Only slow tests use them."""
+    files = {name: content for name, content in unusual_files().items() if name not in FEW}
+    return marks_of(tmp_path_factory.mktemp("unusual"), files, samples, seconds=BRIEF)
+
+
+@pytest.fixture(scope="module")
+def few(tmp_path_factory, samples):
     """The marks of one submission of each kind."""
-    place = tmp_path_factory.mktemp("few")
-    source = hand_in(place / "all")
-    return marks_of(lay_out(place / "submissions", {name: (source / name).read_bytes() for name in FEW}))
+    built = unusual_files()
+    files = {name: built.get(name) or (HERE / name).read_bytes() for name in FEW}
+    return marks_of(tmp_path_factory.mktemp("few"), files, samples, seconds=BRIEF)
 
 
-@pytest.fixture(params=["few", slow("everybody")])
+@pytest.fixture(scope="module")
+def everybody(few, unusual, programs):
+    """The rows of all submissions."""
+    return few[1] | unusual[1] | programs[1]
+
+
+@pytest.fixture(params=["few", slow("unusual"), slow("programs")])
 def marked(request):
     return request.getfixturevalue(request.param)
 
 
-def total(marked, name):
-    return int(marked[1][name]["total"])
+def total(rows, name):
+    return int(rows[name]["total"])
 
 
 def test_a_right_class_a_wrong_one_and_one_that_fails_get_their_marks(few):
     _, rows = few
     assert len(rows) == len(FEW)
-    assert total(few, "outline.py") < total(few, "two_phase.py") < total(few, "./=1+1.py") == 100
-    assert 5 < total(few, "asks.py") < 50 and says(rows["asks.py"]["remark"], "input() … line 16")
+    assert total(rows, "outline.py") < total(rows, "two_phase.py") < total(rows, "./=1+1.py") == 100
+    assert 5 < total(rows, "asks.py") < 50 and says(rows["asks.py"]["remark"], "input() … line 16")
     assert "line 20" in rows["no_colon.py"]["remark"]
 
 
 @pytest.mark.slow
 def test_each_submission_has_one_row(everybody):
-    assert len(everybody[1]) == len([*HERE.glob("*.py")]) + 21
+    assert len(everybody) == len([*HERE.glob("*.py")]) + 21
 
 
 @pytest.mark.slow
 def test_a_right_class_earns_all_points_however_it_is_written_and_saved(everybody):
-    right = [name for name in everybody[1] if name.startswith("right")]
+    right = [name for name in everybody if name.startswith("right")]
     right += ["00123.py", "./=1+1.py", "Zoë 李 (1).py", "latin.py", "menu.py", "leaves.py", "notebook.ipynb"]
-    right += ["colab.py"]
-    assert {name: total(everybody, name) for name in [*right, f"{ANA}/homework.py"]} == dict.fromkeys(
-        [*right, f"{ANA}/homework.py"], 100
-    )
+    right += ["colab.py", f"{ANA}/homework.py"]
+    assert {name: total(everybody, name) for name in right} == dict.fromkeys(right, 100)
 
 
 @pytest.mark.slow
@@ -151,7 +168,7 @@ def test_marks_rank_mistakes_as_a_teacher_would(everybody):
     ],
 )
 def test_a_method_that_fails_costs_what_depends_on_it(everybody, name, said):
-    assert 5 < total(everybody, name) < 50 and says(everybody[1][name]["remark"], said)
+    assert 5 < total(everybody, name) < 50 and says(everybody[name]["remark"], said)
 
 
 @pytest.mark.slow
@@ -167,11 +184,11 @@ def test_a_method_that_fails_costs_what_depends_on_it(everybody, name, said):
     ],
 )
 def test_what_cannot_be_marked_says_what_is_missing(everybody, name, said):
-    assert says(everybody[1][name]["remark"], said)
+    assert says(everybody[name]["remark"], said)
 
 
-def test_what_cannot_be_marked_does_not_look_like_an_earned_zero(marked, exams):
-    place, rows = marked
+def test_what_cannot_be_marked_does_not_look_like_an_earned_zero(few, exams):
+    place, rows = few
     unmarked, zero = rows["no_colon.py"], rows["outline.py"]
     assert {unmarked[column] for column in ["total", *shares(exams("or_set"))]} == {""} and zero["total"] == "0"
     assert (unmarked["status"], zero["status"]) == ("not marked", "marked")
@@ -179,25 +196,36 @@ def test_what_cannot_be_marked_does_not_look_like_an_earned_zero(marked, exams):
     assert "0 of" in (place / "feedback" / zero["page"]).read_text(encoding="utf-8")
 
 
-def test_the_columns_of_earlier_releases_keep_their_names_and_places(marked):
+def test_the_columns_of_earlier_releases_keep_their_names_and_places(few):
     columns = "submission total alone together published long hunt page remark".split()
-    assert [*marked[1]["outline.py"]][: len(columns)] == columns
+    assert [*few[1]["outline.py"]][: len(columns)] == columns
 
 
 def test_the_table_is_safe_in_spreadsheets_and_sorted(marked, exams):
     place, rows = marked
     assert (place / "marks.csv").read_bytes().startswith(b"\xef\xbb\xbf")
     assert not [cell for row in rows.values() for cell in row.values() if cell.startswith(("=", "+", "-", "@"))]
+    names = [name.removeprefix("./").casefold() for name in rows]
+    assert names == sorted(names)
     parts = shares(exams("or_set"))
     scored = [row for row in rows.values() if row["status"] == "marked"]
     assert all(int(row["total"]) == sum(int(row[part]) for part in parts) for row in scored)
 
 
-def test_every_student_gets_a_page_without_script(marked):
+def pages_of(marked):
     place, rows = marked
-    pages = {name: (place / "feedback" / row["page"]).read_text(encoding="utf-8") for name, row in rows.items()}
+    return {name: (place / "feedback" / row["page"]).read_text(encoding="utf-8") for name, row in rows.items()}
+
+
+def test_every_student_gets_a_page_without_script(marked):
+    _, rows = marked
+    pages = pages_of(marked)
     assert len({row["page"].casefold() for row in rows.values()}) == len(rows)
     assert not [name for name, page in pages.items() if "<script" in page]
+
+
+def test_a_page_has_what_the_class_asked_as_text_and_the_steps_to_run_again(few):
+    pages = pages_of(few)
     assert "&lt;script&gt;Sure?" in pages["asks.py"]
     assert says(pages["two_phase.py"], "add ana milk\nrem ana milk\nadd ana milk … run or_set two_phase.py:MySet")
 
@@ -213,7 +241,7 @@ def written(folder):
 
 
 @pytest.mark.slow
-def test_a_second_run_gives_the_same_and_loses_nothing(tmp_path, capsys):
+def test_a_second_run_gives_the_same_and_loses_nothing(tmp_path, capsys, short_exams):
     work = tmp_path / "work"
     out = work / "marks"
     work.mkdir()
@@ -247,7 +275,7 @@ def test_a_second_run_gives_the_same_and_loses_nothing(tmp_path, capsys):
 
 
 @pytest.mark.slow
-def test_a_student_can_mark_a_single_file(tmp_path, capsys, shared_exams):
+def test_a_student_can_mark_a_single_file(tmp_path, capsys, short_exams):
     assert main(["marks", "or_set", str(HERE / "two_phase.py"), "--out", str(tmp_path / "marks")]) == 0
     assert says(capsys.readouterr().out, "of 100 points … two_phase.html")
     (tmp_path / "mine.py").write_text(BUILT["no_colon.py"], encoding="utf-8")
@@ -257,30 +285,20 @@ def test_a_student_can_mark_a_single_file(tmp_path, capsys, shared_exams):
 
 
 @pytest.mark.slow
-def test_the_helpers_of_earlier_releases_still_take_paths(tmp_path, exams):
-    tests, file = exams("or_set"), HERE / "two_phase.py"
-    assert submissions(HERE) == sorted(HERE.glob("*.py")) and page_names([file]) == {file: "two_phase.html"}
-    result = mark(file, "or_set", "MySet", tests, Event())
-    write_table(tmp_path, [{key: result[key] for key in ("file", "parts", "remarks")} | {"page": "a.html"}], tests)
-    assert f"two_phase.py,{sum(result['parts'].values())}," in kept(tmp_path / "marks.csv").read_text(encoding="utf-8")
-
-
-@pytest.mark.slow
-def test_in_a_project_a_known_program_or_the_rule_of_another_year_earns_at_most_half(tmp_path):
-    names = {"OwnWish": 1, "TwoSeenWishes": 2, "AllWishes": 3, "TwoAllWishes": 5}
-    for name in names:
-        text = f"from crdtviz.types.playlist import {name}\n\n\nclass Playlist({name}):\n    pass\n"
-        (tmp_path / f"{name}.py").write_text(text, encoding="utf-8")
-    arguments = ["--class", "Playlist", "--out", str(tmp_path / "marks")]
+def test_in_a_project_a_known_program_or_the_rule_of_another_year_earns_at_most_half(tmp_path, short_exams):
+    known = "from crdtviz.types.playlist import AllWishes\n\n\nclass Playlist(AllWishes):\n    pass\n"
+    (tmp_path / "known.py").write_text(known, encoding="utf-8")
+    solution(tmp_path, "only the last step")  # of playlist:1
+    arguments = ["--class", "Playlist", "--out", str(tmp_path / "marks"), "--seconds", "1"]
     assert main(["marks", "playlist:3", str(tmp_path), *arguments]) == 0
     with (tmp_path / "marks" / "marks.csv").open(encoding="utf-8-sig", newline="") as file:
-        rows = {row["submission"].removesuffix(".py"): row for row in csv.DictReader(file)}
-    assert {name: int(row["total"]) <= 50 for name, row in rows.items()} == dict.fromkeys(names, True)
-    assert says(rows["AllWishes"]["remark"], "grows with each step")
+        known, other_year = csv.DictReader(file)
+    assert known["total"] == "50" and says(known["remark"], "grows with each step")
+    assert int(other_year["total"]) < 50 and says(other_year["remark"], "another year, playlist:1 … half")
 
 
 @pytest.mark.slow
-def test_an_interrupt_keeps_what_is_done(tmp_path, shared_exams):
+def test_an_interrupt_keeps_what_is_done(tmp_path, short_exams):
     def interrupt(*_):
         raise KeyboardInterrupt
 

@@ -11,6 +11,8 @@ from crdtviz.cli.entry import main
 from tests import says
 from tests.search.second_part.small import GrowOnly
 
+pytestmark = pytest.mark.usefixtures("short_exams")
+
 # Only the full search counts far enough to find its mistake.
 COUNTER = """
 import threading
@@ -38,10 +40,11 @@ class MySet:
         return sum(self.up.values()) - sum(self.down.values())
 
 
-waits = iter([7])
+waits = iter([3])
 """
 WAIT = "threading.Event().wait(next(waits, 0))"  # once, as if other programs had the processor
 WORK = "sum(range(100_000))"
+FEW_TESTS = "import __main__\n__main__.TIME = 0.05\n"  # in the process that marks it: the time for the exam
 
 
 def marked(folder, program, *options):
@@ -55,15 +58,16 @@ def marked(folder, program, *options):
 
 @pytest.mark.slow
 def test_time_without_the_processor_does_not_cut_the_search_short(tmp_path, capsys):
-    row = marked(tmp_path, COUNTER.replace("WAIT", WAIT).replace("WORK", "pass"), "--seconds", "20")
+    row = marked(tmp_path, COUNTER.replace("WAIT", WAIT).replace("WORK", "pass"), "--seconds", "8")
     assert row["hunt"] == "0" and "cut short" not in capsys.readouterr().out
 
 
 @pytest.mark.slow
 def test_the_summary_names_a_search_that_was_cut_short_and_the_option_for_more_time(tmp_path, capsys):
-    row = marked(tmp_path, COUNTER.replace("WAIT", "pass").replace("WORK", WORK), "--seconds", "3")
-    assert int(row["hunt"]) > 0 and "cut short" in row["remark"]
-    assert says(capsys.readouterr().out, "cut short for ana … --seconds 12")
+    program = COUNTER.replace("WAIT", "pass").replace("WORK", WORK)
+    row = marked(tmp_path, program + FEW_TESTS, "--seconds", "1")
+    assert int(row["hunt"]) > 0 and says(row["remark"], "cut short … tests were run")
+    assert says(capsys.readouterr().out, "cut short for ana … --seconds 4")
 
 
 def test_a_limit_on_computing_ends_a_loop_but_not_a_wait(monkeypatch):

@@ -4,10 +4,9 @@ import csv
 
 import pytest
 
-from crdtviz.homework.exam import exam, points
+from crdtviz.homework.exam import points
 from crdtviz.homework.results import write_table, write_unused
 
-TESTS = exam("or_set")
 FORMULAS = ["=1+1", "+1+1", "-1+1", "@SUM(1)", " =1+1", '"=1+1"', "＝1+1"]
 BEFORE = ["", "a;", "a;;", "a,b;", "a,", "a\t", "a\n", "a\r", "a\r\n", "a\u2028", "\t", 'a";']
 
@@ -17,8 +16,8 @@ def tables(folder, names):
     rows = []
     for name in names:
         texts = dict.fromkeys(["file", "page", "id", "name"], name)
-        rows.append(texts | {"remarks": [name], "parts": points(TESTS, {})})
-    write_table(folder, rows, TESTS)
+        rows.append(texts | {"remarks": [name], "parts": points([], {})})
+    write_table(folder, rows, [])
     write_unused(folder, {name: name for name in names})
     return folder / "marks.csv", folder / "unused.csv"
 

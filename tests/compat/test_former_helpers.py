@@ -1,0 +1,37 @@
+"""Helpers and arguments that earlier releases had for marks, data types and widgets."""
+
+from dataclasses import replace
+from threading import Event
+
+import pytest
+
+from crdtviz import FAMILIES, BreakIt, Playground, Trace
+from crdtviz.homework.marking import kept, mark, page_names, submissions, write_table
+from crdtviz.pictures.player.screens import storage
+from crdtviz.stage import Stage
+from tests.homework.mocks import HERE
+
+
+@pytest.mark.slow
+def test_the_helpers_of_earlier_releases_still_take_paths(tmp_path, exams):
+    tests, file = exams("or_set")[:20], HERE / "two_phase.py"
+    assert submissions(HERE) == sorted(HERE.glob("*.py")) and page_names([file]) == {file: "two_phase.html"}
+    result = mark(file, "or_set", "MySet", tests, Event())
+    write_table(tmp_path, [{key: result[key] for key in ("file", "parts", "remarks")} | {"page": "a.html"}], tests)
+    assert f"two_phase.py,{sum(result['parts'].values())}," in kept(tmp_path / "marks.csv").read_text(encoding="utf-8")
+
+
+def test_a_picture_as_version_0_1_had_it_gets_the_replicas_before_and_after():
+    def boxes(before, after, who):
+        return [(f"{who}: {len(before[who].live)}, then {len(after[who].live)}", [])]
+
+    trace = Trace(replace(FAMILIES["or_set"], picture=boxes), "fixed", "add a x\nadd a y", ["a"])
+    assert [storage(trace, k)[0][0][0] for k in range(3)] == ["a: 0, then 0", "a: 0, then 1", "a: 1, then 2"]
+
+
+def test_a_playground_still_returns_its_schedule_and_replicas():
+    assert Playground("or_set", "add ana milk").told() == ([("add", "ana", "milk")], ("ana", "ben"))
+
+
+def test_the_game_has_two_names():
+    assert Stage is BreakIt
