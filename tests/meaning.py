@@ -48,10 +48,10 @@ class History:
     def sees(self, name, element):
         return element in [item.split(": ")[0] for item in self.view(name)]
 
-    def new_colour(self, element):
-        """The first colour that nobody sees as the value of an element."""
+    def new_colours(self, elements):
+        """For each element, the first colour that nobody sees as its value."""
         seen = {item for name in self.names for item in self.view(name)}
-        return next(colour for colour in COLOURS if f"{element}: {colour}" not in seen)
+        return {one: next(colour for colour in COLOURS if f"{one}: {colour}" not in seen) for one in elements}
 
     def can(self, event):
         kind, *parts = event
@@ -62,7 +62,7 @@ class History:
         if kind == "deliver":
             return parts[2] <= len(self.past) and not self.left & {*parts[:2]}
         if kind in ("insert", "delete"):
-            return parts[1] < len(self.letters(parts[0])) + (kind == "insert")
+            return parts[1] < len(self.undeleted(parts[0])) + (kind == "insert")
         if self.family != "tombstone_gc":
             return True
         people = {"observe": parts[1:], "merge": parts, "ack": parts}.get(kind, parts[:1])
@@ -107,11 +107,16 @@ class History:
         self.targets.append(letters[position] if kind == "delete" else [None, *letters][position])
         self.stamps.append((time, self.identity[name]))
 
+    def undeleted(self, name):
+        """The inserts that are visible, in no order."""
+        inserts = {i for i in self.known[name] if self.events[i][0] == "insert"}
+        return inserts - {self.targets[i] for i in self.known[name] - inserts}
+
     def letters(self, name):
         """The inserts that are visible. Each letter is followed by those typed directly after it, the newest first."""
         inserts = [i for i in self.known[name] if self.events[i][0] == "insert"]
         inserts.sort(key=self.stamps.__getitem__, reverse=True)
-        deleted = {self.targets[i] for i in self.known[name] if self.events[i][0] == "delete"}
+        visible = self.undeleted(name)
 
         def after(parent):
             for i in inserts:
@@ -119,7 +124,7 @@ class History:
                     yield i
                     yield from after(i)
 
-        return [i for i in after(None) if i not in deleted]
+        return [i for i in after(None) if i in visible]
 
     def new_letter(self, name):
         """The letter of a replica's alphabet that occurs least often in what the replicas know."""
@@ -168,12 +173,16 @@ def possible(history, elements, times=(0, 1), people=False, values=()):
     """
     pools = {"r": history.names, "e": elements, "v": values or COLOURS, "t": times, "o": ["printer"]}
     pools["k"] = range(1, 1 + max(map(len, history.own.values())))
-    pools["p"], pools["l"] = range(1 + len(history.events)), [None]
-    new = {element: history.new_colour(element) for element in elements} if "set" in EVENTS[history.family] else {}
+    if history.family == "text":
+        longest = max(len(history.undeleted(name)) for name in history.names)
+        pools["p"], pools["l"] = range(1 + longest), [None]
+        letters = {name: history.new_letter(name) for name in history.names}
+    if history.family == "lww_map" and not values:
+        new = history.new_colours(elements)
     for kind, parts in EVENTS[history.family].items():
         for named in product(*(pools[part] for part in parts)):
             if kind == "insert":
-                named = *named[:2], history.new_letter(named[0])
+                named = *named[:2], letters[named[0]]
             unseen = people and kind == "rem" and not history.sees(named[0], named[1])
             stale = kind == "set" and not values and named[2] != new[named[1]]
             if not unseen and not stale and history.can((kind, *named)):

@@ -10,7 +10,6 @@ from crdtviz.schedules.writing import sentence
 from crdtviz.search.swarm import BurstRun, Names
 from crdtviz.search.trial import Subject
 from tests import says
-from tests.cases import slow
 
 
 class Flag:
@@ -62,9 +61,12 @@ def flag(on="enable", off="disable", **more):
     return Family("Enable-wins flag", events, "tag", versions, own_tag, **more)
 
 
-@pytest.mark.parametrize("more", [{}, slow({"single": bool})])
-def test_a_flag_is_verified(more):
-    verify(flag(**more), FlagFixed)
+def test_a_flag_is_verified():
+    verify(flag(), FlagFixed)
+
+
+@pytest.mark.parametrize("more", [{}, {"single": bool}])
+def test_a_wrong_flag_is_found(more):
     with pytest.raises(AssertionError, match="shows False. Should be: True"):
         verify(flag(**more), FlagAttempt)
 

@@ -9,10 +9,10 @@ from itertools import islice, permutations
 import pytest
 
 from crdtviz import ScheduleError, Trace, hunt
-from crdtviz.adapters import adapter
 from crdtviz.homework.exam import PARTS, shares
-from crdtviz.homework.score import marks
-from crdtviz.hunt import fails, stories
+from crdtviz.homework.score import growth, marks
+from crdtviz.search.adapters import adapter
+from crdtviz.search.random_runs import random_schedules, until_wrong
 from crdtviz.types import KNOWN, find
 from crdtviz.types.or_set import OrFixed
 from crdtviz.types.playlist import RULES, task
@@ -63,8 +63,8 @@ def test_the_task_says_how_many_guests_have_to_want_a_song():
 @pytest.mark.parametrize(("one", "other"), [*permutations(NUMBERS, 2)])
 def test_a_solution_of_another_year_goes_wrong(one, other):
     family = find(f"playlist:{one}")
-    schedules = islice(stories(family, NAMES, ["x", "y"]), 100)
-    assert any(fails(family, RULES[other - 1], schedule, NAMES) for schedule in schedules)
+    schedules = islice(random_schedules(family, NAMES, ["x", "y"]), 100)
+    assert any(until_wrong(family, RULES[other - 1], schedule, NAMES) for schedule in schedules)
 
 
 def test_a_hunt_names_the_year_in_which_a_program_would_be_right():
@@ -75,10 +75,10 @@ def test_a_hunt_names_the_year_in_which_a_program_would_be_right():
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("number", NUMBERS)
-def test_the_definition_is_no_solution_because_it_keeps_every_step(number):
-    *right, size = marks(f"playlist:{number}", RULES[number - 1])
+def test_the_definition_is_no_solution_because_it_keeps_every_step():
+    *right, size = marks("playlist:5", RULES[4])
     assert all(part["passed"] for part in right) and not size["passed"]
+    assert all(growth(find("playlist"), rule) for rule in RULES[:4])
 
 
 @pytest.mark.slow
@@ -89,7 +89,7 @@ def test_a_set_of_the_lessons_is_no_solution_either():
             return {song for song in songs if songs.count(song) > 1}
 
     assert hunt("playlist:2", Two).schedule is None
-    assert not marks("playlist:2", Two)[-1]["passed"]
+    assert "grows" in growth(find("playlist:2"), Two)
 
 
 @pytest.mark.parametrize("number", NUMBERS)

@@ -1,5 +1,7 @@
 """A text has more than one right result: any order is right if it stays the same everywhere."""
 
+from functools import cache
+
 import pytest
 
 from crdtviz import FAMILIES, BreakIt, Player, Playground, ScheduleError, Trace, Workshop, hunt, read_schedule, seek
@@ -117,15 +119,21 @@ def test_equal_letters_that_are_typed_concurrently_are_no_mistake():
             assert not Trace("text", version, schedule, NAMES).fails(), (version, seed)
 
 
+@cache
+def random_edits(seed):
+    """A schedule with late states, in which no letter is typed twice."""
+    events, _ = random_history("text", seed)
+    letters = iter("abcdefghijklmnopqrstuvwxyz")
+    return [(*event[:3], next(letters)) if event[0] == "insert" else event for event in events]
+
+
 @pytest.mark.parametrize(
     "version", slow_except(["broken", "attempt", "fixed", OtherTies, SkipsOne, Sorted, KeepsDeletesToItself], "attempt")
 )
 def test_a_text_turns_wrong_exactly_when_the_specification_says_so(version):
     verdicts = set()
     for seed in [seed for seed in range(150) if seed % 3]:  # without resets
-        events, _ = random_history("text", seed)
-        letters = iter("abcdefghijklmnopqrstuvwxyz")
-        schedule = [(*event[:3], next(letters)) if event[0] == "insert" else event for event in events]
+        schedule = random_edits(seed)
         trace = Trace("text", version, schedule, NAMES)
         texts = [{name: world[name].view() for name in NAMES} for world in trace.worlds]
         first = next((k for k in range(len(trace) + 1) if trace.wrong(k)), None)

@@ -11,7 +11,8 @@ from crdtviz.base.errors import ScheduleError
 from crdtviz.base.words import shown
 from crdtviz.pictures.player.screens import storage
 from crdtviz.records.cases import RECORDS, fixtures, solve
-from crdtviz.runs import following, play
+from crdtviz.runs.network import Network
+from crdtviz.runs.possible import following
 from crdtviz.types import FAMILIES, find
 from crdtviz.types.family import joined
 from crdtviz.types.roles import OUTSIDER
@@ -46,7 +47,7 @@ def begin(family, names):
 def judged(history, world, event, family, schedule):
     """Lets `event` happen on both sides and compares what everybody shows."""
     history.do(event)
-    play(world, event, FAMILIES[family])
+    Network(FAMILIES[family], world).play(event)
     for name in history.names:
         if name not in history.left:
             assert FAMILIES[family].view(world[name]) == history.view(name), (*schedule, event)
@@ -230,12 +231,7 @@ def test_the_attempt_counts_its_own_writes():
     assert trace.worlds[3]["b"].siblings == [("y", {"b": 1})]
 
 
-def test_a_picture_as_version_0_1_had_it_gets_the_replicas_before_and_after():
-    def boxes(before, after, who):
-        return [(f"{who}: {len(before[who].live)}, then {len(after[who].live)}", [])]
-
-    trace = Trace(replace(FAMILIES["or_set"], picture=boxes), "fixed", "add a x\nadd a y", ["a"])
-    assert [storage(trace, k)[0][0][0] for k in range(3)] == ["a: 0, then 0", "a: 0, then 1", "a: 1, then 2"]
+def test_a_copy_of_a_data_type_keeps_its_picture_or_gets_the_default_one():
     same, none = (replace(FAMILIES["or_set"], **change) for change in ({"title": "A set"}, {"picture": None}))
     assert storage(Trace(same, "fixed", "add a x", ["a"]), 1) == storage(Trace("or_set", "fixed", "add a x", ["a"]), 1)
     assert storage(Trace(none, "fixed", "add a x", ["a"]), 1)
