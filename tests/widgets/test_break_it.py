@@ -88,10 +88,6 @@ def test_a_button_says_whose_copy_is_read():
     assert taps(stage)["ben merges ana's copy"].description == "Merge ana's copy"
 
 
-def test_it_has_two_names():
-    assert BreakIt is BreakIt
-
-
 def test_playing_for_long_leaves_no_widgets_behind():
     stage = BreakIt("tombstone_gc", "fixed", ["desk", "laptop", "phone"], ["beach"])
     play(stage, "desk adds beach", "laptop merges desk's copy", "phone merges desk's copy")

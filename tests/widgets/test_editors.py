@@ -86,7 +86,8 @@ def test_keys_that_a_send_has_overtaken_do_not_delete_what_was_sent(late, text, 
     assert exchange(editors) == [text] * 2
 
 
-def test_a_key_right_after_a_send_is_an_edit_of_the_new_text():
+def test_a_key_right_after_a_send_is_an_edit_of_the_new_text(monkeypatch):
+    monkeypatch.setattr("crdtviz.widgets.editors.LATE", 60)
     editors = Editors("fixed", "tea")
     type_at(editors, "ana", 0, "hot ")
     editors.buttons["ana"].click()
@@ -142,7 +143,7 @@ def never_ends(self, new):
 def test_an_error_in_a_rule_is_shown_and_keeps_what_was_typed(rule, said, monkeypatch):
     editors = Editors(rule, "tea")
     with monkeypatch.context() as patch:
-        patch.setattr(break_it, "SECONDS", 1)
+        patch.setattr(break_it, "SECONDS", 0.25)
         editors.fields["ana"].value = "tea! Now"
     assert says(editors.says.value, said) and texts(editors) == ["tea! Now", "tea"]
     assert editors.fields["ana"].disabled

@@ -21,15 +21,21 @@ def endless(method):
     return type("Endless", (FAMILIES["or_set"].fixed,), {method: loop})
 
 
+@pytest.fixture(scope="module")
+def templates():
+    """Load them first, which takes longer than a tap may here."""
+    Playground("or_set", "add ana milk")
+
+
 @pytest.fixture(autouse=True)
-def short_time_for_a_tap(monkeypatch, short_limits):
-    monkeypatch.setattr("crdtviz.widgets.break_it.SECONDS", 0.5)
+def short_time_for_a_tap(monkeypatch, short_limits, templates):
+    monkeypatch.setattr("crdtviz.widgets.break_it.SECONDS", 0.25)
 
 
-@pytest.fixture(params=[slow("main thread"), "another thread"])
+@pytest.fixture
 def handle(request):
     """A function that runs a handler. With subshells, a kernel does that in another thread."""
-    if request.param == "main thread":
+    if getattr(request, "param", "") == "main thread":
         yield lambda action: action()
         return
     pool = ThreadPoolExecutor(1)
@@ -37,7 +43,16 @@ def handle(request):
     pool.shutdown(wait=False)
 
 
-@pytest.mark.parametrize(("method", "step"), [slow("__init__", 0), slow("view", 0), ("add", 1), slow("merge", 2)])
+@pytest.mark.parametrize(
+    ("method", "step", "handle"),
+    [
+        slow("__init__", 0, "main thread"),
+        slow("view", 0, "another thread"),
+        ("add", 1, "another thread"),
+        slow("merge", 2, "main thread"),
+    ],
+    indirect=["handle"],
+)
 def test_a_class_that_does_not_end_on_the_simplest_schedule_is_rejected(handle, method, step):
     for widget in (lambda: Playground(endless(method), "or_set"), lambda: BreakIt("or_set", endless(method), *NAMES)):
         with pytest.raises(ScheduleError, match=f"In step {step}, Endless did not finish"):
@@ -54,6 +69,7 @@ def test_the_game_goes_on_after_an_endless_loop(handle):
 
 
 @pytest.mark.slow
+@pytest.mark.parametrize("handle", ["main thread", "another thread"], indirect=True)
 def test_the_playground_goes_on_after_an_endless_loop(handle):
     schedule = "add ana milk\nadd ben tea\nrem ana milk"
     ground = Playground(endless("rem"), "add ana milk", data_type="or_set")

@@ -344,7 +344,7 @@ def test_which_data_types_fit_a_schedule(ground):
         if not fit.reason:
             ground.kind.value = family
             ground.story.value = translate(SCHEDULE, find(family))
-            schedule, replicas = ground.told()
+            schedule, replicas = ground.draft.read()
             assert [*fit.wrong] == [name for name in VERSIONS if Trace(family, name, schedule, replicas).fails()]
 
 
@@ -453,7 +453,7 @@ def test_a_late_state_keeps_its_step_through_every_edit():
     assert ground.story.value.endswith("\ndeliver ana b 3")
     for button, sent in (("Text ⇄ JSON", 3), ("Shrink", 2), ("Undo", 3)):
         press(ground, button)
-        assert ground.good and ground.told()[0][-1] == ("deliver", "ana", "b", sent)
+        assert ground.good and ground.draft.read()[0][-1] == ("deliver", "ana", "b", sent)
 
 
 @pytest.mark.parametrize(

@@ -7,7 +7,7 @@ from functools import cache
 import pytest
 from markupsafe import Markup
 
-from crdtviz import FAMILIES, Exercise, Trace, Workshop, hunt
+from crdtviz import FAMILIES, Exercise, Trace, Workshop
 from crdtviz.runs.merge_laws import violated_law
 from crdtviz.runs.wording import contrast
 from crdtviz.types.family import joined
@@ -101,7 +101,6 @@ class Operations:
         (LWW, typo, "self.remove … self.removes"),
         (LWW, raises, "TypeError … line … self.adds + source.adds"),
         (LWW, crashes_in_a_test, "AssertionError … line … test"),
-        slow(LWW, fails_a_test, "fails the test"),
         (LWW, "merge", "Pass the function"),
         ("or_set", lambda *_: None, "None … return"),
         ("or_set", Maximum, "lacks … add"),
@@ -113,6 +112,17 @@ class Operations:
 )
 def test_a_wrong_answer_gets_the_card(family, rule, reason):
     assert says(card(judged(family, rule)), f"✗ Not yet … {reason}")
+
+
+def test_code_that_fails_only_a_test_is_not_solved(no_search):
+    assert says(card(Workshop(LWW, fails_a_test)), "✗ Not yet … fails the test")
+
+
+def test_a_right_rule_passes_all_tests_and_the_full_search():
+    workshop = judged(LWW, right)
+    tests, found = workshop.said
+    assert says(tests, "45 of 45") and says(found, "✓ … 5 steps … longer random")
+    assert workshop.page == ""
 
 
 def test_tests_that_miss_a_mistake_are_mentioned_once_and_not_on_the_card():
@@ -178,7 +188,7 @@ def test_a_wrong_update_is_not_blamed_on_the_merge():
 
 @pytest.mark.slow
 def test_code_or_a_search_that_does_not_finish_is_not_solved(short_limits):
-    assert says(card(Workshop(LWW, loops, seconds=1)), "✗ Not yet … infinite loop")
+    assert says(card(Workshop(LWW, loops, seconds=0.3)), "✗ Not yet … does not finish … infinite loop")
     assert says(card(Workshop(LWW, interrupted, *PEOPLE)), "✗ Not yet … interrupted")
     assert card(Workshop(LWW, right, seconds=0.001)).startswith("✗ Not yet")
 
@@ -220,12 +230,11 @@ def test_a_whole_set_and_a_family_of_your_own_get_no_story():
 
 
 @pytest.mark.parametrize(("mistake", "reason"), [(raises, "TypeError"), slow(loops, "loop"), (typo, "ana shows milk")])
-def test_code_that_fails_only_in_the_story_is_not_solved(mistake, reason, monkeypatch):
+def test_code_that_fails_only_in_the_story_is_not_solved(mistake, reason, monkeypatch, no_search):
     def merge(self, source):
         (mistake if "milk" in source.removes else right)(self, source)
 
-    monkeypatch.setattr(stories, "SECONDS", 1)
-    monkeypatch.setattr(Workshop, "search", lambda *_: hunt(LWW, "fixed", max_events=1))
+    monkeypatch.setattr(stories, "SECONDS", 0.5)
     assert says(card(Workshop(LWW, merge)), f"✗ Not yet … {reason}")
 
 

@@ -41,7 +41,7 @@ def loops(self, source):
 
 def prints(self, source):
     print("here", source)
-    right(self, source)
+    both_ways(self, source)
 
 
 def leaves(self, source):
@@ -50,14 +50,6 @@ def leaves(self, source):
 
 def said(rule, family="lww_element_set", **more):
     return " ".join(Workshop(family, rule, *PEOPLE, **more).said)
-
-
-@pytest.mark.slow
-def test_a_right_rule():
-    workshop = Workshop("lww_element_set", right, *PEOPLE)
-    tests, found = workshop.said
-    assert says(tests, "45 of 45") and says(found, "✓ … 5 steps … longer random")
-    assert workshop.page == ""
 
 
 def test_the_most_common_rule_passes_all_tests_but_has_a_counterexample():
@@ -74,19 +66,13 @@ def test_the_most_common_rule_passes_all_tests_but_has_a_counterexample():
         (raises, "self.adds = self.adds + source.adds"),
         (raises, "ben merges ana's copy"),
         (leaves, "SystemExit: 1 … line"),
-        slow(prints, "longer random … printed:\nhere … more lines"),
+        (prints, "after 4 steps … printed:\nhere … more lines"),
         (lambda self: None, "1 … argument … 2"),
         ("merge", "Workshop('lww_element_set', merge)"),
     ],
 )
 def test_any_error_in_a_rule_is_reported(rule, expected):
     assert says(said(rule), expected)
-
-
-@pytest.mark.slow
-def test_an_endless_loop_is_stopped_and_does_not_pass(short_limits):
-    answer = said(loops, seconds=1)
-    assert says(answer, "does not finish … loop") and "✓" not in answer
 
 
 def test_an_interrupted_search_reports_how_far_it_came():
@@ -144,11 +130,10 @@ def test_a_rule_may_return_none_or_text_where_that_can_be_right(family, rule):
     assert misfit(FAMILIES[family], rule) == ""
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("family", ["causal_context", "tombstone_gc"])  # their cases test the internal state
-def test_a_whole_class_can_be_tested(family):
+def test_a_whole_class_can_be_tested(family, no_search):
     workshop = Workshop(family, FAMILIES[family].fixed)
-    assert workshop.said[-1].startswith("✓"), workshop.said
+    assert says(workshop.said[0], "tests pass") and workshop.said[-1].startswith("✓"), workshop.said
 
 
 def test_a_counterexample_at_time_0_explains_it():

@@ -1,0 +1,19 @@
+"""Settings for the tests of widgets."""
+
+import time
+
+import pytest
+
+from crdtviz import Workshop, hunt
+
+
+@pytest.fixture(autouse=True)
+def processor_time(monkeypatch):
+    """Time limits count only the time in which this process computes, so that short ones hold on a busy machine."""
+    monkeypatch.setattr("crdtviz.base.limits.clock", time.process_time)
+
+
+@pytest.fixture
+def no_search(monkeypatch):
+    """For tests of what a Workshop does before and after its search: let that end at once, without a find."""
+    monkeypatch.setattr(Workshop, "search", lambda self, *_: hunt(self.family, "fixed", max_events=1))
