@@ -7,6 +7,7 @@ import pytest
 
 from crdtviz import FAMILIES, BreakIt, Playground, Trace
 from crdtviz.homework.marking import kept, mark, page_names, submissions, write_table
+from crdtviz.hunt import fails
 from crdtviz.pictures.player.screens import storage
 from crdtviz.stage import Stage
 from tests.homework.mocks import HERE
@@ -31,6 +32,11 @@ def test_a_picture_as_version_0_1_had_it_gets_the_replicas_before_and_after():
 
 def test_a_playground_still_returns_its_schedule_and_replicas():
     assert Playground("or_set", "add ana milk").told() == ([("add", "ana", "milk")], ("ana", "ben"))
+
+
+def test_fails_says_whether_a_version_goes_wrong():
+    case = [("add", "a", "x"), ("rem", "a", "x"), ("add", "b", "y"), ("merge", "b", "a")], ["a", "b"]
+    assert fails("or_set", "broken", *case) and not fails("or_set", "fixed", *case)
 
 
 def test_the_game_has_two_names():

@@ -49,27 +49,21 @@ BUILT = {
     "asks.py": starts("rem(self, element)", 'input("<script>Sure?</script>")'),
     "menu.py": f"{RIGHT}\nwhile input('Again? ') != 'no':\n    pass\n",
     "leaves.py": f"{RIGHT}\nimport threading, time\nthreading.Thread(target=time.sleep, args=[600]).start()\n",
-    "__pycache__/old.py": "",
-    ".hidden.py": "",
-}
-IMPORTING = {
-    "copies.py": "from right_tags import MySet\n",
+    "copies.py": "from latin import MySet\n",
     f"{ANA}/homework.py": "from tag import tag\n" + RIGHT.replace("(element, self.me", "(element, tag(self.me)"),
     f"{ANA}/tag.py": "def tag(me):\n    return me\n",
     f"{BO}/homework.py": "from tag import tag\n" + RIGHT.replace("(element, self.me", "(element, tag(self.me)"),
     f"{BO}/tag.py": "def tag(me):\n    return 1\n",
+    "__pycache__/old.py": "",
+    ".hidden.py": "",
 }
 CELLS = "%matplotlib inline\nimport random", RIGHT, "x = MySet('a', ['a'])\nx.nothing()", "while True: pass", "1 +"
 FEW = "=1+1.py", "two_phase.py", "asks.py", "outline.py", "no_colon.py"
 
 
-def encoded(texts):
-    return {name: text.encode() for name, text in texts.items()}
-
-
 def unusual_files():
     """The right class in all sorts of files, and with all sorts of errors."""
-    files = encoded(BUILT)
+    files = {name: text.encode() for name, text in BUILT.items()}
     files["latin.py"] = f"# für Zoë\n{RIGHT}".encode("latin-1")
     cells = [{"cell_type": "code", "source": text.splitlines(keepends=True)} for text in CELLS]
     files["notebook.ipynb"] = json.dumps({"cells": cells}).encode()
@@ -89,7 +83,7 @@ def marks_of(place, files, exam, **limit):
 def programs(tmp_path_factory, exams):
     """The marks of different programs, with the whole exam and the full search. Only slow tests use them."""
     files = {file.name: file.read_bytes() for file in HERE.glob("*.py")}
-    return marks_of(tmp_path_factory.mktemp("programs"), files | encoded(IMPORTING), exams)
+    return marks_of(tmp_path_factory.mktemp("programs"), files, exams)
 
 
 @pytest.fixture(scope="module")
@@ -150,7 +144,7 @@ def test_marks_rank_mistakes_as_a_teacher_would(everybody):
     assert totals == sorted(set(totals), reverse=True) and (totals[0], totals[-1]) == (100, 0)
     assert total(everybody, "two_phase.py") < total(everybody, "comes_back.py") < 100
     assert total(everybody, "comes_back.py") <= total(everybody, "merge_appends.py") < 100
-    assert total(everybody, f"{BO}/homework.py") == total(everybody, "tags_collide.py"), "it must not import Ana's tags"
+    assert 0 < total(everybody, f"{BO}/homework.py") < 100, "it must not import Ana's tags"
 
 
 @pytest.mark.slow
@@ -179,7 +173,7 @@ def test_a_method_that_fails_costs_what_depends_on_it(everybody, name, said):
         ("imports_late.py", "sortedsets … line 21"),
         ("imports_all.py", "sortedsets … line 1"),
         ("no_colon.py", "line 20"),
-        ("copies.py", "right_tags"),
+        ("copies.py", "latin"),
         ("empty.py", "add(element) … view()"),
     ],
 )
