@@ -4,8 +4,6 @@ from __future__ import annotations
 
 from ..runs.trace import Trace
 
-source_step = Trace.source_step
-
 
 def departure(trace: Trace, k: int) -> int | None:
     """Return the step at which the late state or the delta of event k left. For any other event, return None."""

@@ -8,7 +8,6 @@ from difflib import get_close_matches
 from ..base.guard import Outcome, guarded, users_call
 from ..base.messages import kinds, parts
 from ..base.words import series, short, steps
-from ..pictures.messages import source_step
 from ..runs.merge_laws import violated_law
 from ..runs.storage import STORAGE_LAWS
 from ..runs.trace import Trace
@@ -123,7 +122,7 @@ def last_operation(trace: Trace) -> str:
     source, at = trace.parties(len(trace))
     if not source:
         return ""
-    sender = trace.worlds[source_step(trace, len(trace))][source]
+    sender = trace.worlds[trace.source_step(len(trace))][source]
     keys = trace.worlds[-2][at].arriving(sender)
     arrived = [sender.freezer.thaw(sender.log[key]) for key in keys]
     if not arrived:
