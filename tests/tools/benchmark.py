@@ -54,8 +54,8 @@ ms. With the graph, a player takes {} times as long to build. |
 | a stateful test | Hypothesis's `RuleBasedStateMachine` takes {} times as long as a hunt, and finds a fault in {} of \
 our {} types. Its schedules have {} steps on average, those of a hunt {}. |
 | no cache | Running each schedule of up to 3 steps from its start takes {} times as long as a hunt. |
-| twice the steps | A player takes {} times as long to build, and a hunt {} times (20 instead of 10; 4 instead of 2). |
-| twice the replicas | A player takes {} times as long to build, and a hunt {} times (6 instead of 3; 4 instead of 2). |
+| twice the steps | A player takes {} times as long for 20 as for 10, and a hunt {} times as long for 4 as for 2. |
+| twice the replicas | A player takes {} times as long for 6 as for 3, and a hunt {} times as long for 4 as for 2. |
 
 """
 PAIR = ["a", "b"]
