@@ -14,14 +14,8 @@ NEAR = 3, 6, 10  # the distances at which a label plainly belongs to something
 DIGITS = 10  # the height of a number, which has nothing below the line
 Points = Sequence[Point]
 Forms = Sequence[list[Shape]]  # the ways to write a label
-
-
-class Spot(NamedTuple):
-    """Where a label goes: which of its forms, and how far that has to move."""
-
-    choice: int
-    dx: float
-    dy: float
+Spot = tuple[int, Rect]  # the number of a form, and a place for it
+Shift = tuple[int, float, float]  # the number of a form, and how far it has to move
 
 
 class Obstacle(NamedTuple):
@@ -41,10 +35,6 @@ class Bounds:
         self.left, self.right = used.x, used.right
         self.top, self.bottom = used.y - 6, used.bottom  # with room for words above a box
         self.widest = max(widest, used.width)
-
-    def is_high_enough(self, area: Rect) -> bool:
-        """Return whether a label leaves the height of the picture as it is."""
-        return self.top <= area.y and area.bottom <= self.bottom
 
     def inside(self, left: float, width: float) -> float:
         """Return the x nearest to `left` at which a label does not make the picture too wide."""
@@ -67,10 +57,8 @@ class Space:
     def place_near(self, forms: Forms, anchors: Points) -> list[Shape]:
         """Return a label as `place` does, or nothing if it would not be NEAR or would make the picture higher."""
         areas = [*map(extent, forms)]
-        for choice, area in self.free_spots(areas, anchors, NEAR):
-            if self.bounds.is_high_enough(area):
-                _, dx, dy = self.take(areas, choice, area)
-                return moved(forms[choice], dx, dy)
+        if any(self.good_spots(areas, anchors)):
+            return self.place(forms, anchors)
         return []
 
     def number_spot(self, number: int, line: Points) -> Point:
@@ -79,31 +67,33 @@ class Space:
         _, x, y = self.claim([area], along(line))
         return x, y
 
-    def claim(self, areas: Sequence[Rect], anchors: Points) -> Spot:
-        """Take the nearest free spot for one of some areas. Among NEAR ones, prefer one that keeps the height."""
-        too_high = []
-        for choice, area in self.free_spots(areas, anchors, NEAR):
-            if self.bounds.is_high_enough(area):
-                return self.take(areas, choice, area)
-            too_high.append((choice, area))
-        further = self.free_spots(areas, anchors, count(NEAR[-1] + 6, 8))
-        choice, area = next(chain(too_high, further))
-        return self.take(areas, choice, area)
+    def claim(self, areas: Sequence[Rect], anchors: Points) -> Shift:
+        """Take the nearest good spot for one of some areas or, if there is none, the nearest free one.
 
-    def take(self, areas: Sequence[Rect], choice: int, area: Rect) -> Spot:
-        """Keep later labels away from the area to which one of some areas has moved."""
+        Later labels keep away from it.
+        """
+        distances = chain(NEAR, count(NEAR[-1] + 6, 8))
+        good = self.good_spots(areas, anchors)
+        free = self.free_spots(areas, anchors, distances)
+        choice, area = next(chain(good, free))
         self.obstacles += obstacles(area)
         self.bounds.left = min(self.bounds.left, area.x)
         self.bounds.right = max(self.bounds.right, area.right)
         before = areas[choice]
-        return Spot(choice, area.x - before.x, area.y - before.y)
+        return choice, area.x - before.x, area.y - before.y
+
+    def good_spots(self, areas: Sequence[Rect], anchors: Points) -> Iterator[Spot]:
+        """Yield the free spots that are NEAR, and leave the height of the picture as it is."""
+        for choice, area in self.free_spots(areas, anchors, NEAR):
+            if self.bounds.top <= area.y and area.bottom <= self.bounds.bottom:
+                yield choice, area
 
     def free_spots(
         self,
         areas: Sequence[Rect],
         anchors: Points,
         distances: Iterable[int],
-    ) -> Iterator[tuple[int, Rect]]:
+    ) -> Iterator[Spot]:
         """Yield the number of an area and a free spot for it: by distance, then by area, then by anchor."""
         for distance in distances:
             for choice, area in enumerate(areas):
