@@ -34,12 +34,12 @@ def shown_rows(graph: StateGraph, number: int) -> list[Row]:
 def plain_rows(graph: StateGraph, number: int) -> list[Row]:
     """Return what a state shows. In the fixed version, which remembers removes, removed items are struck through."""
     state, trace = graph.states[number], graph.trace
-    if trace.version is not trace.family.fixed or trace.family.purging:
-        return shown_rows(graph, number)
-    removed = set(removals(trace, state.step, state.replica))
-    removed -= {trace.family.element(one) for one in state.shows}
-    (row,) = shown_rows(graph, number)
-    return [row + [item(name, removed=True) for name in sorted(removed)]]
+    rows = shown_rows(graph, number)
+    if trace.version is trace.family.fixed and not trace.family.purging:
+        removed = set(removals(trace, state.step, state.replica))
+        removed -= {trace.family.element(one) for one in state.shows}
+        rows[0] += [item(name, removed=True) for name in sorted(removed)]
+    return rows
 
 
 def stored_rows(graph: StateGraph, number: int) -> list[Row]:
@@ -170,21 +170,10 @@ def space_between(left: Field, right: Field) -> int:
     return SPACE
 
 
-def badge_width(field: Field) -> int:
-    """Return the width of a cell, or of a dot without its element."""
-    if field.has("dot"):
-        return text_width(field.text) + 6
-    return max(CELL, text_width(field.text, True), text_width(field.note, True) + 4)
-
-
-def field_width(field: Field) -> int:
-    """Return the width of a field."""
-    bold = not field.has("removed")
-    if field.has("dot") and field.note:
-        return badge_width(field) + 2 + text_width(field.note, bold)
-    if field.has("dot") or field.has("cell"):
-        return badge_width(field)
-    return text_width(field.text, bold and field.has("item"))
+def field_width(field: Field) -> float:
+    """Return the width of a field, without the ends of a line that strikes it through."""
+    shapes = field_shapes(field, 0, 0)
+    return extent(shape for shape in shapes if shape.style != "strike").width
 
 
 def field_shapes(field: Field, x: float, y: float) -> list[Shape]:
@@ -195,7 +184,7 @@ def field_shapes(field: Field, x: float, y: float) -> list[Shape]:
     if not field.has("dot"):
         weight = "bold" if field.has("item") else ""
         return words(Text(x, y, field.text, weight), removed)
-    width = badge_width(field)
+    width = text_width(field.text) + 6
     style, ink = ("chip absent", "quiet") if field.has("gap") else ("chip", "light")
     shapes: list[Shape] = [Rect(x, y, width, LEADING, style, radius=7)]
     shapes.append(Text(x + 3, y, field.text, ink))
@@ -207,7 +196,9 @@ def field_shapes(field: Field, x: float, y: float) -> list[Shape]:
 def cell_shapes(field: Field, x: float, y: float) -> list[Shape]:
     """Return a cell in the colour of its replica: filled or, if it is zero, as an outline."""
     style, ink = ("cell zero", "quiet") if field.has("zero") else ("cell", "bold light")
-    width, colour = badge_width(field), field_colour(field.state)
+    note_width = text_width(field.note, True) + 4
+    width = max(CELL, text_width(field.text, True), note_width)
+    colour = field_colour(field.state)
     content = in_middle(Text(x, y, field.note, ink), width)
     frame = Rect(x, y, width, LEADING, style, colour, radius=2)
     return [frame, *words(content, field.has("removed"))]
