@@ -49,7 +49,7 @@ def one_schedule(given: Trace | Sequence[Trace]) -> list[Trace]:
 def mistakes(trace: Trace, k: int, name: str) -> set:
     """Return the items that a replica shows after k events but should not, and those that are missing."""
     seen, right = map(Counter, trace.screens[k][name])
-    return {*(seen - right), *(right - seen)} if seen != right else set()
+    return {*(seen - right), *(right - seen)}
 
 
 def most_serious(flags: Sequence[str]) -> str:

@@ -110,7 +110,7 @@ def shape(graph: StateGraph, k: int) -> str:
 def fault(graph: StateGraph, k: int, cause: str) -> str:
     """Return the sentence about step k, which is at fault: what it looks like in the graph, and its cause."""
     source, at = graph.trace.parties(k)
-    moved = [name for name, place in graph.places[k].items() if place != graph.places[k - 1][name]]
+    moved = [move.replica for move in graph.changes_in(k)]
     if source in moved:
         who = f"{source} too" if at in moved else f"{source} instead of {at}"
         return f"Step {k} moves {who}, but only the replica that merges may change."
@@ -183,7 +183,7 @@ def course(graph: StateGraph, k: int) -> str:
         return ""
     if unusual := shape(graph, k):
         return f"Step {k} {unusual}."
-    moves = [move for move in graph.moves_in(k) if move.start != move.end]
+    moves = graph.changes_in(k)
     if not moves:
         return f"Step {k} changes nothing."
     if graph.trace.is_merge(k):

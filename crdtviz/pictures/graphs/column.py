@@ -115,7 +115,7 @@ class Column:
         """Return the arrows after k steps, from back to front."""
         fault = self.fault(k)
         moves = [move for move in self.lasting if move.step < k]
-        moves += [move for move in self.graph.moves_in(k) if move.start != move.end]
+        moves += self.graph.changes_in(k)
         visible = self.visible(k)
         moves = within(moves, visible)
         solid: dict[Track, Link] = {}  # the arrow of the current step replaces an earlier one on its track

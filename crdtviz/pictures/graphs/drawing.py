@@ -83,7 +83,6 @@ class Drawing:
         self.dot = next(filter(grid.is_empty_start, self.contents), None)
         self.inside: dict[int, list[Shape]] = {}  # the contents where they are drawn
         self.shapes: list[list[Shape]] = []
-        self.tokens: list[dict[str, Token]] = []
 
     def names_by_place(self, k: int) -> dict[int, dict[str, str]]:
         """Return the replicas in each place after k steps, with the texts of their tokens."""

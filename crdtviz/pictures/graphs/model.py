@@ -153,6 +153,10 @@ class StateGraph:
         """Return the moves of step k."""
         return [move for move in self.moves if move.step == k]
 
+    def changes_in(self, k: int) -> list[Move]:
+        """Return the moves of step k that lead to a different state."""
+        return [move for move in self.moves_in(k) if move.start != move.end]
+
 
 def same_data(one: Any, other: Any) -> bool:
     """Return whether two values of an attribute are equal, or are written as the same text."""

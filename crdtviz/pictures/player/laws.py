@@ -91,24 +91,24 @@ class Law(NamedTuple):
 def laws(design: Design) -> list[Law]:
     """Return the routes of each law. Ana has milk, Ben has eggs, and Cleo has tea."""
 
-    def merges(who: str, mine: State, theirs: State) -> Step:
-        return Step(f"{who} merges", theirs, design.merge(mine, theirs))
+    def merges(text: str, mine: State, theirs: State) -> Step:
+        return Step(text, theirs, design.merge(mine, theirs))
 
-    ana_gets_eggs = merges("Ana", MILK, EGGS)
-    ben_gets_milk = merges("Ben", EGGS, MILK)
+    ana_gets_eggs = merges("Ana merges", MILK, EGGS)
+    ben_gets_milk = merges("Ben merges", EGGS, MILK)
     commutative = Route("Ana", MILK, [ana_gets_eggs]), Route("Ben", EGGS, [ben_gets_milk])
 
-    ana_gets_tea = merges("Ana", ana_gets_eggs.result, TEA)
-    ben_gets_tea = merges("Ben", EGGS, TEA)
+    ana_gets_tea = merges("Ana merges", ana_gets_eggs.result, TEA)
+    ben_gets_tea = merges("Ben merges", EGGS, TEA)
     ana_gets_both = Step("Ana merges Ben's list into her", MILK, design.merge(MILK, ben_gets_tea.result))
     associative = Route("Ana", MILK, [ana_gets_eggs, ana_gets_tea]), Route("Ben", EGGS, [ben_gets_tea, ana_gets_both])
 
     ana_waits = Step("Ana does nothing", None, MILK)
-    ana_gets_own_state = Step("Ana merges her own", MILK, design.merge(MILK, MILK))
+    ana_gets_own_state = merges("Ana merges her own", MILK, MILK)
     idempotent = Route("Ana", MILK, [ana_gets_own_state]), Route("Ana", MILK, [ana_waits])
 
     ana_removes = Step("Ana removes milk", None, design.after_remove)
-    ana_gets_old_state = Step("Ana merges her old", MILK, design.merge(ana_removes.result, MILK))
+    ana_gets_old_state = merges("Ana merges her old", ana_removes.result, MILK)
     upwards = Route("Ana", MILK, [ana_removes, ana_gets_old_state]), Route("Ana", MILK, [ana_removes])
     return [
         Law("Commutative", "a ⊔ b = b ⊔ a", commutative),

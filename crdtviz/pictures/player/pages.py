@@ -106,7 +106,8 @@ PAGES.filters["colour"] = field_colour
 @cache
 def css(*names: str) -> Markup:
     """Return some of the style sheets as one text for a page."""
-    return Markup("").join(Markup(re.sub(r"\bcz\b", SCOPE, SHEETS[name])) for name in names)
+    sheets = "".join(SHEETS[name] for name in names)
+    return Markup(re.sub(r"\bcz\b", SCOPE, sheets))
 
 
 class CellOutput:
