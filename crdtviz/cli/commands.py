@@ -7,6 +7,7 @@ import json
 import os
 import sys
 from functools import partial
+from itertools import islice
 from pathlib import Path
 from time import monotonic
 from typing import Any
@@ -67,9 +68,9 @@ def do_check(options: argparse.Namespace) -> tuple[str, int]:
     passed = all(one["passed"] for one in (*cases, *parts))
     if options.json:
         return as_json({"observations": cases + parts, "passed": passed}), 0 if passed else 1
-    good = sum(case["passed"] for case in cases)
-    lines = [f"{'✓' if good == len(cases) else '✗'} {good} of {len(cases)}: published cases"] if cases else []
-    for case in [case for case in cases if not case["passed"]][:1]:
+    failed = [case for case in cases if not case["passed"]]
+    lines = [f"{'✗' if failed else '✓'} {len(cases) - len(failed)} of {len(cases)}: published cases"] if cases else []
+    for case in failed[:1]:
         lines += [f"    {case['check']}:", f"    expected {case['expected']}", f"    got      {case['actual']}"]
     for part in parts:
         lines.append(f"{'✓' if part['passed'] else '✗'} {part['points'][0]} of {part['points'][1]}: {part['check']}")
@@ -113,11 +114,11 @@ def do_run(options: argparse.Namespace) -> tuple[str, int]:
 
 
 def do_hunt(options: argparse.Namespace) -> tuple[str, int]:
-    version, names, elements = version_of(options), endless("abcd"), endless("xyz")
+    version = version_of(options)
     bounds = {
         "law": options.law,
-        "replicas": options.replicas and [next(names) for _ in range(options.replicas)],
-        "elements": options.elements and [next(elements) for _ in range(options.elements)],
+        "replicas": [*islice(endless("abcd"), options.replicas or 0)],
+        "elements": [*islice(endless("xyz"), options.elements or 0)],
         "max_events": options.max_events,
         "clocks": options.clocks,
     }

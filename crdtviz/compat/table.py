@@ -89,6 +89,7 @@ FORMER = {
         roam=compat.wrappers.roam SHRUNK=compat.wrappers.SHRUNK stories=compat.wrappers.stories
         fails=compat.wrappers.fails
     """,
+    "search.regression": "name_of_type=types.name_of_type",
     "shrink": "endless=compat.wrappers.endless_names retold=compat.wrappers.retold search.shrink",
     "solved": "widgets.solved",
     "spelling": "schedules.spelling",

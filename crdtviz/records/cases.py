@@ -46,7 +46,7 @@ def fixtures(family: str) -> list[Fixture]:
     """Return all fixtures of a family, ordered by variant. Raises KeyError for an unknown family."""
     record = read(RECORDS[family] + ".json")
     return [
-        Fixture(record["record"], family, int(variant), one["case"], one["args"], one["expected"], one["actual"])
+        Fixture(record["record"], family, int(variant), **one)
         for variant, cases in record["variants"].items()
         for one in cases
     ]

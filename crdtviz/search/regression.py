@@ -12,7 +12,6 @@ from ..base.words import printable
 from ..schedules.events import Event
 from ..schedules.writing import show_schedule
 from ..types import Family
-from ..types import name_of_type as name_of_type  # it was released with this module
 
 
 def name_of_version(version: type, family: Family) -> str:

@@ -10,7 +10,6 @@ from ..base.words import amount
 from ..runs.deliveries import network_name
 from ..runs.possible import first_schedule
 from ..runs.trace import Trace
-from ..schedules.events import Event
 from ..schedules.writing import plot
 from ..types.operations import NETWORKS, Logged, assumption, original
 from .advice import SECONDS, clock_line, shared_state
@@ -55,17 +54,12 @@ def on_network(
     """Say whether an operation-based class fails in a short search on a network that has one more fault."""
     family = subject.family.on(network)
     version = family.version(original(subject.version))
-
-    def counterexample() -> Sequence[Event]:
-        scope = family, version, subject.law, replicas, elements
-        path, _ = shortest(*scope, most, lambda *_: None)
-        return path or ()
-
     name = network_name(family, network)
-    hunted = guarded(counterexample, seconds=SECONDS)
+    scope = family, version, subject.law, replicas, elements
+    hunted = guarded(shortest, *scope, most, lambda *_: None, seconds=SECONDS)
     if hunted.timed_out:
         return f"On {name}, a short search did not finish."
-    path = hunted.origin.schedule if hunted.failed else hunted.value
+    path = hunted.origin.schedule if hunted.failed else hunted.value[0]
     if not path:
         return f"On {name}, nothing found in up to {amount(most, 'step')}."
     traced = guarded(Trace, family, version, path, replicas, seconds=SECONDS)  # for the sentences of its steps

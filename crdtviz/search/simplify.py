@@ -49,18 +49,17 @@ def simplifications(family: Family, case: Case, names: Names, fails: Fails) -> I
     """Yield simpler and simpler cases that still fail. The caller can stop at any time."""
 
     def still(schedule: Sequence) -> bool:
-        return bool(fails(case._replace(schedule=tuple(schedule))))
+        return bool(fails(Case(schedule, case.replicas)))
 
     for kind in dict.fromkeys(event[0] for event in case.schedule):  # in a long run, this saves many tries
-        others = without(
-            case.schedule, {place for place, event in enumerate(case.schedule) if event[0] == kind}, family
-        )
+        places = {place for place, event in enumerate(case.schedule) if event[0] == kind}
+        others = without(case.schedule, places, family)
         if still(others):
-            case = case._replace(schedule=tuple(others))
+            case = Case(others, case.replicas)
             yield case
     for _ in range(2):  # with fewer names and late states, more events can go
         for schedule in reductions(case.schedule, family, still, EVENTS // (len(case.schedule) + 1)):
-            case = case._replace(schedule=tuple(schedule))
+            case = Case(schedule, case.replicas)
             yield case
         for change in (on_time, fewer_replicas, fewer_elements):
             while simpler := next(filter(fails, change(family, case)), None):
@@ -94,7 +93,9 @@ def on_time(family: Family, case: Case) -> Iterator[Case]:
     """Yield the case with an ordinary merge in place of one late state."""
     for place, event in enumerate(case.schedule):
         if family.is_late(event):
-            yield case._replace(schedule=(*case.schedule[:place], ("merge", *event[1:3]), *case.schedule[place + 1 :]))
+            schedule = list(case.schedule)
+            schedule[place] = "merge", *event[1:3]
+            yield Case(schedule, case.replicas)
 
 
 def fewer_replicas(family: Family, case: Case) -> Iterator[Case]:
@@ -164,4 +165,4 @@ def replaced(family: Family, case: Case, sort: str, changes: Iterable[Any]) -> C
     for event in case.schedule:
         parts = zip(event, sorts(family.events[event[0]]))
         schedule.append(tuple(new.get(part, part) if its_sort == sort else part for part, its_sort in parts))
-    return case._replace(schedule=tuple(schedule))
+    return Case(schedule, case.replicas)

@@ -27,7 +27,7 @@ def seek(
     """Search for a counterexample: in all short schedules of two and three replicas, then in varied random ones.
 
     replicas, elements: if you name some, no others are used. By default, the search varies their number and spelling.
-    seconds: the time limit for each stage of the search.
+    seconds: the time limit for each stage of the search, not for all stages together as in `verify`.
     law, progress, omit_advice: as in `hunt`.
 
     Without a find, `note` says what was tried, and `error` which stages reached a limit. Besides `law`, a find can be
@@ -59,7 +59,8 @@ def verify(
     """Assert that the search of `seek` runs to its end and finds nothing. The result says what was tried.
 
     law, replicas, elements: as in `seek`.
-    seconds: the time limit for the whole search. By default, each stage may take a minute.
+    seconds: the time limit for all stages together, not for each as in `seek`. By default, each may take a minute.
+        Telling a slow class from an infinite loop, or explaining a counterexample, can take longer.
 
     Raises AssertionError for a counterexample, with its steps and a regression test; for a search that reached a limit;
     and for a class that cannot be tested. Raises ScheduleError for invalid arguments.
