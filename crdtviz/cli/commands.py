@@ -9,11 +9,11 @@ import sys
 from functools import partial
 from itertools import islice
 from pathlib import Path
-from time import monotonic
 from typing import Any
 
 from ..base.errors import ScheduleError, ScheduleWarning, pick
 from ..base.guard import Outcome, Result, guarded
+from ..base.limits import now
 from ..base.words import short
 from ..homework.marking import mark_folder
 from ..homework.score import marks, table
@@ -150,11 +150,11 @@ def do_hunt(options: argparse.Namespace) -> tuple[str, int]:
 
 def full_search(options: argparse.Namespace, version: str | type, progress: Progress) -> Found:
     """Run the judge. If it finds nothing, use the remaining time for longer and longer schedules."""
-    began = monotonic()
+    began = now()
     judge = Judge(options.family, version, options.law or "shows", progress=progress, total=options.seconds)
     options.tally = judge.tally
     found = judge.verdict()
-    left = (options.seconds or (0 if options.law else SECONDS)) - (monotonic() - began)
+    left = (options.seconds or (0 if options.law else SECONDS)) - (now() - began)
     if found.outcome is not Outcome.PASSED or left <= 0:
         return found
     return go_on(found, options.family, version, left, progress, known=judge.tally)

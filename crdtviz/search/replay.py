@@ -25,6 +25,7 @@ LOSSY = (
     "Let __getstate__ return all that a replica stores, also updates that still wait for earlier ones, "
     "and let __setstate__ restore it."
 )
+LOOP_SECONDS = 1  # for an infinite loop on live objects, where it will probably not end either
 
 
 def report(
@@ -64,7 +65,7 @@ def report(
         return explained(confirmed, trace)
 
     if found.outcome is Outcome.ENDLESS_LOOP:
-        check_copies(subject, case, found.error, seconds=1)  # it will probably not end there either
+        check_copies(subject, case, found.error, seconds=LOOP_SECONDS)
     else:
         found = within_limits(family, version, replay, found, seconds)
     return with_advice(found, subject._replace(law=found.law), names, seconds, omit_advice)
