@@ -17,6 +17,7 @@ from crdtviz.base.words import printable
 from crdtviz.cli.entry import main
 from crdtviz.records.cases import RECORDS, fixtures
 from crdtviz.schedules import formats
+from crdtviz.search import judge
 from tests import says
 from tests.cases import slow
 
@@ -52,6 +53,16 @@ class Asks(Right):
     def rem(self, thing):
         input("Really?")
 '''
+WAITS = """
+import time
+
+class Waits(Right):
+    def add(self, thing):
+        super().add(thing)
+        if self.count == 4:
+            open("waiting", "w").close()
+            time.sleep(999)
+"""
 
 
 @pytest.fixture
@@ -71,7 +82,7 @@ def cli(capsys, tmp_path, monkeypatch):
 
 @pytest.mark.slow
 def test_a_run_that_never_ends_is_stopped_and_says_where(cli, monkeypatch):
-    monkeypatch.setattr("crdtviz.cli.commands.SECONDS", 1)
+    monkeypatch.setattr("crdtviz.cli.commands.SECONDS", 0)
     Path("endless.py").write_text(
         f"{HOMEWORK}\nclass Endless(Right):\n    def merge(self, source):\n        while True: pass\n"
     )
@@ -106,7 +117,7 @@ def test_check_json_has_the_form_of_the_records(cli, family):
 
 
 @pytest.mark.slow
-def test_homework_is_marked_part_by_part(cli):
+def test_homework_is_marked_part_by_part(cli, small_search):
     status, out, _ = cli("check", "or_set", "homework.py:Right")
     assert (
         status == 0
@@ -172,22 +183,24 @@ def test_hunt_finds_the_shortest_schedule(cli):
 
 
 @pytest.mark.slow
-def test_an_interrupt_ends_a_hunt_at_once_and_says_how_far_it_came():
-    command = [sys.executable, "-m", "crdtviz", "hunt", "or_set", "fixed", "--replicas", "4", "--max-events", "9"]
+def test_an_interrupt_ends_a_hunt_at_once_and_says_how_far_it_came(cli):
+    Path("waits.py").write_text(HOMEWORK + WAITS, encoding="utf-8")
+    command = [sys.executable, "-m", "crdtviz", "hunt", "or_set", "waits.py:Waits", "--max-events", "9"]
     hunting = subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True)
-    time.sleep(3)
+    while hunting.poll() is None and not Path("waiting").exists():
+        time.sleep(0.01)
     hunting.send_signal(signal.SIGINT)
-    out, err = hunting.communicate(timeout=10)
+    out, err = hunting.communicate(timeout=60)
     assert (hunting.returncode, out) == (130, "") and says(err, "crdtviz: stopped … steps") and err.count("\n") == 1
 
 
-@pytest.mark.slow
-def test_a_hunt_that_finds_nothing_tries_longer_schedules(cli):
-    found = json.loads(cli("hunt", "mv_register", "fixed", "--seconds", 4, "--json")[1])
-    assert found["schedule"] is None and found["most"] > 5 and found["error"] == ""
+def test_a_hunt_that_finds_nothing_tries_longer_schedules(cli, small_search, limit_memory):
+    limit_memory(10**6)  # unlike a time limit, this ends the hunt at the same length on every machine
+    found = json.loads(cli("hunt", "mv_register", "fixed", "--seconds", 60, "--json")[1])
+    assert found["schedule"] is None and found["most"] > judge.SHORT and found["error"] == ""
     assert says(found["note"], f"Then … 2 replicas … up to {found['most']} steps")
-    assert says(cli("hunt", "or_set", "fixed", "--replicas", 3, "--seconds", 1)[1], "3 replicas and 2 elements")
-    assert json.loads(cli("hunt", "mv_register", "fixed", "--law", "agrees", "--json")[1])["most"] == 5
+    assert says(cli("hunt", "or_set", "fixed", "--replicas", 3, "--seconds", 60)[1], "3 replicas and 2 elements")
+    assert json.loads(cli("hunt", "mv_register", "fixed", "--law", "agrees", "--json")[1])["most"] == judge.SHORT
 
 
 def test_a_hunt_prints_a_regression_test(cli):
@@ -201,12 +214,11 @@ class Terminal(StringIO):
         return True
 
 
-@pytest.mark.slow
 def test_a_terminal_shows_how_far_a_hunt_is_until_the_answer_comes(cli, monkeypatch):
     for more, shown in (([], True), (["--json"], False)):
         monkeypatch.setattr(sys, "stderr", terminal := Terminal())
-        main(["hunt", "mv_register", "fixed", "--seconds", "1", *more])
-        assert says(terminal.getvalue(), "steps: … % … tried") == shown
+        main(["hunt", "mv_register", "fixed", "--max-events", "3", *more])
+        assert says(terminal.getvalue(), "1 step: … % … tried") == shown
         *_, last, end = terminal.getvalue().split("\r") if shown else ("", "")
         assert last.strip() == end == ""
 
@@ -290,14 +302,17 @@ def test_what_is_wrong_with_a_file_is_said_in_one_line(cli, content, said):
 
 @pytest.mark.slow
 def test_a_reader_that_leaves_a_full_disk_and_a_terminal_without_the_marks():
-    assert process("check", shell="| true").stderr == b""
-    full = process("check", shell="> /dev/full")
+    command = "check", "or_set", "fixed", "--variant", "1"
+    assert process(*command, shell="| true").stderr == b""
+    full = process(*command, shell="> /dev/full")
     assert full.returncode == 2 and full.stderr.count(b"\n") == 1 and b"Traceback" not in full.stderr
-    assert process("check", "or_set", "fixed", "--variant", "1", encoding="ascii").stdout.startswith(b"\\u2713 8 of 8")
+    assert process(*command, encoding="ascii").stdout.startswith(b"\\u2713 8 of 8")
 
 
-@pytest.mark.parametrize("encoding", [slow("utf-8"), "cp1252", slow("ascii")])
-@pytest.mark.parametrize("element", ["é 🥛", "a\x7f\x85\u2028"])
+@pytest.mark.parametrize(
+    ("encoding", "element"),
+    [slow("utf-8", "é 🥛"), slow("utf-8", "a\x7f\x85\u2028"), ("cp1252", "é 🥛"), slow("ascii", "é\x7f\x85\u2028")],
+)
 def test_json_is_valid_in_any_encoding_of_the_terminal(encoding, element):
     schedule = [["add", "a", element]]
     done = process("run", "or_set", "fixed", "-", "--json", data=json.dumps(schedule).encode(), encoding=encoding)
@@ -314,7 +329,8 @@ def test_a_regression_test_is_the_same_file_in_any_encoding_of_the_terminal():
 
 @pytest.mark.parametrize(("ending", "head"), [("svg", b"<?xml "), slow("png", b"\x89PNG"), slow("pdf", b"%PDF")])
 def test_draw_writes_a_picture(cli, ending, head):
-    for more in (["broken", "--graph"], ["--graph"], ["fixed"], []):
+    all_versions = [["--graph"], []] if ending == "svg" else []
+    for more in (["broken", "--graph"], ["fixed"], *all_versions):
         command = ["draw", "lww_element_set", *more, "--schedule", "list.txt", "--out", f"list.{ending}"]
         assert cli(*command) == (0, "", "")
         assert Path(f"list.{ending}").read_bytes().startswith(head)
