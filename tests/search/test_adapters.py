@@ -9,11 +9,11 @@ from pathlib import Path
 import pytest
 
 from crdtviz import ScheduleError, Trace, hunt, load
-from crdtviz.adapters import write_adapter
 from crdtviz.cli.entry import main
 from crdtviz.schedules.events import grammar
+from crdtviz.search.adapters import write_adapter
+from crdtviz.search.user_classes import lacking
 from crdtviz.types import FAMILIES, find
-from crdtviz.user_classes import lacking
 from tests import says
 
 

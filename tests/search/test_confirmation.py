@@ -202,7 +202,7 @@ def test_a_class_that_is_wrong_under_causal_delivery_too_is_not_told_that():
 
 
 @pytest.mark.slow
-def test_a_copy_that_loses_data_only_in_a_long_run_with_a_late_state_is_noticed():
+def test_a_copy_that_loses_data_only_in_a_long_run_with_a_late_state_is_noticed(short_hunts):
     class SavesOnlyFewTombstones(OR):
         def __getstate__(self):
             return {**vars(self), "buried": self.buried if len(self.buried) < 6 else set()}

@@ -115,7 +115,7 @@ def test_an_error_of_the_fixed_version_is_not_blamed_on_the_class(search):
 
 @pytest.mark.filterwarnings("error")
 @pytest.mark.parametrize("seconds", [math.inf, slow(1e300)])
-def test_a_time_limit_can_be_infinite(seconds):
+def test_a_time_limit_can_be_infinite(seconds, few_runs):
     assert hunt("or_set", "fixed", max_events=3, seconds=seconds).outcome is Outcome.PASSED
     assert seek("or_set", "broken", seconds=seconds).outcome is Outcome.VIOLATION
     assert not Trace("or_set", "fixed", "add a x", ["a"], seconds=seconds).fails()
@@ -155,11 +155,11 @@ def test_to_capture_the_output_of_a_class_in_one_thread_leaves_other_threads_alo
     def covers(a, b):
         print("from the exercise")
         inside.set()
-        printed.wait(10)
+        printed.wait(60)
 
     with ThreadPoolExecutor(1) as pool:
         exercise = pool.submit(Exercise, "covers", covers, 20)
-        inside.wait(10)
+        inside.wait(60)
         print("from a cell")
         printed.set()
         assert "from the exercise" in exercise.result(timeout=60).said[0]

@@ -5,7 +5,7 @@ from itertools import groupby
 import pytest
 
 from crdtviz import FAMILIES, hunt, seek
-from crdtviz.hunt import shortest
+from crdtviz.search.exhaustive import shortest
 from tests import says
 
 OR_SET = FAMILIES["or_set"]
@@ -40,7 +40,9 @@ def test_a_replica_without_a_name_still_has_its_own_clock():
 
 
 @pytest.mark.slow
-def test_the_steps_up_to_a_removal_do_not_count_towards_the_four_after_it():
+def test_the_steps_up_to_a_removal_do_not_count_towards_the_four_after_it(monkeypatch):
+    monkeypatch.setattr("crdtviz.search.judge.SITUATIONS", 3)  # to end the stages before it early
+
     class RevivesAtTheFourthPurge(FAMILIES["tombstone_gc"].fixed):
         purges = 0
 

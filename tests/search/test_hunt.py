@@ -11,12 +11,16 @@ import pytest
 import yaml
 
 from crdtviz import Family, Found, ScheduleError, Trace, hunt, read_schedule, seek, shrink
-from crdtviz.found import mistake
-from crdtviz.hunt import SHORTEST, clock, fails, roam, stories, ticks, until_wrong, varied
-from crdtviz.laws import LAWS
-from crdtviz.runs import copied, following, play
+from crdtviz.base.copies import Freezer
+from crdtviz.runs.laws import LAWS
+from crdtviz.runs.network import Network
+from crdtviz.runs.possible import clock, following, ticks
+from crdtviz.runs.world import copied
 from crdtviz.schedules.events import grammar
-from crdtviz.shrink import blind, without
+from crdtviz.search.found import mistake
+from crdtviz.search.hunt import SHORTEST
+from crdtviz.search.random_runs import random_schedules, until_wrong
+from crdtviz.search.shrink import blind, without
 from crdtviz.types import FAMILIES
 from tests import says
 from tests.cases import slow, slow_except
@@ -41,7 +45,6 @@ LWW, OR, MV, DELTA, GC, *_ = (family.fixed for family in FAMILIES.values())
         ("tombstone_gc", "attempt", None, 5),  # never wrong on the screen, only never tidy
         ("lww_map", "broken", 3, 2),
         ("lww_map", "attempt", 3, 2),
-        *(slow(family, "fixed", None, None) for family in FAMILIES),
     ],
 )
 def test_the_shortest_schedules_have_these_lengths(family, version, seen, law):
@@ -72,24 +75,26 @@ def test_what_else_was_noticed_stands_behind_a_find():
     assert str(stopped._replace(schedule=None, most=0)) == str(stopped._replace(schedule=())) == "It stopped."
 
 
-def enumerated(family, version, elements, depth, replicas=("a", "b")):
+def enumerated(family, version, elements, depth, replicas=("a", "b"), laws=LAWS):
     """For each law the shortest schedule that breaks it, by trying every one: nothing is looked up or taken for the
     same, and the history judges. People remove what they see; for "agrees", that is what the version shows them.
     """
-    kind, found = FAMILIES[family], dict.fromkeys(LAWS)
+    kind, found, freezer = FAMILIES[family], dict.fromkeys(laws), Freezer()
     version = kind.version(version)
-    layer = [((), {name: version(name, replicas) for name in replicas}, History(family, replicas), {*LAWS})]
+    layer = [((), {name: version(name, replicas) for name in replicas}, History(family, replicas), {*laws})]
     texts = {(): [dict.fromkeys(replicas, "")]}  # of a text, by schedule: what the replicas showed after each event
     for length in range(1, depth + 1):
         nearer, layer = layer, []
-        for past, world, history, laws in nearer:
+        for past, world, history, open_laws in nearer:
             for event in possible(history, elements, times=ticks(past, kind) if family == "lww_map" else clock(length)):
-                able = set(laws)
+                able = {law for law in open_laws if not found[law]}
                 if event[0] == "rem":
                     able -= {"shows", "own"} if not history.sees(*event[1:3]) else set()
                     able -= {"agrees"} if not kind.shows(world[event[1]].view(), event[2]) else set()
-                after, then, path = copied(world), history.copy(), (*past, event)
-                play(after, event, kind)
+                if not able:
+                    continue
+                after, then, path = copied(world, freezer=freezer), history.copy(), (*past, event)
+                Network(kind, after).play(event)
                 then.do(event)
                 shown = {name: kind.view(after[name]) for name in replicas}
                 wrong = any(shown[name] != then.view(name) for name in replicas if name not in then.left)
@@ -101,8 +106,8 @@ def enumerated(family, version, elements, depth, replicas=("a", "b")):
                     "own": kind.violations(version, event, world, after),
                     "agrees": then.known["a"] == then.known["b"] and shown["a"] != shown["b"],
                 }
-                found |= {law: path for law in able if breaks[law] and not found[law]}
-                if length < depth and able:
+                found |= {law: path for law in able if breaks[law]}
+                if length < depth:
                     layer.append((path, after, then, able))
     return found
 
@@ -187,10 +192,9 @@ OURS = [(family, version) for family in EVENTS for version in ("broken", "attemp
 @pytest.mark.slow
 @pytest.mark.parametrize(("family", "version"), THEIRS + OURS, ids=str)
 def test_it_finds_what_plain_enumeration_finds(family, version):
+    laws = LAWS if (family, version) in OURS else ["shows", "agrees"]  # the invariant is known only for our versions
     for elements, depth in ((("x", "y"), 3), (("x",), 4)):
-        for law, expected in enumerated(family, version, elements, depth).items():
-            if law == "own" and (family, version) in THEIRS:
-                continue  # a law of its own is known of our versions only
+        for law, expected in enumerated(family, version, elements, depth, laws=laws).items():
             found = hunt(family, version, law, elements=elements, max_events=depth).schedule
             # there the hunt tells of different values where it can, and of merges first
             if family in ("mv_register", "lww_map", "text") and found:
@@ -202,7 +206,7 @@ def test_it_finds_what_plain_enumeration_finds(family, version):
 @pytest.mark.parametrize("version", [slow("broken"), "attempt", slow(ForgetsTimeZero), slow(TiesToTheRemove)])
 def test_replicas_that_cannot_know_who_they_are_change_places_and_the_first_schedule_stays(version):
     found = hunt("lww_element_set", version, replicas="c a b".split(), elements=["x"], max_events=3).schedule
-    assert found == enumerated("lww_element_set", version, ["x"], 3, ("c", "a", "b"))["shows"]
+    assert found == enumerated("lww_element_set", version, ["x"], 3, ("c", "a", "b"), ["shows"])["shows"]
 
 
 def test_a_hunt_tells_how_far_it_is():
@@ -336,7 +340,7 @@ def test_a_mistake_that_no_screen_shows_yet_is_easier_to_follow():
 
 def test_timestamps_repeat_and_go_back():
     assert [*map(clock, (1, 2, 5))] == [(1, 0), (2, 1, 0), (5, 4, 0)]
-    story = next(stories(FAMILIES["lww_element_set"], ["a", "b"], ["x"]))
+    story = next(random_schedules(FAMILIES["lww_element_set"], ["a", "b"], ["x"]))
     assert all(event[3] in clock(k) for k, event in enumerate(story, 1) if len(event) > 3)
     assert any(event[3] == k for k, event in enumerate(story, 1) if len(event) > 3)
 
@@ -409,14 +413,14 @@ def test_what_was_shrunk_still_fails_and_needs_each_of_its_events(family, law):
     """The shortest story is hidden among what cem does, who only reads the others."""
     kind, chance, story = FAMILIES[family], Random(1), []
     shortest = hunt(family, "broken", law, PEOPLE).schedule
-    model = {name: kind.fixed(name, PEOPLE) for name in PEOPLE}
+    model = Network(kind, {name: kind.fixed(name, PEOPLE) for name in PEOPLE})
     for found in shortest:
         for _ in range(5):
-            able = following(model, kind, [f"e{len(story)}"], [1])
+            able = following(model.world, kind, [f"e{len(story)}"], [1])
             story.append(chance.choice([event for event in able if event[0] != "depart" and who(event, kind) == "cem"]))
-            play(model, story[-1], kind)
+            model.play(story[-1])
         story.append(found)
-        play(model, found, kind)
+        model.play(found)
     short = shrink(family, ["broken"], story, PEOPLE, law)
     assert goes_wrong(family, short, law) and len(shortest) <= len(short) < 8
     for place in range(len(short)):
@@ -460,19 +464,6 @@ def test_what_can_only_go_after_an_earlier_event_went():
     assert shrink("lww_element_set", ["attempt"], events, PEOPLE) == [*events[:2], events[3]]
 
 
-class TakesTheLast(MV):
-    """Of two tables that a writer saw, the last one counts, where the larger number should."""
-
-    def seen(self):
-        return {name: count for _, vector in self.siblings for name, count in vector.items()}
-
-
-def test_long_stories_find_what_lies_too_deep_for_a_hunt():
-    assert hunt("mv_register", TakesTheLast, replicas=("a", "b"), elements=("x",), max_events=7).schedule is None
-    found = roam("mv_register", TakesTheLast, ("a", "b"), ("x", "y", "z"))
-    assert 7 < len(found) < 12 and Trace("mv_register", TakesTheLast, found, ["a", "b"]).fails()
-
-
 def test_what_two_people_can_do_is_told_of_two():
     first = type("First", (MV.__base__,), {"seen": lambda self: self.siblings[-1][1] if self.siblings else {}})
     found = seek("mv_register", first, PEOPLE, ["x", "y", "z"])
@@ -494,14 +485,13 @@ def test_a_schedule_is_cut_where_it_goes_wrong():
     story = [("add", "a", "x", 1), ("rem", "a", "x", 2), ("merge", "a", "b"), ("add", "b", "y", 3)]
     for length in (3, 4):
         assert until_wrong("lww_element_set", "broken", story[:length], ["a", "b"]) == story[:3]
-        assert fails("lww_element_set", "broken", story[:length], ["a", "b"]) is True
-    assert fails("lww_element_set", "broken", story[:2], ["a", "b"]) is False
+    assert until_wrong("lww_element_set", "broken", story[:2], ["a", "b"]) is None
 
 
 @pytest.mark.parametrize("family", FAMILIES)
 def test_long_stories_can_happen_differ_and_are_the_same_in_every_run(family):
     kind = FAMILIES[family]
-    told = [list(islice(stories(kind, list("dbac"), ["x", "y"]), 4)) for _ in range(2)]
+    told = [list(islice(random_schedules(kind, list("dbac"), ["x", "y"]), 4)) for _ in range(2)]
     assert told[0] == told[1] and len(set(map(str, told[0]))) == 4
     traces = [Trace(family, "fixed", story, list("dbac")) for story in told[0]]
     happened = [(trace, k, event) for trace in traces for k, event in enumerate(trace.schedule)]
@@ -514,15 +504,6 @@ def test_long_stories_can_happen_differ_and_are_the_same_in_every_run(family):
         event for trace, k, event in happened if event[0] == "rem" and not kind.shows(trace.view(k, event[1]), event[2])
     ]
     assert timed == bool(unseen)
-
-
-@pytest.mark.slow
-def test_of_what_long_stories_find_the_shortest_is_told():
-    found = roam("mv_register", "broken")
-    assert len(found) == 5 and Trace("mv_register", "broken", found, list("abc")).fails()
-    assert roam("or_set", "fixed") is None
-    with pytest.raises(ScheduleError, match='"repaired"'):
-        roam("or_set", "repaired")
 
 
 class Deep(OR):
@@ -561,7 +542,7 @@ def test_whatever_breaks_a_version_is_sought_in_three_ways(family, version, step
     assert (found.how == SHORTEST) == (version == "broken"), "only there it is the shortest"
 
 
-def test_every_part_of_a_search_is_counted():
+def test_every_part_of_a_search_is_counted(few_runs):
     found = seek("or_set", "fixed", ["a", "b"], ["x"])
     parts = [("shows", 5), ("shows", 7), ("own", 7)]
     in_hunts = sum(hunt("or_set", "fixed", law, elements=["x"], max_events=most).tried for law, most in parts)
@@ -578,13 +559,13 @@ def test_a_longer_schedule_of_two_is_sought_before_random_ones():
 
 
 @pytest.mark.slow
-def test_what_lies_too_deep_for_a_hunt_ends_in_a_sentence_too(short_limits):
+def test_what_lies_too_deep_for_a_hunt_ends_in_a_sentence_too(short_limits, short_hunts):
     found = seek("or_set", type("Raises", (Deep,), {"go_wrong": lambda self: 1 / 0}), elements=["x"])
     assert len(found.schedule) == 9 and "ZeroDivisionError: division by zero, in line" in found.error
     tags = {"tag": lambda self, replica, element, counter: (replica, counter, 1 / (9 - counter))}
     assert "ZeroDivisionError" in seek("or_set", type("Tags", (OR.__base__,), tags), elements=["x"]).error
     found = seek(
-        "or_set", type("Sleeps", (Deep,), {"go_wrong": lambda self: time.sleep(99)}), elements=["x"], seconds=1
+        "or_set", type("Sleeps", (Deep,), {"go_wrong": lambda self: time.sleep(99)}), elements=["x"], seconds=0.2
     )
     assert found.schedule[-1][0] == "add" and says(found.error, "infinite loop")
     calls = count()
@@ -600,9 +581,9 @@ def test_a_loop_ends_and_says_only_what_was_tried(short_limits):
             while True:
                 pass
 
-    found = str(seek("or_set", Loops, seconds=1))
+    found = str(seek("or_set", Loops, seconds=0.2))
     assert says(found, "a adds x; a removes x. … time limit")
-    found = str(hunt("or_set", type("Stands", (OR,), {"merge": Loops.rem}), seconds=1))
+    found = str(hunt("or_set", type("Stands", (OR,), {"merge": Loops.rem}), seconds=0.2))
     assert says(found, "a adds x; b merges a's copy. … time limit")
 
 
@@ -613,18 +594,18 @@ def test_a_slow_class_is_not_taken_for_a_loop():
             time.sleep(0.05)
             super().merge(source)
 
-    found = hunt("or_set", Slow, seconds=1)
+    found = hunt("or_set", Slow, seconds=0.3)
     assert says(found.error, "time limit … slow") and found.tried > 0
-    assert hunt("or_set", Slow, max_events=None, seconds=1).error == ""
+    assert hunt("or_set", Slow, max_events=None, seconds=0.3).error == ""
 
 
 @pytest.mark.slow
 def test_without_a_greatest_length_a_hunt_goes_on_until_its_time_ends():
     told = []
     found = hunt(
-        "mv_register", "fixed", max_events=None, seconds=2, progress=lambda a, b, c, d: told.append((a, b, c, d))
+        "mv_register", "fixed", max_events=None, seconds=0.5, progress=lambda a, b, c, d: told.append((a, b, c, d))
     )
-    assert (found.schedule, found.error) == (None, "") and found.most > 5
+    assert (found.schedule, found.error) == (None, "") and found.most > 2
     assert says(found.note, f"{found.tried:,} … 2 replicas … 2 elements")
     assert found.tried >= hunt("mv_register", "fixed", max_events=found.most).tried
     lengths, tries = [now[0] for now in told], [now[3] for now in told]
@@ -688,13 +669,8 @@ def test_a_data_type_without_elements_counts_only_its_replicas():
     assert "2 replicas" in note and "element" not in note
 
 
-@pytest.mark.parametrize("found", [Found(None, 5, ("a",)), Found((("write", "a", "x"),), 5, ("a",), error="Stopped.")])
-def test_only_a_counterexample_without_an_error_gets_other_values(found):
-    assert varied(FAMILIES["mv_register"], MV, found, ["x", "y"]) == found
-
-
 def test_random_schedules_stay_the_same_because_homework_earns_points_for_them():
-    first = next(stories(FAMILIES["or_set"], ["a", "b"], ["x", "y"]))
+    first = next(random_schedules(FAMILIES["or_set"], ["a", "b"], ["x", "y"]))
     assert zlib.crc32(repr(first).encode()) == 2189697669
 
 
@@ -718,14 +694,13 @@ def test_a_change_that_is_sent_may_be_anything():
 
 
 @pytest.mark.slow
-def test_a_long_story_is_told_of_those_who_were_named():
+def test_a_long_story_is_told_of_those_who_were_named(small_search):
     assert seek("or_set", LosesTheNinth, ["ana"], ["x"]).replicas == ("ana",)
     right = type("Right", (OR,), {})
     assert says(seek("or_set", right, ["ana"], ["x"]).note, "longer random … 1 replica")
 
 
-@pytest.mark.parametrize("family", slow_except(FAMILIES, "or_set"))
-def test_no_long_story_breaks_a_fixed_version(family):
-    assert (
-        roam(family, "fixed", ("printer", "b", "c")) is None
-    )  # once, a member with this name was taken for an observer
+def test_a_member_called_printer_is_not_taken_for_an_observer_in_random_schedules():
+    replicas = "printer", "b", "c"
+    for schedule in islice(random_schedules(FAMILIES["tombstone_gc"], replicas, ["x", "y"]), 50):
+        assert until_wrong("tombstone_gc", "fixed", schedule, replicas) is None

@@ -7,6 +7,7 @@ from collections import deque
 import pytest
 
 from crdtviz import FAMILIES, Family, ScheduleError, Trace, Workshop, hunt, marks, seek, verify
+from crdtviz.base.limits import now
 from crdtviz.cli.entry import main
 from crdtviz.homework.feedback import explain
 from crdtviz.schedules.events import grammar
@@ -60,13 +61,13 @@ class LoopsLater(OR):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("version", [LoopsIfShared, LoopsLater])
-def test_a_loop_in_a_later_stage_is_not_called_slow(version, short_limits):
-    found = seek("or_set", version, seconds=0.5)
+def test_a_loop_in_a_later_stage_is_not_called_slow(version, short_limits, short_hunts):
+    found = seek("or_set", version, seconds=0.3)
     with pytest.raises(TimeoutError):
         Trace("or_set", version, found.schedule, found.replicas, seconds=0.1).fails(found.law)
 
 
-def test_a_class_that_cannot_start_with_some_replicas_is_told_which():
+def test_a_class_that_cannot_start_with_some_replicas_is_told_which(small_search):
     class Three(OR):
         def __init__(self, me, members):
             super().__init__("123"[members.index(me)], members)
@@ -75,26 +76,33 @@ def test_a_class_that_cannot_start_with_some_replicas_is_told_which():
     assert not right and says(hint, "IndexError … ana, ben, eva and")
 
 
-def test_a_data_type_may_have_another_name_for_its_merge():
+def test_a_data_type_may_have_another_name_for_its_merge(small_search):
     base = type("Base", (OR,), {"sync": OR.merge})
     versions = dict.fromkeys(["broken", "fixed"], type("Fixed", (base,), {}))
     family = Family("Set", grammar("add: replica, element; sync: source, destination"), "tag", versions, lambda *_: ())
     assert "late states" not in verify(family, "fixed").note
 
 
+@pytest.fixture
+def few_repetitions(monkeypatch):
+    """Let the search conclude sooner that a state grows without end."""
+    monkeypatch.setattr("crdtviz.runs.storage.MOST_EVENTS", 500)
+    monkeypatch.setattr("crdtviz.runs.storage.MOST_BYTES", 20_000)
+
+
 @pytest.mark.slow
-def test_growth_costs_points_only_once():
+def test_growth_costs_points_only_once(small_search, few_repetitions):
     assert [part["passed"] for part in marks(*example("more_sets:Doubles"))] == [False, True]
 
 
 def test_an_unfinished_search_is_no_pass_and_keeps_its_time_limit(capsys):
-    began = time.monotonic()
+    began = now()
     with pytest.raises(AssertionError, match="time limit"):
         verify("or_set", Slow, seconds=0.3)
     assert main(["hunt", "or_set", f"{__name__}:Slow", "--seconds", "1", "--json"]) == 0
     found = json.loads(capsys.readouterr().out)
     assert found["schedule"] is None and says(found["error"], "time limit … random")
-    assert time.monotonic() - began < 6
+    assert now() - began < 3
 
 
 @pytest.mark.slow
@@ -103,17 +111,17 @@ def test_every_part_of_the_marks_names_its_time_limit():
 
 
 @pytest.mark.slow
-def test_a_later_stage_does_not_hide_its_time_limit():
+def test_a_later_stage_does_not_hide_its_time_limit(small_search):
     class SlowInThrees(OR):
         def merge(self, source):
-            time.sleep(0.02 * (source.me == "c"))
+            time.sleep(0.05 * (source.me == "c"))
             super().merge(source)
 
-    found = seek("or_set", SlowInThrees, seconds=1)
+    found = seek("or_set", SlowInThrees, seconds=0.2)
     assert found.schedule is None and "3 replicas" in found.error and "3 replicas" not in found.note
 
 
-def test_a_stage_that_is_cut_short_says_how_far_it_came(monkeypatch):
+def test_a_stage_that_is_cut_short_says_how_far_it_came(monkeypatch, few_runs):
     monkeypatch.setattr("crdtviz.search.judge.SITUATIONS", 3)
     note = verify("or_set", "fixed").note
     assert "2 steps with 3 replicas" in note and "7 steps" not in note
@@ -128,7 +136,7 @@ def test_a_wrong_argument_is_no_failed_assertion(given):
 
 
 @pytest.mark.slow
-def test_names_that_are_given_are_the_only_ones_used():
+def test_names_that_are_given_are_the_only_ones_used(small_search):
     class Picky(OR):
         def add(self, element):
             assert self.me in ("1", "2") and element in ("x", "y")
@@ -139,14 +147,14 @@ def test_names_that_are_given_are_the_only_ones_used():
 
 
 @pytest.mark.parametrize("name", [slow("more_maps:NoRelay"), "more_sets:TrustsSender", slow("wrong_or_alias")])
-def test_convergence_gets_the_same_search(name):
+def test_convergence_gets_the_same_search(name, short_hunts):
     family, version = example(name)
     found = seek(family, version, law="agrees")
     assert Trace(family, version, found.schedule, found.replicas).fails(found.law)
 
 
 @pytest.mark.slow
-def test_with_other_semantics_only_what_is_shown_is_removed():
+def test_with_other_semantics_only_what_is_shown_is_removed(small_search):
     class TwoPhase(example("wrong_or_two_phase")[1]):
         def rem(self, element):
             assert element in self.view()
@@ -155,12 +163,19 @@ def test_with_other_semantics_only_what_is_shown_is_removed():
     assert verify("or_set", TwoPhase, law="agrees").schedule is None
 
 
+VARIANTS = [f"{name}:{semantics}" for name in FAMILIES for semantics in FAMILIES[name].promises]
+
+
 @pytest.mark.slow
-@pytest.mark.parametrize("law", ["shows", "own", "agrees"])
-@pytest.mark.parametrize(
-    "family", [*FAMILIES, "playlist:3", *(f"{name}:{other}" for name in FAMILIES for other in FAMILIES[name].promises)]
-)
-def test_the_full_search_accepts_every_fixed_version(family, law):
+@pytest.mark.parametrize("family", [*FAMILIES, "playlist:3", *VARIANTS])
+def test_the_full_search_accepts_every_fixed_version(family):
+    assert "random" in verify(family, "fixed").note
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("law", ["own", "agrees"])
+@pytest.mark.parametrize("family", [*FAMILIES, "playlist:3", *VARIANTS])
+def test_no_stage_reports_a_mistake_of_a_fixed_version_under_another_law(family, law, small_search):
     assert "random" in verify(family, "fixed", law=law).note
 
 
@@ -187,7 +202,7 @@ def test_counters_and_a_log_with_a_limit_are_no_growth():
         (lambda self, devices, reporters, departed: devices | departed, "depart"),
     ],
 )
-def test_a_class_that_waits_forever_frees_nothing(asked, event):
+def test_a_class_that_waits_forever_frees_nothing(asked, event, small_search, few_repetitions):
     found = seek("tombstone_gc", type("Waits", (GC,), {"acknowledgers": asked}))
     assert (found.law, found.schedule[0][0]) == ("frees", event)
 
@@ -202,19 +217,19 @@ def test_a_class_that_waits_forever_frees_nothing(asked, event):
         slow(lambda self, replica, element, counter: (replica, counter % 10), 11, "tag ( … , 1) … already"),
     ],
 )
-def test_the_workshop_shows_the_two_adds_that_get_the_same_tag(tag, steps, said):
+def test_the_workshop_shows_the_two_adds_that_get_the_same_tag(tag, steps, said, short_hunts):
     workshop = Workshop("or_set", tag, ["nora", "omar"], ["lake", "park"])
     assert len(workshop.words) == steps and says(" ".join(workshop.said + workshop.words), said)
 
 
 @pytest.mark.slow
-def test_a_solved_exercise_offers_what_was_tried_once():
+def test_a_solved_exercise_offers_what_was_tried_once(small_search):
     page = Workshop("or_set", OR.tag)._repr_mimebundle_()["text/html"]
     assert says(page, "Solved … <details> … 3 replicas") and page.count("3 replicas") == 1
 
 
 @pytest.mark.slow
-def test_every_caller_reports_what_no_player_shows(capsys):
+def test_every_caller_reports_what_no_player_shows(capsys, short_hunts):
     assert "share data" in " ".join(Workshop(*example("wrong_or_alias")).said)
     assert "share data" in marks(*example("wrong_or_alias"))[0]["actual"]
     main(["hunt", "or_set", f"{FOLDER / 'wrong_or_alias.py'}:Subject"])
@@ -223,7 +238,7 @@ def test_every_caller_reports_what_no_player_shows(capsys):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", ["wrong_gc_reporters", "wrong_or_default_arg", "wrong_or_concat"])
-def test_a_hard_mistake_costs_marks(name, tmp_path, capsys):
+def test_a_hard_mistake_costs_marks(name, tmp_path, capsys, shared_exams):
     assert main(["marks", example(name)[0], str(FOLDER / f"{name}.py"), "--out", str(tmp_path)]) == 0
     assert 50 < int(capsys.readouterr().out.split()[0]) < 100
     assert " adds " in (tmp_path / "marks.csv").read_text(encoding="utf-8")

@@ -8,7 +8,6 @@ import pytest
 
 from crdtviz import FAMILIES, Player, ScheduleError, Trace, Workshop, hunt, load, read_schedule, seek, verify
 from crdtviz.cli.entry import main
-from crdtviz.homework.exam import exam
 from crdtviz.records.cases import answers
 from crdtviz.types import find, name_of_type
 from tests import says
@@ -103,8 +102,8 @@ def test_a_state_based_class_is_judged_the_same_on_all_networks(family):
 
 
 @pytest.mark.slow
-def test_homework_has_the_same_tests_on_all_networks():
-    assert exam("or_set:repeated") == exam("or_set")
+def test_homework_has_the_same_tests_on_all_networks(exams):
+    assert exams("or_set:repeated") == exams("or_set")
 
 
 def test_a_pass_says_what_the_class_relies_on():
@@ -136,9 +135,11 @@ def test_an_error_on_another_network_counts_as_a_failure_there():
 
 
 @pytest.mark.slow
-def test_the_command_and_the_workshop_say_it_once_and_claim_no_late_states(capsys):
+def test_the_command_and_the_workshop_say_it_once_and_claim_no_late_states(capsys, small_search, limit_memory):
+    limit_memory(2 * 10**6)  # to end the longer and longer schedules after the full search
     assert main(["hunt", "counter", "tests.search.second_part.small:Adds"]) == 0
     printed = capsys.readouterr().out
+    assert says(printed, "Tried … Then … were tried")
     assert printed.count("exactly once") == 1 and "late states" not in printed and "repeated merges" not in printed
     result = Workshop("counter", Adds)
     assert (
@@ -249,6 +250,12 @@ def test_the_fault_in_pycrdt_is_as_lesson_08_says_and_the_next_update_repairs_it
 
 @pytest.mark.slow
 @needs("loro")
-@pytest.mark.parametrize("network", NETWORKS)
-def test_the_updates_of_loro_pass_on_all_networks(network):
+def test_the_updates_of_loro_pass_on_the_hardest_network():
+    assert "once or more, and out of causal order" in verify("text:repeated:reordered", LoroUpdates).note
+
+
+@pytest.mark.slow
+@needs("loro")
+@pytest.mark.parametrize("network", NETWORKS[:-1])
+def test_the_updates_of_loro_pass_on_the_milder_networks(network, small_search):
     assert "needs" not in verify(f"text{network}", LoroUpdates).note

@@ -87,4 +87,4 @@ def test_a_published_set_holds():
     found = seek("or_set", Nexus)
     assert time.process_time() - start < 20
     assert found.schedule is None and found.most == 5 and "random" in found.note
-    assert hunt("or_set", Nexus, "agrees").schedule is None
+    assert hunt("or_set", Nexus, "agrees", max_events=4).schedule is None

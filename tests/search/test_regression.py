@@ -7,7 +7,7 @@ import sys
 import pytest
 
 from crdtviz import FAMILIES, hunt, load, seek
-from crdtviz.regression import name_of_type
+from crdtviz.types import name_of_type
 from tests import says
 from tests.cases import slow
 

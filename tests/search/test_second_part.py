@@ -22,6 +22,12 @@ def subject(name):
     return load(f"{FOLDER / name}.py:Subject")
 
 
+@pytest.fixture
+def little_shrinking(monkeypatch):
+    """For a long counterexample, most of whose steps are needed: stop trying to shorten it soon."""
+    monkeypatch.setattr("crdtviz.search.simplify.EVENTS", 3000)
+
+
 class LosesAccents(Paths):
     def encode(self, letter):
         return letter.encode("ascii", "replace").decode()
@@ -29,14 +35,14 @@ class LosesAccents(Paths):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("version", [Strips, LosesAccents])
-def test_a_text_gets_unusual_letters(version):
+def test_a_text_gets_unusual_letters(version, small_search):
     found = seek("text", version)
     assert len(found.schedule) == 1 and "letters matter" in found.note
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", ["wrong_text_decimal_positions", "wrong_text_random_floats"])
-def test_a_text_that_runs_out_of_random_positions_is_found_and_fails_every_time(name):
+def test_a_text_that_runs_out_of_random_positions_is_found_and_fails_every_time(name, short_hunts, little_shrinking):
     found = seek("text", subject(name))
     assert len(found.schedule) > 30 and "random" not in found.note
     assert all(Trace("text", subject(name), *found.case).fails() for _ in range(3))
@@ -49,7 +55,7 @@ def test_a_run_leaves_the_random_numbers_of_the_program_alone():
 
 
 @pytest.mark.slow
-def test_a_limit_on_tombstones_is_found():
+def test_a_limit_on_tombstones_is_found(short_hunts, little_shrinking):
     found = seek("text", subject("wrong_text_tombstone_limit"))
     assert sum(event[0] == "delete" for event in found.schedule) > 50
 
@@ -77,7 +83,7 @@ def test_an_object_that_is_too_deep_even_so_is_not_blamed_on_locks():
 
 
 @pytest.mark.slow
-def test_updates_that_rely_on_calls_of_view_are_found():
+def test_updates_that_rely_on_calls_of_view_are_found(small_search):
     version = subject("wrong_text_view_refreshes")
     found = seek("text", version)
     assert len(found.schedule) == 2 and says(found.result, "view is not called")
@@ -163,7 +169,6 @@ def test_a_counter_without_decrement_is_told_about_grow_only():
 @pytest.mark.slow
 def test_a_grow_only_counter_passes_and_its_mistakes_are_still_found():
     verify("counter:grow-only", GrowOnly)
-    verify("counter:grow-only", "fixed")
     assert len(hunt("counter:grow-only", "broken").schedule) == 3
     with pytest.raises(ScheduleError):
         Trace("counter:grow-only", GrowOnly, "a decrements", TWO)

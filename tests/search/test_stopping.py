@@ -8,7 +8,7 @@ import pytest
 
 from crdtviz import FAMILIES, hunt, seek
 from crdtviz.cli.entry import main
-from crdtviz.hunt import ends
+from crdtviz.search.stopping import ends
 from tests import says
 from tests.search.test_judge import Loops, LoopsIfShared
 
@@ -16,7 +16,7 @@ FAMILY = FAMILIES["or_set"]
 
 
 @pytest.fixture(autouse=True)
-def short_time_for_one_schedule(monkeypatch):
+def short_time_for_one_schedule(monkeypatch, short_limits):
     monkeypatch.setattr("crdtviz.search.stopping.ALONE", 0.3)
 
 
@@ -74,7 +74,7 @@ def test_a_search_that_reaches_its_time_limit_keeps_what_it_knows():
         if length == 3 and done:
             time.sleep(99)
 
-    found = hunt("or_set", "fixed", seconds=1, progress=wait)
+    found = hunt("or_set", "fixed", seconds=0.2, progress=wait)
     assert (found.schedule, found.most) == (None, 2)
     assert found.tried > hunt("or_set", "fixed", max_events=2).tried
 
@@ -111,7 +111,7 @@ class TestGoingOn:
     """The command tries longer and longer schedules after a full search that found nothing."""
 
     @pytest.fixture
-    def after_the_full_search(self, command):
+    def after_the_full_search(self, command, few_runs):
         """Return the result of the full search alone, and that of a run in which `action` is called after it."""
 
         def run(action):
@@ -123,7 +123,7 @@ class TestGoingOn:
         return run
 
     @pytest.mark.slow
-    def test_a_counterexample_replaces_what_was_known(self, command):
+    def test_a_counterexample_replaces_what_was_known(self, command, few_runs):
         class LosesAllAfterSixUpdates(FAMILY.fixed):
             """The updates have two elements, and random schedules are unlikely to have them in this order."""
 
@@ -166,23 +166,23 @@ class TestGoingOn:
 
 
 @pytest.mark.slow
-def test_a_loop_is_reported_with_the_replicas_of_its_schedule():
+def test_a_loop_is_reported_with_the_replicas_of_its_schedule(small_search):
     loops_at_d = before_each_add(lambda replica, _: replica.me == "d" and time.sleep(99))
-    found = seek("or_set", loops_at_d, elements=["x"], seconds=1)
+    found = seek("or_set", loops_at_d, elements=["x"], seconds=0.3)
     assert found.schedule[-1] == ("add", "d", "x")
     assert "d" in found.replicas and "infinite loop" in found.error
 
 
 @pytest.mark.slow
 def test_a_loop_in_a_hunt_is_reported_with_the_replicas_that_were_given():
-    found = hunt("or_set", Loops, replicas=["c", "d"], seconds=0.5)
+    found = hunt("or_set", Loops, replicas=["c", "d"], seconds=0.2)
     assert found.schedule == (("add", "c", "x"), ("rem", "c", "x"))
     assert found.replicas == ("c", "d") and "infinite loop" in found.error
 
 
 @pytest.mark.slow
-def test_a_loop_that_needs_shared_data_is_reported_as_that():
-    found = seek("or_set", LoopsIfShared, elements=["x"], seconds=1)
+def test_a_loop_that_needs_shared_data_is_reported_as_that(small_search):
+    found = seek("or_set", LoopsIfShared, elements=["x"], seconds=0.3)
     assert found.schedule and found.law == "isolated"
     assert "infinite loop" in found.error and "share data" in found.note
 
@@ -200,16 +200,16 @@ def test_shared_data_is_not_blamed_if_the_search_did_not_share_it():
                 time.sleep(pauses.pop())
             super().merge(source)
 
-    found = hunt("or_set", PausesOnce, seconds=1)
+    found = hunt("or_set", PausesOnce, seconds=0.3)
     assert not pauses
     assert found.schedule is None and "slow" in found.error
 
 
 @pytest.mark.slow
-def test_shared_data_is_not_blamed_if_it_leads_to_no_loop():
+def test_shared_data_is_not_blamed_if_it_leads_to_no_loop(small_search):
     pauses = [99]
     pauses_once = before_each_add(lambda replica, _: replica.count == 8 and pauses and time.sleep(pauses.pop()))
-    found = seek("or_set", pauses_once, elements=["x"], seconds=1)
+    found = seek("or_set", pauses_once, elements=["x"], seconds=0.3)
     assert not pauses
     assert found.schedule is None and "slow" in found.error
 

@@ -11,10 +11,8 @@ from uuid import uuid4
 import pytest
 
 from crdtviz import ScheduleError, hunt, load, seek
-from crdtviz.hunt import MEANT
-from crdtviz.laws import knowledge
 from crdtviz.pictures.player import Player
-from crdtviz.schedules.events import grammar
+from crdtviz.search.advice import MEANT
 from crdtviz.types import FAMILIES, find
 from crdtviz.widgets.workshop import Workshop
 from tests import says
@@ -86,7 +84,7 @@ def test_a_right_class_may_hold_what_others_hold_too():
 
 
 @pytest.mark.slow
-def test_a_removal_may_arrive_before_what_it_removes():
+def test_a_removal_may_arrive_before_what_it_removes(short_hunts):
     class Waits(LWW):
         def rem(self, element, time):
             if element in self.view():
@@ -187,12 +185,6 @@ def test_a_class_that_comes_round_to_itself_can_be_stepped():
             self.ring.next = self.ring
 
     assert "{next: ...}" in Player("or_set", "add a x\nmerge a b", ["a", "b"], [Ring, "fixed"]).html()
-
-
-def test_who_does_something_knows_it_whatever_the_event_is_called():
-    counts = grammar("inc: replica; merge: source, destination")
-    known = knowledge([("inc", "a"), ("merge", "a", "b")], ["a", "b"], counts)
-    assert known[1]["a"] != known[1]["b"] and known[2]["a"] == known[2]["b"]
 
 
 @pytest.mark.slow
