@@ -200,11 +200,13 @@ def test_every_class_has_labels():
 
 @pytest.mark.slow
 @pytest.mark.parametrize("file", LABELS)
-def test_a_class_is_judged_as_it_is_labelled(file):
+def test_a_class_is_judged_as_it_is_labelled(file, request):
     """The full search runs on the mildest network that breaks the class or, if none does, on the hardest."""
     version, label = load(f"{FOLDER / file}:Subject"), LABELS[file]
     for family in label["right"]:
         assert hunt(family, version, max_events=3, omit_advice=["reliance"]).schedule is None
+    if "replay_window" in file:  # its mistake needs at least nine operations, which only the random runs reach
+        request.getfixturevalue("short_hunts")
     if label["wrong"]:
         assert seek(label["wrong"][0], version).schedule
     else:
