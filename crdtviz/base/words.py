@@ -83,6 +83,8 @@ def visible(value: Any) -> Any:
 
 def printable(line: str) -> str:
     """Escape control characters, so that a name can neither break the line nor control the terminal."""
+    if line.isprintable():  # much faster
+        return line
     return "".join(
         c.encode("unicode_escape").decode() if unicodedata.category(c) in ("Cc", "Zl", "Zp") else c for c in line
     )
