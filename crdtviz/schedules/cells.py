@@ -62,5 +62,5 @@ def insert_in(
     else:
         tokens = [*map(Token, cells[:-1]), Token(letters, "quoted")]
         steps = reader.by_form(tokens, "")
-    inserts = [step for step in steps if is_insert(reader.grammar[step.event[0]])]
+    inserts = [step for step in steps if is_insert(reader.grammar[step.kind])]
     return [step for step in inserts if step.event[-1] == letters]

@@ -40,14 +40,15 @@ class Calendar:
         """
         if re.fullmatch(r"\d{1,1000}(?:\.0+)?", word, re.ASCII):  # a spreadsheet may write 5.0
             return int(word.partition(".")[0])
-        found = re.search(rf"{CLOCK}(?=$|Z| ?[+-]\d\d:?\d\d$)", word, re.IGNORECASE)
         if not re.fullmatch(rf"{MOMENT}|{CLOCK}", word, re.ASCII | re.IGNORECASE):
             return None
-        clock = found[0].lower() if found else "0:00"
+        if ":" not in word:
+            word += " 0:00"
+        date, clock, rest = re.split(f"(?i)({CLOCK})", word, maxsplit=1)
+        clock = clock.lower()
         hour, minute, *second = re.findall(r"\d+(?:[.,]\d+)?", clock)
-        zone = re.search(r"([+-])(\d\d):?(\d\d)$", word) if found else None
         try:
-            day = self.day(word[: found.start()] if found else word)
+            day = self.day(date)
             since = day.replace(hour=int(hour) % 12 + 12 * ("p" in clock) if "m" in clock else int(hour)) - EPOCH
             since += timedelta(minutes=int(minute), seconds=float((second or ["0"])[0].replace(",", ".")))
         except ScheduleError as error:
@@ -55,7 +56,7 @@ class Calendar:
             return None
         except ValueError:
             return None
-        if zone:
+        if zone := re.search(r"([+-])(\d\d):?(\d\d)", rest):
             since -= int(f"{zone[1]}1") * timedelta(hours=int(zone[2]), minutes=int(zone[3]))
         return max(since // timedelta(microseconds=10 ** (6 - self.digits)), 0)
 

@@ -9,6 +9,7 @@ from __future__ import annotations
 import re
 from collections import Counter, defaultdict
 from collections.abc import Iterator, Mapping, Sequence
+from itertools import repeat
 from typing import Any, NamedTuple
 
 from ..base.words import short
@@ -28,6 +29,7 @@ PUNCTUATED = re.compile(r"""^[?!*~`_(\[{<"']|[?!*~`_)\]}>"'.:…]$|n't$""")
 OUTCOME = re.compile(r"[a-z]{3,}ed|fails?|failure|error|timeout|lost|pending|ok|done", re.IGNORECASE)  # write failed
 DESCRIPTION = re.compile("(?:space|blank|newline|tab|comma|letter|char|character|word|text)s?", re.IGNORECASE)
 FIRST_STEPS = ("add", "set", "write")  # what a replica can do before it has received anything
+MAP_VALUE = "value of a key"  # in this role, anything can stand, also the name of a replica
 
 
 class Step(NamedTuple):
@@ -42,6 +44,11 @@ class Step(NamedTuple):
     line: int = 0  # the number of its line, unless the text is JSON
     text: str = ""  # as it was written
     amount: Any = 1  # how often the event happens, as it was written
+
+    @property
+    def kind(self) -> Any:
+        """The kind of its event."""
+        return self.event[0]
 
     def guessed(self) -> Step:
         """Return the step with its first argument as a guess, unless it was read as it stands."""
@@ -72,7 +79,7 @@ def doubts(
     grammar: Grammar,
 ) -> list[Doubt]:
     """Return the doubts about the used and the skipped steps of a text: at most one for each step, name and column."""
-    names = Names([mention for step in steps for mention in mentions_of(step, grammar)], grammar)
+    names = Names([mention for step in steps for mention in mentions_of(step, grammar)])
     found: list[Doubt] = []
     reported: set[str] = set()
     for step in steps:
@@ -97,17 +104,21 @@ def doubts(
 def remedy_for(mention: Mention) -> str:
     """Say how to remove the doubt about a name."""
     has_quotes = any(f"{quote}{mention.name}{quote}" in mention.step.text for quote in "\"'")
-    if has_quotes and mention.step.event[0] == "merge":
+    if has_quotes and mention.step.kind == "merge":
         return "if it is a replica, write an arrow; a line that only reads a value needs no step"
     return 'if it is meant as a name, put "…" around it, and otherwise correct the line'
 
 
 def mentions_of(step: Step, grammar: Grammar) -> Iterator[Mention]:
     """Yield the replicas, elements and values of a step."""
-    kind, *arguments = step.event
-    for place, (role, name) in enumerate(zip(grammar[kind], arguments)):
+    _, *arguments = step.event
+    roles = grammar[step.kind]
+    trusts = step.trust or repeat(Trust.LITERAL)
+    for name, role, trust in zip(arguments, roles, trusts):
+        if role == "value" and keyed(roles):
+            role = MAP_VALUE
         if isinstance(name, str):
-            yield Mention(name, role, step.trust[place] if step.trust else Trust.LITERAL, step)
+            yield Mention(name, role, trust, step)
 
 
 def reading(step: Step) -> str:
@@ -125,8 +136,7 @@ def unused_columns(steps: Sequence[Step]) -> Iterator[Doubt]:
             columns[name].append(step)
     for name, having in columns.items():
         values = [short(step.unused[name]) for step in having]
-        counts = Counter(values)
-        value = min(reversed(counts), key=counts.__getitem__)
+        value, _ = Counter(values).most_common()[-1]
         remedy = "remove or correct the steps whose meaning it changes, and then remove it"
         step = having[values.index(value)]
         ignored = f"it also has {short(name)}: {value}, which is ignored in all steps"
@@ -136,8 +146,7 @@ def unused_columns(steps: Sequence[Step]) -> Iterator[Doubt]:
 class Names:
     """How the names of a text are used."""
 
-    def __init__(self, mentions: Sequence[Mention], grammar: Grammar):
-        self.grammar = grammar
+    def __init__(self, mentions: Sequence[Mention]):
         self.replicas: dict[str, list[Mention]] = defaultdict(list)
         self.first: dict[str, Mention] = {}  # the first mention of each name, except as the value of a key
         self.spelling: dict[str, str] = {}  # of each element, as it was written first
@@ -147,17 +156,13 @@ class Names:
                 self.replicas[mention.name].append(mention)
             elif mention.role.endswith("element"):
                 self.spelling.setdefault(folded(mention.name), mention.name)
-                if mention.step.event[0] != "rem":
+                if mention.step.kind != "rem":
                     self.added.add(mention.name)
-            if not self.is_value_of_a_key(mention):
+            if mention.role != MAP_VALUE:
                 self.first.setdefault(mention.name, mention)
         self.merges = any(mention.role == "destination" for mention in mentions)
         self.own_steps = {mention.step.where for mention in mentions if mention.step.own}
         self.confirmed = {name for name, uses in self.replicas.items() if confirm_each_other(uses)}
-
-    def is_value_of_a_key(self, mention: Mention) -> bool:
-        """Return whether a name is a value in a map. That can be anything, also the name of a replica."""
-        return mention.role == "value" and keyed(self.grammar[mention.step.event[0]])
 
     def doubt(self, mention: Mention) -> str:
         """Return why a word may not be meant as the name that it was read as, or ""."""
@@ -170,37 +175,38 @@ class Names:
             return "contains marks that may not belong to the name"
         if mention.role in REPLICA_ROLES:
             return self.about_a_replica(mention)
-        return "" if self.is_value_of_a_key(mention) else self.about_an_item(mention)
+        return "" if mention.role == MAP_VALUE else self.about_an_item(mention)
 
     def about_a_replica(self, mention: Mention) -> str:
         """Return why a word may not be a replica, or ""."""
-        name, (kind, *arguments) = mention.name, mention.step.event
+        name, role, trust, step = mention
         if self.first[name].role not in REPLICA_ROLES:
             return "is also an element"
         if " " in name and name.split()[-1] in self.replicas:
             return f"may be the same replica as {short(name.split()[-1])}"
-        if mention.role == "destination" and arguments[0] == name:
+        if role == "destination" and step.event[1] == name:
             return "sends to itself"
         if name in self.confirmed:
             return ""
-        if mention.step.own and kind in FIRST_STEPS and len(self.own_steps) > 1:
+        if step.own and step.kind in FIRST_STEPS and len(self.own_steps) > 1:
             return ""  # its writer knows our own format
-        if mention.trust == Trust.ACTOR and not self.merges and (kind in FIRST_STEPS or len(self.replicas) == 1):
+        can_begin = step.kind in FIRST_STEPS or len(self.replicas) == 1
+        if trust == Trust.ACTOR and not self.merges and can_begin:
             return ""  # the start of a schedule
         return "occurs nowhere else as a replica"
 
     def about_an_item(self, mention: Mention) -> str:
         """Return why a word may not be an element or a value, or ""."""
-        name = mention.name
+        name, role, _, step = mention
         if self.first[name].role in REPLICA_ROLES:
             return "is also a replica"
-        if mention.role == "letter" and DESCRIPTION.fullmatch(name):
+        if role == "letter" and DESCRIPTION.fullmatch(name):
             return "may describe the letters instead of naming them"
         if OUTCOME.fullmatch(name) and self.first[name].trust != Trust.LITERAL:
             return "may say how the step ended"
-        if mention.role.endswith("element") and (first := self.spelling[folded(name)]) != name:
+        if role.endswith("element") and (first := self.spelling[folded(name)]) != name:
             return f"is not the same element as {short(first)}"
-        if mention.step.event[0] == "rem" and name not in self.added:
+        if step.kind == "rem" and name not in self.added:
             return "is never added"
         return ""
 

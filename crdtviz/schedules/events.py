@@ -23,7 +23,7 @@ REPLICA_ROLES = ("replica", "source", "destination", "leaver", "device")
 
 def with_common(grammar: Grammar) -> Grammar:
     """Return a grammar with the events that every data type has."""
-    return {**grammar, **{kind: roles for kind, roles in COMMON.items() if kind not in grammar}}
+    return {**grammar, **COMMON, **grammar}  # its own events come first, and replace common ones of the same name
 
 
 def keyed(roles: Iterable[str]) -> bool:

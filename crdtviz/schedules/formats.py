@@ -245,7 +245,7 @@ def record_events(item: Any, reader: Reader, before: int) -> list:
         step = steps[0]._replace(text=item)
     event = reader.event(step.event)
     if not event:
-        return [step.event if isinstance(item, dict) and step.event[0] else item]
+        return [step.event if isinstance(item, dict) and step.kind else item]
     reader.used.append(step._replace(event=event, where=f"event {before + 1}"))
     return single_steps(event, reader.grammar, before, step.amount)
 

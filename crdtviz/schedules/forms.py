@@ -9,7 +9,7 @@ marks a place where a word can only be a replica. A timestamp is not part of a f
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from enum import IntEnum
 from typing import NamedTuple
 
@@ -104,6 +104,7 @@ SEVERAL_DELETES = {
 }
 SEVERAL_COUNTS = {"VERB {0} … [by] AMOUNT [times]": "", "{0} VERB … [by] AMOUNT [times]": ""}
 LATE = {"deliver {0} {1} {2}": ""}  # in other words, it would be a guess who sends, and whether the number is a step
+END = Token("\n", "mark", start=-2)  # follows the last token of a sentence, without touching it
 
 
 class Trust(IntEnum):
@@ -176,14 +177,14 @@ class Sentence:
     """
 
     def __init__(self, tokens: Sequence[Token], kinds: Sequence[str | None]):
-        self.tokens, self.kinds = [*tokens], kinds
-        self.keywords = [token.keyword for token in tokens]
+        self.tokens, self.kinds = [*tokens, END], kinds
+        self.keywords = [token.keyword for token in self.tokens]
         self.amount = "1"  # in the form that has matched
 
     def match(self, form: Form, part: int = 0, at: int = 0) -> dict[int, Name] | None:
         """Return the arguments by their place, if the tokens from `at` on match the form from `part` on; or None."""
         if part == len(form.parts):
-            return {} if at == len(self.tokens) else None
+            return {} if self.tokens[at] is END else None
         wanted = form.parts[part]
         if wanted.startswith("{"):
             place = int(wanted.strip("{}!"))
@@ -191,7 +192,8 @@ class Sentence:
                 if (rest := self.match(form, part + 1, after)) is not None:
                     return {place: name, **rest}
             return None
-        if at < len(self.tokens) and any(self.fits(at, word, form.kind) for word in wanted.strip("[]").split("|")):
+        choices = wanted.strip("[]").split("|")
+        if any(self.fits(at, word, form.kind) for word in choices):
             if (rest := self.match(form, part + 1, at + 1)) is not None:
                 if wanted == "AMOUNT":
                     self.amount = self.keywords[at]
@@ -200,6 +202,8 @@ class Sentence:
 
     def fits(self, at: int, word: str, kind: str) -> bool:
         """Return whether a token is a word of a form."""
+        if self.tokens[at] is END:
+            return False
         if word == "VERB":
             return self.kinds[at] == kind
         if word == "AMOUNT":
@@ -218,13 +222,13 @@ class Sentence:
         elif is_delete(form.roles) and self.is_quoted_object(at):
             return  # `deletes "1"` names a letter, not a position
         elif role in COUNT_ROLES:
-            yield from self.items(at, ())
-        elif part == 0 and self.keywords[:1] in (["is"], ["was"]):
+            yield from self.items(at)
+        elif part == 0 and self.keywords[0] in ("is", "was"):
             return  # the number in `5 was added on phone` is its element, not its place in a list
         elif not keyed(form.roles):
-            yield from self.items(at, ())
+            yield from self.items(at)
             if self.is_article(at):
-                yield from self.items(at + 1, ())
+                yield from self.items(at + 1)
         else:
             yield from self.items(at, LINKS if role == "value" else LINKS | WHOSE)
             if role != "value" and self.is_article(at):
@@ -232,30 +236,30 @@ class Sentence:
 
     def is_quoted_object(self, at: int) -> bool:
         """Return whether a token is in quotes, and directly follows a verb."""
-        is_quoted = self.keywords[at : at + 1] == [""]
-        return is_quoted and bool(self.kinds[at - 1])
+        return self.keywords[at] == "" and bool(self.kinds[at - 1])
 
     def is_article(self, at: int) -> bool:
         """Return whether a token is a word such as `the`. With a capital letter, it may be the start of a title."""
-        return at < len(self.tokens) and self.tokens[at][:2] in {(word, "word") for word in WHOSE}
+        return self.tokens[at].sort == "word" and self.tokens[at].text in WHOSE
 
     def replicas(self, at: int, trust: Trust) -> Iterator[tuple[Name, int]]:
         """Yield the replicas that can begin at a token: `phone`, `my phone`, `"old phone"`, `Device A`, `ana's`."""
-        if at < len(self.tokens) and self.keywords[at] in WHOSE:
+        if self.keywords[at] in WHOSE:
             at += 1
-        if at >= len(self.tokens) or self.tokens[at].sort == "mark" or self.keywords[at] in NO_NAMES:
+        token = self.tokens[at]
+        if token.sort == "mark" or token.keyword in NO_NAMES:
             return
-        token, following = self.tokens[at], self.keywords[at + 1 : at + 3]
+        following = self.tokens[at + 1]
         if trust == Trust.GUESS and token.keyword in ("on", "at", "in", "by"):
             return
         name = Name(token.text, Trust.LITERAL if token.sort == "quoted" else trust)
         yield name, at + 1
-        if following[:1] == ["'s"]:
+        if following.keyword == "'s":
             yield name._replace(text=f"{token.text}'s"), at + 2
-            if trust == Trust.CLEAR and following[-1] in STATE.split("|"):  # to ana's list
+            if trust == Trust.CLEAR and self.keywords[at + 2] in STATE.split("|"):  # to ana's list
                 yield name, at + 3
-        if following and token.keyword in REPLICA.split() and LABEL.fullmatch(self.tokens[at + 1].text):
-            yield Name(joined(self.tokens[at : at + 2]), Trust.CLEAR), at + 2
+        if token.keyword in REPLICA.split() and LABEL.fullmatch(following.text):
+            yield Name(joined([token, following]), Trust.CLEAR), at + 2
 
     def before_colon(self, trust: Trust) -> Iterator[tuple[Name, int]]:
         """Yield the replica that stands before a colon. It can have several words, as in `my old phone: add milk`."""
@@ -266,18 +270,23 @@ class Sentence:
         elif words and all(token.sort != "quoted" for token in words):
             yield Name(joined(words), trust), colon + 1
 
-    def items(self, at: int, excluded: Sequence[str] | set[str]) -> Iterator[tuple[Name, int]]:
+    def items(
+        self,
+        at: int,
+        excluded: Collection[str] = (),
+    ) -> Iterator[tuple[Name, int]]:
         """Yield the elements or values that can begin at a token. Without quotes, one can contain marks: `x=1`."""
-        if at >= len(self.tokens) or self.tokens[at].sort == "mark" or self.keywords[at] in excluded:
+        token = self.tokens[at]
+        if token.sort == "mark" or token.keyword in excluded:
             return
-        if self.tokens[at].sort == "quoted":
-            yield Name(self.tokens[at].text, Trust.LITERAL), at + 1
+        if token.sort == "quoted":
+            yield Name(token.text, Trust.LITERAL), at + 1
             return
         end = at + 1
-        while end < len(self.tokens) and self.continues_a_name(end):
+        while self.continues_a_name(end):
             end += 1
         if end > at + 1 and self.keywords[at + 1] == "=":  # the key in `title=draft`
-            yield Name(self.tokens[at].text, Trust.GUESS), at + 1
+            yield Name(token.text, Trust.GUESS), at + 1
         yield Name(joined(self.tokens[at:end]), Trust.GUESS), end
 
     def continues_a_name(self, at: int) -> bool:

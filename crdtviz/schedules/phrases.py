@@ -51,8 +51,10 @@ class Reader:
         self.forms = [form for kind, roles in self.grammar.items() for form in forms_of(kind, roles)]
         self.forms.sort(key=lambda form: not form.parts[0].isupper())  # `add copy milk` is an add, so verbs go first
         self.verbs = {kind: kind for kind in self.grammar}
-        for kind in (kind for kind in SYNONYMS if kind in self.grammar):
-            self.verbs = {**dict.fromkeys(SYNONYMS[kind].split(), kind), **self.verbs}
+        for kind in SYNONYMS:
+            if kind in self.grammar:
+                self.verbs = dict.fromkeys(SYNONYMS[kind].split(), kind) | self.verbs
+        self.has_positions = any("text position" in roles for roles in grammar.values())
 
     def kind(self, word: Any) -> str | None:
         """Return the kind of event that a word means, for example `rem` for `Deleted`."""
@@ -76,14 +78,16 @@ class Reader:
         if kind is None:
             return None
         roles, event = self.grammar[kind], [kind, *words[1:]]
-        if time and roles[-1:] == ("timestamp",) and len(event) == len(roles):
+        is_timed = roles[-1:] == ("timestamp",)
+        if time and is_timed and len(event) == len(roles):
             event.append(time)
         last = event[-1]
         for place, role in enumerate(roles[: len(event) - 1], 1):
-            event[place] = self.count(event[place]) if role in COUNT_ROLES else event[place]
+            if role in COUNT_ROLES:
+                event[place] = self.count(event[place])
         if len(event) != len(roles) + 1 or None in event:
             return None
-        if roles[-1:] == ("timestamp",) and isinstance(last, str):
+        if is_timed and isinstance(last, str):
             self.calendar.use(last)
         return event
 
@@ -184,7 +188,7 @@ class Reader:
     def row_or_sentences(self, text: str, time: str) -> list[Step]:
         """Read a line without its decoration. One that begins with a verb is a row if it can be."""
         if merges := nested(text):
-            return [Step(event) for event in merges[0]]
+            return [*map(Step, merges[0])]
         is_call = CALL.fullmatch(text)
         text = as_sentence(text)
         tokens = tokens_of(text)
@@ -228,32 +232,26 @@ class Reader:
         keywords = [token.keyword for token in tokens[-4:]]
         if keywords[-3:-1] == ["from", "step"] and keywords[-1].isdecimal():
             merges = self.by_form(tokens[:-3], "") or self.arrows(tokens[:-3])
-            if len(merges) != 1 or merges[0].event[0] != "merge" or "step sent" not in self.grammar["deliver"]:
+            if len(merges) != 1 or merges[0].kind != "merge" or "step sent" not in self.grammar["deliver"]:
                 return []
             event = self.event(["deliver", *merges[0].event[1:], keywords[-1]])
             return [merges[0]._replace(event=event)] if event else []
         if len(keywords) > 1 and keywords[-1][:1].isalnum() and self.count(tokens[-1].text) is not None:
             for words in BEFORE_A_TIME:
                 if keywords[-1 - len(words) : -1] == words:
-                    if edits := self.edits(tokens):
-                        return edits
+                    if self.has_positions and (edits := self.by_form(tokens, "")):
+                        return edits  # the last number is a position in a text, although it looks like a time
                     rest = tokens[: -1 - len(words)]
                     steps = self.by_form(rest, tokens[-1].text, timed=True)
                     return [self.with_position(step, tokens) for step in steps] or self.arrows(rest)
         return self.by_form(tokens, time) or self.arrows(tokens)
-
-    def edits(self, tokens: Sequence[Token]) -> list[Step]:
-        """Read a sentence whose last number is a position in a text, although it looks like a time."""
-        if not any("text position" in roles for roles in self.grammar.values()):
-            return []
-        return self.by_form(tokens, "")
 
     def with_position(self, step: Step, tokens: Sequence[Token]) -> Step:
         """Return a step with a doubt if its event ignores a number that may be a position: `inserts y at 0`.
 
         Raises ScheduleError for `deletes 2 at 0`, where the 2 can be a position, an amount or a letter.
         """
-        roles = self.grammar[step.event[0]]
+        roles = self.grammar[step.kind]
         *before, at, number = (token.keyword for token in tokens)
         if at != "at" or not POSITION.fullmatch(number) or "timestamp" in roles:
             return step
@@ -323,17 +321,18 @@ class Reader:
 
 def as_step(event: list, names: Sequence[Name], form: Form, tokens: Sequence[Token]) -> Step:
     """Return an event as a step. Its names are trusted more if it has the words and order of our own format."""
+    trusts = [name.trust for name in names]
     written = [token.text for token in tokens[: len(names) + 1]]
-    if written != [form.kind, *(name.text for name in names)]:
-        return Step(event, tuple(name.trust for name in names), form.doubt)
-    replica = Trust.CLEAR if "destination" in form.roles else Trust.ACTOR
-    least = [replica if role in REPLICA_ROLES else Trust.LITERAL for role in form.roles]
-    return Step(event, tuple(max(name.trust, trust) for name, trust in zip(names, least)))
+    if written == [form.kind, *(name.text for name in names)]:
+        replica = Trust.CLEAR if "destination" in form.roles else Trust.ACTOR
+        least = [replica if role in REPLICA_ROLES else Trust.LITERAL for role in form.roles]
+        return Step(event, [*map(max, trusts, least)])
+    return Step(event, trusts, form.doubt)
 
 
 def as_call(step: Step) -> Step:
     """Return a step that was written as code, where quotes do not confirm a replica: `phone.get("title")`."""
-    if step.event[0] != "merge" or Trust.ACTOR not in step.trust:
+    if step.kind != "merge" or Trust.ACTOR not in step.trust:
         return step
     lowered = [Trust.GUESS if trust == Trust.LITERAL else trust for trust in step.trust]
     return step._replace(trust=lowered)

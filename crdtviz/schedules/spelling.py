@@ -5,6 +5,7 @@ from __future__ import annotations
 import unicodedata
 from collections.abc import Mapping, Sequence
 from itertools import combinations
+from os.path import commonprefix
 
 from ..base.errors import CHARACTERS, ScheduleError
 from ..base.words import short
@@ -19,23 +20,13 @@ def folded(name: str) -> str:
     return unicodedata.normalize("NFKC", name[: CHARACTERS + 1]).casefold().strip(" .")
 
 
-def common_start(one: str, other: str) -> int:
-    """Return how many letters two names have in common at their start."""
-    count = 0
-    for x, y in zip(one, other):
-        if x != y:
-            break
-        count += 1
-    return count
-
-
 def same_name(one: str, other: str, idle: bool) -> bool:
     """Return whether `one` is probably a typing error for `other`. If it is `idle`, a weaker likeness is enough."""
     if folded(one) == folded(other):
         return len(one + other) > 2  # a and A are two letters
-    start = common_start(one, other)
+    start = len(commonprefix([one, other]))
     backwards = [name[start:][::-1] for name in (one, other)]
-    end = common_start(*backwards)
+    end = len(commonprefix(backwards))
     shorter = min(len(one), len(other))
     wrong, right = one[start : len(one) - end], other[start : len(other) - end]
     follows_a_letter = one[:start][-1:].isalpha()

@@ -75,8 +75,10 @@ def labelled(names: Sequence[str], cells: Sequence[str]) -> dict[str, str]:
     """Return the cells of a row by the names of their columns. A column without a name of its own gets its number."""
     row: dict[str, str] = {}
     for number, cell in enumerate(cells, 1):
-        name = names[number - 1] if number <= len(names) else f"column {number}"
-        if not name:
-            name = "#" if number == 1 else f"column {number}"  # programs number their rows in a first column
-        row[f"column {number}" if name in row else name] = cell
+        name = names[number - 1] if number <= len(names) else ""
+        if not name and number == 1:
+            name = "#"  # programs number their rows in a first column
+        elif not name or name in row:
+            name = f"column {number}"
+        row[name] = cell
     return row
