@@ -189,7 +189,7 @@ class Run:
         return event[3] if self.family.is_late(event) else k - 1
 
     def view(self, k: int, name: str) -> list:
-        """Return what `name` shows after k events."""
+        """Return what `name` shows after k events, always as a list: `[2]`, `['cat']`, or `[]` for an empty text."""
         return list(self.screens[k][name][0])
 
     def wrong(self, k: int) -> list[str]:

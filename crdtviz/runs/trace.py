@@ -41,7 +41,8 @@ class Trace(Run):
     schedule: a list of events, or text with one event per line or in JSON.
     replicas: their names.
     clocks: which replicas have a wrong clock, as {"phone": -5} for one that is behind by 5, or {"phone": (-5, 8)} if
-        that is so from time 8 on. The schedule has the right times, and the right state follows from these.
+        that is so from time 8 on. The schedule has the right times, and the right state follows from these. No clock
+        shows less than 0.
     seconds: a time limit, after which TimeoutError is raised. By default, there is none.
 
     Attributes: `schedule` and `replicas`, a list of tuples and a tuple of names; `worlds`, the replicas after 0, 1, …
@@ -170,7 +171,8 @@ class Trace(Run):
 
         A wrong element is due to a wrong clock if correcting that clock makes it right. Otherwise, its cause is the
         latest event at which the fixed rule would still have prevented it. If the fixed version makes the same mistake,
-        it is a state that arrived too late for its rule. For a text, see `cause_in_text`.
+        it is a state that arrived too late for its rule. For a text, see `cause_in_text`. In a run of more than
+        100 events, the cause is such an event too, but not always the latest one.
 
         replicas: whose mistakes to explain; by default, all.
         effort: no more mistakes are examined once `self.effort` is greater.

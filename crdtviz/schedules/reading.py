@@ -28,6 +28,22 @@ def read_schedule(schedule: Any, replicas: Any, grammar: Grammar) -> tuple[list[
 
     Raises ScheduleError for any other input, with a line of its message for each bad event. Issues a ScheduleWarning
     for each line that may have been misread.
+
+    The README in this folder describes the formats. In more detail:
+
+    - Tense never changes the meaning, and text in quotes is always one name. In a set, "insert" and "delete" mean
+      `add` and `rem`. Terminal colours are ignored. The commands also read files in UTF-16 and in the Western encoding
+      of Windows.
+    - A table or a JSON object can have an `amount`, or a `length` for a delete. A bare number after the replica of an
+      increment is its amount, as in `increment,a,5`; write a time as `at 9:05`, or in a column with a header.
+    - In CSV and TSV, a cell with letters is taken literally, even a space, a `#` or a line break. Put quotes around a
+      cell that has one letter and spaces, and around spaces in a TSV without a header. A row that begins with `#` is a
+      comment.
+    - Dates count in seconds, or in a finer unit if one of them needs it. Unix times of 13, 16 or 19 digits count in
+      milli-, micro- or nanoseconds. The output uses that unit, and so do the numbers in `--clocks` that have none.
+      `run --json` records a unit finer than seconds as `ticks_per_second`.
+    - A date without a year is in the next year if it would otherwise be more than half a year before the previous
+      date. The first such date is taken to be in a leap year.
     """
     names = check_replicas(replicas)
     parsed, doubts, _ = as_reading(schedule, grammar)

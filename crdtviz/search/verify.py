@@ -31,7 +31,23 @@ def seek(
     law, progress, omit_advice: as in `hunt`.
 
     Without a find, `note` says what was tried, and `error` which stages reached a limit. Besides `law`, a find can be
-    about an invariant or about how data is stored; its own `law` says which (see `Trace.fails`).
+    about an invariant or about how data is stored; its own `law` says which (see `Trace.fails`). To replay it, call
+    `Trace(…).fails(found.law)`: a Player and the command `run` do not show violations of the laws about storage.
+
+    The README in this folder lists the stages. In more detail:
+
+    - The short schedules have the timestamps that `hunt` describes. Those with three replicas or more steps stop
+      earlier if a class has very many different states.
+    - A merge is repeated 4,096 times; for operations, only on a network that repeats them. Purges are not repeated
+      with the law "agrees", or if you name `elements`.
+    - Random schedules do not copy replicas. They type 120 characters at the start of a text, at its end, and into one
+      gap. On a network that reorders, some keep a replica offline until the end.
+    - The note on a find says if its states violate a merge law, if a merge changes its source, or if an update does not
+      include the state before it. For your own class, these checks compare only views. The note also says if a class
+      with deltas passes 100 short random schedules under causal delivery.
+    - A find is run again before it is returned, on copies and on the objects themselves. If it does not fail every
+      time, or only because a copy loses data, ScheduleError is raised. With native objects, a late state is a copy in
+      both runs.
     """
     judge = Judge(
         family,

@@ -2,6 +2,12 @@
 
 The rest of the package knows only states. So such a class runs inside a replica that keeps a log of operations, and
 whose merge is the network: by default, it delivers the operations that are missing, once and in causal order.
+A network that repeats delivers all operations of the sender, except those that the receiver has made since its last
+reset. `Family.on("repeated")` selects it for a data type of your own.
+
+An operation is copied when it is returned. A step names up to ten of the operations that arrive; if that sentence is
+read as a schedule, the network decides their order again. In a player with both kinds of classes, the steps are worded
+for the operation-based one.
 """
 
 from __future__ import annotations

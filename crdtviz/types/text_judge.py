@@ -5,7 +5,16 @@ text editing", PODC 2016): a local edit does what was asked; a replica shows exa
 except those whose delete it has received; equal updates give equal text; and no two letters are seen in both orders.
 
 Only the screens are known, so a letter is recognized by its character. If one was typed more than once, its order is
-not tested, and its number only within the bounds that follow from the updates.
+not tested, and its number only within the bounds that follow from the updates. Most schedules of the search use each
+character only once.
+
+If two letters are seen in both orders, the later screen counts as wrong, although the fault can be in the earlier one.
+"Should be" names a text that agrees with the earlier screens, and prefers that of the fixed version. If they had x
+before y, y before z and z before x, no text agrees with all three, and the one that is named only has the right
+letters.
+
+Positions refer to the text of the class that is judged, but a schedule must also be possible in the fixed version. If
+the judged text is the shorter one, an insert beyond its end appends, and a delete there does nothing.
 """
 
 from __future__ import annotations

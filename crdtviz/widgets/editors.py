@@ -58,6 +58,10 @@ class Editors(Panel):
 
     version: "broken", "attempt", "fixed", your own function `place`, or a subclass of `crdtviz.types.text.Text`.
     text: what both see at the start.
+
+    There is room for 80 characters, including deleted ones. The widget sees only the text of a field, not its cursor,
+    so a character typed next to an equal one may be recorded on its other side. If the kernel takes more than a second
+    to answer, wait for it before you press Send.
     """
 
     def __init__(self, version: str | Callable = "fixed", text: str = ""):

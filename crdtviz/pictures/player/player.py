@@ -72,7 +72,8 @@ class Player(CellOutput):
     code: True shows the rule of each version above its column: its source, in which the lines that differ stand out,
         and its call in the current step, with the result. The call of a step at fault stays in view. With "calls", the
         source is left out. The calls of a class of your own are shown only if it adds a rule to the data type's class.
-        Next to other versions, the source of the fixed rule appears with the first step.
+        Next to other versions, the source of the fixed rule appears with the first step. Of several calls in one step,
+        the first that differs from those of the fixed version is shown.
 
     Raises ScheduleError for a malformed or impossible schedule, and for an unknown data type, version, question or
     explanation.
