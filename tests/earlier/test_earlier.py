@@ -11,11 +11,19 @@ from crdtviz.cli import main
 from tests.cases import slow
 
 HERE = Path(__file__).parent
-LESSONS = json.loads((HERE / "lessons.json").read_text(encoding="utf-8"))  # commit and name -> the code of its cells
+LESSONS = json.loads((HERE / "lessons.json").read_text(encoding="utf-8"))  # release and name -> the code of its cells
 
 
 @pytest.mark.parametrize(
-    "file", ["program.py", slow("program_0_2.py"), "program_09b4ad3.py", "program_0_3.py", "program_g_counter.py"]
+    "file",
+    [
+        "program.py",
+        slow("program_0_2.py"),
+        "program_09b4ad3.py",
+        "program_0_3.py",
+        "program_0_4.py",
+        "program_g_counter.py",
+    ],
 )
 def test_a_program_runs(file):
     runpy.run_path(str(HERE / file))
