@@ -25,6 +25,16 @@ def capitalized(text: str) -> str:
     return text[:1].upper() + text[1:]
 
 
+def common_start(one: Sequence, other: Sequence) -> int:
+    """Return how many letters two texts have in common at their start."""
+    count = 0
+    for mine, theirs in zip(one, other):
+        if mine != theirs:
+            break
+        count += 1
+    return count
+
+
 def filled(template: str, parts: Sequence) -> str:
     """Fill in the parts of an event. Return "" if it has too few, as a user's event of the same name may."""
     try:

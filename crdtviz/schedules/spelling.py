@@ -5,10 +5,9 @@ from __future__ import annotations
 import unicodedata
 from collections.abc import Mapping, Sequence
 from itertools import combinations
-from os.path import commonprefix
 
 from ..base.errors import CHARACTERS, ScheduleError
-from ..base.words import short
+from ..base.words import common_start, short
 from .events import event_place
 
 ROWS = "qwertyuiop", "asdfghjkl", "zxcvbnm"  # of a keyboard
@@ -24,9 +23,9 @@ def same_name(one: str, other: str, idle: bool) -> bool:
     """Return whether `one` is probably a typing error for `other`. If it is `idle`, a weaker likeness is enough."""
     if folded(one) == folded(other):
         return len(one + other) > 2  # a and A are two letters
-    start = len(commonprefix([one, other]))
+    start = common_start(one, other)
     backwards = [name[start:][::-1] for name in (one, other)]
-    end = len(commonprefix(backwards))
+    end = common_start(*backwards)
     shorter = min(len(one), len(other))
     wrong, right = one[start : len(one) - end], other[start : len(other) - end]
     follows_a_letter = one[:start][-1:].isalpha()

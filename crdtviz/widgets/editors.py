@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
-from os.path import commonprefix
 from time import monotonic
 
 import ipywidgets as w
 
 from ..base.errors import ScheduleError
 from ..base.tracebacks import YOURS
+from ..base.words import common_start
 from ..pictures.colours import replica_colours
 from ..pictures.player.pages import css
 from ..runs.run import Run
@@ -30,11 +30,11 @@ def edits(name: str, old: str, new: str, cursor: int) -> list[Event]:
     A widget does not report its cursor, and a t typed before "tea" looks like a t typed after its t. If both are
     possible, the letters go to `cursor`, where the previous edit ended. That keeps a word in one piece.
     """
-    start = len(commonprefix([old, new]))
+    start = common_start(old, new)
     if len(new) > len(old) and new.endswith(old[cursor:]):
         start = min(start, cursor)
     old, new = old[start:], new[start:]
-    same_end = len(commonprefix([old[::-1], new[::-1]]))
+    same_end = common_start(old[::-1], new[::-1])
     events: list[Event] = [("delete", name, start)] * (len(old) - same_end)
     for position, letter in enumerate(new[: len(new) - same_end], start):
         events.append(("insert", name, position, letter))
