@@ -16,7 +16,8 @@ def player_of(family: Family, version: type, found: Found) -> Player:
     """Return the player of a counterexample."""
     is_rule = family.knows(version)
     versions: dict[str, str | type] = {"yours" if is_rule else version.__name__: version}
-    if not family.telling and not family.display.judge:  # with a judge, it has only one of the right results
+    # with a judge, the fixed version has only one of the right results
+    if not family.telling and not family.display.judge:
         versions["fixed"] = "fixed"
     code: Literal["calls", False] = "calls" if is_rule else False  # the fixed rule stays hidden
     return Player(family, *found.case, versions, end=True, graph="offered", code=code)
