@@ -119,9 +119,9 @@ def machine(family: str, wrong: list) -> type[RuleBasedStateMachine]:
 
         @invariant()
         def right(self):
-            screens = [views(self.world[name], self.model[name], single=kind.single) for name in PAIR]
+            screens = [views(self.world[name], self.model[name], display=kind.display) for name in PAIR]
             differs = any(seen != right for seen, right in screens)
-            if kind.single is str:  # another order can be right as well
+            if kind.display.judge:  # another order can be right as well
                 differs = Trace(family, "broken", self.past, PAIR).fails()
             if differs:
                 wrong.append(self.past)
