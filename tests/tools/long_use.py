@@ -22,7 +22,7 @@ from tests.browser.lab import Lab, LabPage
 from tests.browser.test_lab import tiny
 from tests.notebooks.execute import NOTEBOOKS, client
 from tests.runs.test_runs import at_random
-from tests.widgets.test_playground import change
+from tests.widgets.test_playground import begin, change
 
 ROUNDS = 20
 # IPython keeps every result, and what it showed, as long as its kernel lives (its issue 10082). The rest is ours.
@@ -76,6 +76,7 @@ def changes(each: int = 15) -> Iterator[dict[str, float]]:
     for k in range(ROUNDS * each):
         change(ground, k)
         if k % each == each - 1:
+            begin(ground)  # the number of widgets depends on the schedule, so every round counts them for the same one
             gc.collect()
             yield {"MB with a playground": memory(os.getpid()), "widgets of a playground": len(live._instances)}
     kept = sum(len(str(value)) for state in ground.past for value in state)
