@@ -38,13 +38,14 @@ from ..search.loading import load
 from ..search.shrink import endless
 from ..search.stopping import Tally
 from ..types import find
+from ..types.family import Version
 from .terminal import progress_bar, progress_line, warnings_on
 
 SECONDS = 20  # for a run, and for a hunt that finds nothing
 OWN = "your own class, as package.module:MySet or homework.py:MySet"
 
 
-def version_of(options: argparse.Namespace) -> str | type:
+def version_of(options: argparse.Namespace) -> Version:
     """Return the requested version: a name, or a class that is loaded."""
     family, version = find(options.family), options.version
     return load(version) if ":" in version else str(pick(version, family.versions, "version", f", or {OWN}"))
@@ -79,7 +80,7 @@ def do_check(options: argparse.Namespace) -> tuple[str, int]:
     return "\n".join(lines), 0 if passed else 1
 
 
-def named(version: str | type) -> dict[str, str | type]:
+def named(version: Version) -> dict[str, Version]:
     """Return a version with its own name: a Player of one version would not reveal that it is "broken"."""
     return {version if isinstance(version, str) else version.__name__: version}
 
@@ -148,7 +149,7 @@ def do_hunt(options: argparse.Namespace) -> tuple[str, int]:
     return "\n".join([first, *notes]), 0
 
 
-def full_search(options: argparse.Namespace, version: str | type, progress: Progress) -> Found:
+def full_search(options: argparse.Namespace, version: Version, progress: Progress) -> Found:
     """Run the judge. If it finds nothing, use the remaining time for longer and longer schedules."""
     began = now()
     judge = Judge(options.family, version, options.law or "shows", progress=progress, total=options.seconds)
@@ -163,7 +164,7 @@ def full_search(options: argparse.Namespace, version: str | type, progress: Prog
 def go_on(
     found: Found,
     family: str,
-    version: str | type,
+    version: Version,
     seconds: float,
     progress: Progress,
     *,

@@ -18,10 +18,11 @@ from ..search.judge import Judge
 from ..search.random_runs import STORIES, random_schedules
 from ..search.trial import Subject, failure
 from ..types import Family, find
+from ..types.family import Version
 from ..types.operations import without_log
 
 
-def marks(family: str, version: str | type, seconds: float = 20) -> list[dict[str, Any]]:
+def marks(family: str, version: Version, seconds: float = 20) -> list[dict[str, Any]]:
     """Score a version or a class of your own in the search of `seek` and on random schedules.
 
     Returns a list of dictionaries with the keys check, actual, expected, passed, note and points, which are (earned,

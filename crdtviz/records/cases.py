@@ -12,6 +12,7 @@ from ..base.tracebacks import describe
 from ..runs.trace import Trace
 from ..runs.world import views
 from ..types import find, without_network
+from ..types.family import Version
 from .arguments import check_arguments
 
 RECORDS = {  # family -> name of its record, in the order of the lessons
@@ -71,7 +72,7 @@ def purged(version: Any, tombstones: Any, acks: dict, members: Any, departed: An
 SOLVES: dict[str, Any] = {"causal_context": union, "tombstone_gc": purged}  # the other families run schedules
 
 
-def solve(family: str, version: str | type, *arguments: Any) -> Any:
+def solve(family: str, version: Version, *arguments: Any) -> Any:
     """Return the answer of a version to the arguments of a published case, as plain JSON data.
 
     Most families take a schedule and its replicas; the answer is what each replica shows at the end. Two families take
@@ -93,7 +94,7 @@ def solve(family: str, version: str | type, *arguments: Any) -> Any:
     return trace.views(len(trace))
 
 
-def run_case(family: str, version: str | type, case: Fixture) -> Result:
+def run_case(family: str, version: Version, case: Fixture) -> Result:
     """Run a version on a case. An error may come from the class, or from what it has returned."""
     return guarded(users_call, solve, family, version, *case.args, seconds=SECONDS)
 
@@ -105,14 +106,14 @@ def as_answer(result: Result) -> Any:
     return describe(result.error) if result.failed else result.value
 
 
-def answer(family: str, version: str | type, case: Fixture) -> Any:
+def answer(family: str, version: Version, case: Fixture) -> Any:
     """Return the answer of a version to a case, or a text that says why there is none."""
     return as_answer(run_case(family, version, case))
 
 
 def run_cases(
     family: str,
-    version: str | type,
+    version: Version,
     variant: int | None = None,
 ) -> list[tuple[Fixture, Result]]:
     """Return the cases that apply (see `answers`) with their results. After one time-out, the others are not run."""
@@ -133,7 +134,7 @@ def run_cases(
     return results
 
 
-def answers(family: str, version: str | type, variant: int | None = None) -> list[dict[str, Any]]:
+def answers(family: str, version: Version, variant: int | None = None) -> list[dict[str, Any]]:
     """Return the results of a version on the published cases, as dictionaries: check, actual, expected, passed.
 
     With `variant` (1 to 5), only the cases of that variant. The list is empty if no case applies: the cases of

@@ -19,6 +19,7 @@ from ..schedules.events import Event, with_common
 from ..schedules.reading import read_schedule
 from ..schedules.writing import sentence, worded
 from ..types import Family, find
+from ..types.family import Version
 from ..types.operations import Logged, sends_operations
 from ..types.text import Text, misplaced
 from ..types.text_judge import Mistake
@@ -37,7 +38,7 @@ class Trace(Run):
     """The run of one version: the state of every replica after 0, 1, … events.
 
     family: a data type, such as "or_set".
-    version: "broken", "attempt" or "fixed", or a class of your own.
+    version: "broken", "attempt", "fixed", a class of your own, or a function that stands for the rule.
     schedule: a list of events, or text with one event per line or in JSON.
     replicas: their names.
     clocks: which replicas have a wrong clock, as {"phone": -5} for one that is behind by 5, or {"phone": (-5, 8)} if
@@ -57,7 +58,7 @@ class Trace(Run):
     def __init__(
         self,
         family: str | Family,
-        version: str | type,
+        version: Version,
         schedule: Any,
         replicas: Sequence[str],
         clocks: Mapping[str, Any] | None = None,

@@ -16,6 +16,7 @@ from ..runs.clocks import with_clocks
 from ..runs.laws import LAWS
 from ..schedules.reading import check_replicas
 from ..types import Family, find
+from ..types.family import Version
 from ..types.operations import Logged
 from .exhaustive import Progress, deepest, shortest
 from .found import Found, nothing_found
@@ -32,7 +33,7 @@ SHORTEST = "The shortest counterexample breaks it"  # … after 3 steps:
 @formerly(names="replicas", most="max_events", tell="progress")
 def hunt(
     family: str | Family,
-    version: str | type,
+    version: Version,
     law: str = "shows",
     replicas: Sequence[str] = ("a", "b"),
     elements: Sequence[str] = ("x", "y"),
@@ -47,7 +48,7 @@ def hunt(
     """Find the shortest schedule on which a version violates a property; by default, shows a wrong state.
 
     family: a data type, such as "or_set".
-    version: "broken", "attempt" or "fixed", or a class of your own.
+    version: "broken", "attempt", "fixed", a class of your own, or a function that stands for the rule.
     law: the property: "shows" (every replica shows the right state), "own" (no event violates the invariant of the data
         type, visibly or not) or "agrees" (replicas that received the same updates show the same state).
     replicas, elements, max_events: every schedule within these limits is tried. A timestamp is the number of its event,

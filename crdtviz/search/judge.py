@@ -16,6 +16,7 @@ from ..runs.possible import first_schedule
 from ..schedules.events import Event
 from ..schedules.reading import check_replicas
 from ..types import Family, find
+from ..types.family import Version
 from ..types.operations import Logged
 from .exhaustive import Progress, shortest
 from .found import Found, nothing_found
@@ -89,7 +90,7 @@ class Judge:
     def __init__(
         self,
         family: str | Family,
-        version: str | type,
+        version: Version,
         law: str = "shows",
         replicas: Sequence[str] = (),
         elements: Sequence[str] = (),

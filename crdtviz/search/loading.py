@@ -6,6 +6,7 @@ import sys
 from importlib import import_module
 from importlib.util import module_from_spec, spec_from_file_location
 from pathlib import Path
+from types import FunctionType
 from typing import Any
 
 from ..base.errors import ScheduleError
@@ -14,8 +15,11 @@ from ..base.tracebacks import describe
 from ..base.words import listed, short
 
 
-def load(name: str) -> type:
-    """Load the class that `package.module:MySet` or `homework.py:MySet` names; raises ScheduleError if that fails."""
+def load(name: str) -> Any:
+    """Load the class that `package.module:MySet` or `homework.py:MySet` names, or a function that stands for a rule.
+
+    Raises ScheduleError if that fails.
+    """
     place, _, called = name.rpartition(":")
     result = guarded(users_call, import_file if place.endswith(".py") else import_module, place)
     if result.failed:
@@ -27,8 +31,8 @@ def load(name: str) -> type:
         ]
         raise ScheduleError(f"{short(place)} has no class {short(called)}; it has {listed(classes) or 'none'}")
     found = getattr(module, called)
-    if not isinstance(found, type):
-        raise ScheduleError(f"{short(name)} is not a class, but {short(found)}")
+    if not isinstance(found, (type, FunctionType)):
+        raise ScheduleError(f"{short(name)} is not a class or a function, but {short(found)}")
     return found
 
 

@@ -5,17 +5,21 @@ from __future__ import annotations
 import json
 import re
 import sys
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
+from inspect import isfunction
 from pathlib import Path
 
+from ..base.tracebacks import YOURS
 from ..base.words import printable
 from ..schedules.events import Event
 from ..schedules.writing import show_schedule
 from ..types import Family
 
 
-def name_of_version(version: type, family: Family) -> str:
+def name_of_version(version: Callable, family: Family) -> str:
     """Return the name of a version: "broken", `package.module:MySet` or `homework.py:MySet`."""
+    if version.__name__ == YOURS and isfunction(rule := getattr(version, family.rule)):
+        return name_of_version(rule, family)  # only the function can be imported
     place = version.__module__
     if not all(map(str.isidentifier, place.split("."))):  # `load` has read it from a file
         place = Path(getattr(sys.modules.get(place), "__file__", None) or "__main__").name
@@ -63,7 +67,7 @@ def regression_test(
     if ":" in version:
         place, _, name = version.rpartition(":")
         called = re.sub(r"[^\w.]", "_", name.rpartition("<locals>.")[2])
-        imports.append(import_line("__main__" if "<locals>" in name else place, called.split(".")[0]))
+        imports.append(import_line("__main__" if "<" in name else place, called.split(".")[0]))
     if not family:
         imports.append("from my_module import FAMILY  # replace my_module by the module that defines your data type")
     text = in_triple_quotes(show_schedule(schedule))

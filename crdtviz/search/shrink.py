@@ -13,11 +13,12 @@ from ..runs.trace import Trace
 from ..schedules.events import Event
 from ..schedules.reading import read_schedule
 from ..types import Family, find
+from ..types.family import Version
 
 
 def with_distinct_values(
     family: str | Family,
-    version: str | type,
+    version: Version,
     schedule: Sequence[Event],
     replicas: Sequence[str],
     elements: Sequence[str],
@@ -45,7 +46,7 @@ def endless(names: Sequence[str]) -> Iterator[str]:
 @formerly(names="replicas")
 def shrink(
     family: str | Family,
-    versions: str | type | Sequence[str | type],
+    versions: Version | Sequence[Version],
     schedule: Any,
     replicas: Sequence[str],
     law: str = "shows",
@@ -71,7 +72,9 @@ def shrink(
             return False
 
     family = find(family)
-    classes = [family.version(one) for one in ([versions] if isinstance(versions, (str, type)) else versions)]
+    if isinstance(versions, str) or callable(versions):
+        versions = [versions]
+    classes = [family.version(one) for one in versions]
     schedule, replicas = read_schedule(schedule, replicas, family.events)
     allowed = blind(Trace(family, "fixed", schedule, replicas))
     return min([schedule, *reductions(schedule, family, still, tries)], key=len)

@@ -7,6 +7,7 @@ from collections.abc import Collection, Sequence
 from ..base.aliases import formerly
 from ..base.errors import ScheduleError
 from ..types import Family
+from ..types.family import Version
 from .exhaustive import Progress
 from .found import Found
 from .judge import Judge
@@ -15,7 +16,7 @@ from .judge import Judge
 @formerly(names="replicas")
 def seek(
     family: str | Family,
-    version: str | type,
+    version: Version,
     replicas: Sequence[str] = (),
     elements: Sequence[str] = (),
     seconds: float = 60,
@@ -65,7 +66,7 @@ def seek(
 
 def verify(
     family: str | Family,
-    cls: str | type,
+    cls: Version,
     *,
     law: str = "shows",
     replicas: Sequence[str] = (),

@@ -12,7 +12,7 @@ from markupsafe import Markup
 
 from ..base.errors import ScheduleError
 from ..base.guard import Case, Outcome, Result, guarded
-from ..base.tracebacks import describe
+from ..base.tracebacks import YOURS, describe
 from ..base.words import capitalized, series, steps
 from ..pictures.player import Player
 from ..pictures.timeline import STEPS, check_picture
@@ -26,6 +26,7 @@ from ..search.replay import check_copies
 from ..search.trial import Subject
 from ..search.user_classes import check_class
 from ..types import Family, find
+from ..types.family import Version
 from .panel import AGAIN, Panel, focus, paragraphs, touchable
 from .phones import Phones, instructions
 from .solved import solved
@@ -35,9 +36,9 @@ SECONDS = 10  # for what a user's own class does after one tap
 VERBS = {"add": "add", "write": "write", "set": "set", "increment": "count", "insert": "type"}
 
 
-def run_versions(action: Callable, versions: Sequence[str | type]) -> tuple[Result, str]:
+def run_versions(action: Callable, versions: Sequence[Version]) -> tuple[Result, str]:
     """Call a function that runs some versions. Return its result and, if a user's own class fails, the problem."""
-    names = [version.__name__ for version in versions if isinstance(version, type)]
+    names = [getattr(version, "__name__", YOURS) for version in versions if callable(version)]
     result = guarded(action, seconds=SECONDS if names else inf, quiet=True)
     if not result.failed:
         return result, ""
@@ -57,16 +58,16 @@ def check_own_class(family: Family, version: type, *arguments: Any) -> None:
 
 
 def play(
-    family: str, schedule: Sequence[Event], replicas: Sequence[str], versions: Sequence[str | type], **more: Any
+    family: str, schedule: Sequence[Event], replicas: Sequence[str], versions: Sequence[Version], **more: Any
 ) -> tuple[Player, str]:
     """Return a player that is open at its last step, and a description of the problem if a user's own class fails.
 
     If it raises an exception or exceeds the time limit, the player shows the fixed version instead.
     """
 
-    def player(shown: Sequence[str | type]) -> Player:
+    def player(shown: Sequence[Version]) -> Player:
         made = Player(family, schedule, replicas, shown, end=True, **more)
-        if any(isinstance(version, type) for version in shown):
+        if any(map(callable, shown)):
             made.html()  # to show what a class stores runs its `__str__`, which must end as well
         return made
 
@@ -82,8 +83,8 @@ class BreakIt(Panel):
     >>> BreakIt("or_set", "broken", ["ana", "ben"], ["milk", "eggs"])
 
     family: a data type, such as "or_set"; FAMILIES lists them.
-    version: "broken", "attempt", or a class of your own. With "fixed", which cannot be broken, the goal is to make the
-        replicas converge.
+    version: "broken", "attempt", or a class or rule of your own. With "fixed", which cannot be broken, the goal is to
+        make the replicas converge.
     replicas: the names of the phones.
     elements: the items that can be added, or the values that can be written. A counter and a text need none.
     law: the property to violate: "shows" (every replica shows the right state), "own" (no event violates the invariant
@@ -96,7 +97,7 @@ class BreakIt(Panel):
     def __init__(
         self,
         family: str,
-        version: str | type,
+        version: Version,
         replicas: Sequence[str],
         elements: Sequence[str] = ("x", "y"),
         law: str = "shows",

@@ -8,7 +8,6 @@ from time import monotonic
 import ipywidgets as w
 
 from ..base.errors import ScheduleError
-from ..base.tracebacks import YOURS
 from ..base.words import common_start
 from ..pictures.colours import replica_colours
 from ..pictures.player.pages import css
@@ -43,8 +42,6 @@ def edits(name: str, old: str, new: str, cursor: int) -> list[Event]:
 
 def text_class(version: str | Callable) -> type:
     """Return the class for a version of the text, or for a function `place`."""
-    if callable(version) and not isinstance(version, type):
-        return type(YOURS, (Text,), {"place": version})
     made = FAMILY.version(version)
     if not issubclass(made, Text):
         raise ScheduleError("the editors can draw only our own text; pass a function `place`, or a subclass of Text")

@@ -14,7 +14,7 @@ from markupsafe import Markup
 from ..base.errors import ScheduleError
 from ..base.guard import Outcome, guarded, origin_of, users_call
 from ..base.messages import combined, message_of, parts, without_kinds
-from ..base.tracebacks import YOURS, describe
+from ..base.tracebacks import describe
 from ..base.words import capitalized, printed, short
 from ..pictures.timeline import STEPS
 from ..records.cases import run_cases
@@ -173,9 +173,7 @@ class Workshop:
             self.answered = rule(*arguments)
             return self.answered
 
-        if isinstance(rule, type):
-            return family.version(rule)
-        return type(YOURS, (family.base,), {family.rule: kept})
+        return family.version(rule if isinstance(rule, type) else kept)
 
     def exercise(self, version: type) -> str:
         """Return the name of the exercise that a version is an answer to, for its mark."""

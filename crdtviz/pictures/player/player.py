@@ -14,6 +14,7 @@ from ...runs.states import states
 from ...runs.trace import Trace
 from ...runs.verdicts import Verdict, verdict
 from ...types import Family
+from ...types.family import Version
 from ...types.roles import gone
 from ..timeline import LABEL, Timeline, check_picture, neighbours
 from .graph import graph_view
@@ -55,8 +56,8 @@ class Player(CellOutput):
     family: a data type, such as "or_set"; FAMILIES lists them.
     schedule: a list of events, or text with one event per line or in JSON.
     replicas: their names.
-    versions: "broken", "attempt", "fixed" or a class of your own; or a list of these; or {label: version}. By default,
-        all three.
+    versions: "broken", "attempt", "fixed", a class of your own, or a function that stands for the rule; or a list of
+        these; or {label: version}. By default, all three.
     ask: a question about the final state, as {"question": text, "options": [(answer, reply), …]}. The final state stays
         covered until the reader chooses an answer and clicks "Show answer". Or the name of a question of the lessons:
         `Player(ask="who-sees-milk")` also has its schedule, and all else that is not given.
@@ -84,7 +85,7 @@ class Player(CellOutput):
         family: str | Family | None = None,
         schedule: Any = None,
         replicas: Sequence[str] | None = None,
-        versions: str | type | Sequence[str | type] | Mapping[str, str | type] | None = None,
+        versions: Version | Sequence[Version] | Mapping[str, Version] | None = None,
         ask: str | dict[str, Any] | None = None,
         end: bool = False,
         explain: str | None = None,
@@ -101,7 +102,7 @@ class Player(CellOutput):
         if missing := [name for name in given if name not in scene]:
             raise ScheduleError(f"a player needs {series(missing)}, or the name of a question that has them")
         versions, explain = scene["versions"], scene["explain"]
-        several = [versions] if isinstance(versions, (str, type)) else versions
+        several = [versions] if isinstance(versions, str) or callable(versions) else versions
         called = dict(several) if isinstance(several, Mapping) else {}
         case = scene["schedule"], scene["replicas"]
         chosen = called.values() or several

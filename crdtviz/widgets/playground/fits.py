@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from typing import NamedTuple
 
 from ...base.errors import ScheduleError
@@ -13,11 +13,13 @@ from ...types import FAMILIES, Family
 from .edits import Mismatch, read, translate
 
 
-def data_type_of(version: type) -> str:
+def data_type_of(version: Callable) -> str:
     """Return the name of the data type that a class implements, judging by its methods.
 
     If several fit, the one with the most kinds of events is chosen. Raises ScheduleError for a tie, or if none fits.
     """
+    if not isinstance(version, type):
+        raise ScheduleError('Say which data type this rule is for, as in Playground(tag, "or_set").')
     missing = {name: lacking(version, family) for name, family in FAMILIES.items()}
     sizes = {name: len(FAMILIES[name].events) for name in missing if not missing[name]}  # of those that fit
     most = [name for name in sizes if sizes[name] == max(sizes.values())]

@@ -71,7 +71,7 @@ class Playground(FormerPlayground, Panel):
         shortest counterexample for the broken version or for your class.
     replicas: their names.
     data_type: the name of the data type that your class implements. It is needed only if the methods of the class fit
-        several. `Playground(MySet, "or_set")` works as well.
+        several, or if you give a function that stands for the rule. `Playground(MySet, "or_set")` works as well.
     law: only "shows": a playground compares every screen with the fixed version. `hunt` checks other properties.
     simple: True shows only the phones, *Undo*, *Start again* and the comparison of the versions, as in the lessons.
         There is no box in which to correct the schedule, so an invalid one raises ScheduleError.
@@ -85,7 +85,7 @@ class Playground(FormerPlayground, Panel):
     @formerly(story="schedule", names="replicas")
     def __init__(
         self,
-        family: str | type = "lww_element_set",
+        family: str | Callable = "lww_element_set",
         schedule: str | Sequence[Event] = "",
         replicas: Sequence[str] = ("ana", "ben"),
         data_type: str = "",
@@ -97,11 +97,13 @@ class Playground(FormerPlayground, Panel):
             raise ScheduleError(f"a playground compares with the fixed version; for that law, use hunt(…, law={law!r})")
         schedule, replicas = show_schedule(schedule), check_replicas(replicas)
         self.versions: list[str | type] = ["broken", "attempt", "fixed"]
-        if isinstance(family, type):
-            self.versions = [family, "fixed"]
+        if callable(family):
             if schedule and not data_type and len(schedule.split()) == 1:  # no schedule has only one word
                 data_type, schedule = schedule, ""
             data_type = data_type or data_type_of(family)
+            if not isinstance(family, type):
+                family = find(data_type).version(family)
+            self.versions = [family, "fixed"]
             check_own_class(find(data_type), family, replicas)
         kind: Any = data_type or family
         self.simple = simple
