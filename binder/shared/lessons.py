@@ -16,7 +16,7 @@ from typing import Any, NamedTuple
 import nbformat
 from markupsafe import Markup
 
-from crdtviz import Player
+from crdtviz import Player, Walkthrough
 from crdtviz.base.words import capitalized
 from crdtviz.pictures.player.quiz import questions
 
@@ -89,7 +89,7 @@ def pieces(cell: Any) -> list[Piece]:
     code = cell.source
     html = "".join(as_html(output) for output in cell.outputs if "data" in output)
     asked = [name for name in re.findall(r'"([^"\n]+)"', code) if name in questions()]
-    if asked:
+    if asked and "Walkthrough(" not in code:  # that only offers their schedules
         return [Piece("question" if "schedule" in questions()[name] else "quiz", name, code, html) for name in asked]
     if re.search(r"\b(Laws|Dots)\(", code):
         return [Piece("picture", code, code, html)]
@@ -105,9 +105,10 @@ def execute(code: str) -> Any:
 
 
 def run(code: str) -> Any:
-    """Run the code of a cell without printing, and return the value of its last line, such as a Player."""
+    """Run the code of a cell without printing, and return the value of its last line; of a walkthrough, its Player."""
     with redirect_stdout(StringIO()):
-        return execute(code)
+        value = execute(code)
+    return value.player if isinstance(value, Walkthrough) else value
 
 
 def printed(code: str) -> str:

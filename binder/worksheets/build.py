@@ -186,17 +186,21 @@ def exercise(piece: Piece) -> Part:
 def text_parts(text: str, before: str) -> list[Part]:
     """Return a text of a lesson, and each folded answer in it as a question to answer in writing.
 
-    before: the kind of part that comes before it. After a rule to write or a scene, what is folded is its solution.
-    Hints are for the teacher to give.
+    before: the kind of part that comes before it. After a rule to write or a scene, what is folded is its solution,
+    unless it asks "what if". Hints are for the teacher to give.
     """
     shut = FOLDED.findall(text)
     text = on_paper(FOLDED.sub("", text))
     parts: list[Part] = []
     if text:
         parts.append({"kind": "text", "text": text})
-    kind = "solution" if before in ("rule", "scene") else "why"
     for asked, said in shut:
-        parts.append({"kind": "hint" if asked.startswith("Hint") else kind, "question": asked, "answer": said})
+        kind = "why"
+        if asked.startswith("Hint"):
+            kind = "hint"
+        elif before in ("rule", "scene") and not asked.startswith("What if"):
+            kind = "solution"
+        parts.append({"kind": kind, "question": asked, "answer": said})
     return parts
 
 
@@ -221,6 +225,8 @@ def worksheet(lesson: Lesson) -> list[Part]:
     earlier: list[Any] = []
     for section in lesson.sections:
         if any("BreakIt(" in piece.code for piece in section.pieces):  # it is played, not written
+            continue
+        if any("Cases(" in piece.code for piece in section.pieces):  # it asks nothing, and its rows have to unfold
             continue
         if section.heading == WHY:  # it answers the questions before it
             parts.append({"kind": "new page"})

@@ -20,7 +20,9 @@ from ..homework.score import marks, table
 from ..pictures.graphs.drawing import too_large
 from ..pictures.graphs.model import StateGraph
 from ..pictures.player import Player
-from ..records.cases import answers
+from ..records.cases import observation, run_cases
+from ..records.failed_tests import differences
+from ..records.table import Cases
 from ..runs.possible import first_schedule
 from ..runs.storage import STORAGE_LAWS
 from ..runs.trace import Trace
@@ -57,27 +59,47 @@ def as_json(answer: Any) -> str:
 
 
 def do_check(options: argparse.Namespace) -> tuple[str, int]:
-    if options.version is None:
-        if options.family or options.json or options.variant:
-            raise ScheduleError(
-                "name a data type and a version, as in: check or_set broken --json; or neither, for a table"
-            )
+    if options.json and options.table:
+        raise ScheduleError("--json and --table are two forms of the answer; choose one")
+    if options.json and options.version is None:
+        raise ScheduleError("name a data type and a version, as in: check or_set broken --json")
+    if options.family is None:
+        if options.variant or options.table:
+            raise ScheduleError("name a data type, as in: check or_set --variant 2")
         return table()
+    if options.table or options.version is None:
+        return _table_of_cases(options)
     version = version_of(options)
-    cases = answers(options.family, version, options.variant)
+    results = run_cases(options.family, version, options.variant)
+    cases = [observation(case, result) for case, result in results]
     parts = [] if options.variant else marks(options.family, version)
     passed = all(one["passed"] for one in (*cases, *parts))
     if options.json:
         return as_json({"observations": cases + parts, "passed": passed}), 0 if passed else 1
     failed = [case for case in cases if not case["passed"]]
     lines = [f"{'✗' if failed else '✓'} {len(cases) - len(failed)} of {len(cases)}: published cases"] if cases else []
-    for case in failed[:1]:
-        lines += [f"    {case['check']}:", f"    expected {case['expected']}", f"    got      {case['actual']}"]
+    for (case, result), difference in zip(results, differences(results)):
+        if difference:
+            lines.append(f"    {case.case}, variant {case.variant}: {difference}")
+        if result.timed_out:
+            lines.append("    The cases after it were not run.")
+            break
     for part in parts:
         lines.append(f"{'✓' if part['passed'] else '✗'} {part['points'][0]} of {part['points'][1]}: {part['check']}")
         said = part["actual"] if isinstance(part["actual"], str) else part["note"]
         lines += [f"    {said}"] if said else []
     return "\n".join(lines), 0 if passed else 1
+
+
+def _table_of_cases(options: argparse.Namespace) -> tuple[str, int]:
+    """Return the table of a record; and 1 if the named version, or else the fixed one, fails a case."""
+    versions: list[Version] = list(find(options.family).versions)
+    judged = version_of(options) if options.version else "fixed"
+    if judged not in versions:
+        versions.append(judged)
+    cases = Cases(options.family, versions, variant=options.variant or 1)
+    passed = cases.passed[versions.index(judged)]
+    return str(cases), 0 if passed == len(cases.rows) else 1
 
 
 def named(version: Version) -> dict[str, Version]:

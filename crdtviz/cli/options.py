@@ -50,6 +50,12 @@ def check_arguments(command: Parser) -> None:
         metavar="N",
         help="only variant N of the published cases, 1 to 5: each case exists with five sets of values",
     )
+    command.add_argument(
+        "--table",
+        action="store_true",
+        help="only one variant of the published cases, as a table with a column for each of our versions and for yours "
+        "(the default if you name no version)",
+    )
     add_shared(command, "--json")
 
 

@@ -101,6 +101,7 @@ FORMER = {
     "user_classes": "search.user_classes search.advice",
     "verdicts": "runs.verdicts",
     "widgets": "folded=widgets.source.folded",
+    "widgets.failed_tests": "records.failed_tests",
     "words": "base.words schedules.writing",
     "workshop": "widgets.workshop",
 }

@@ -5,6 +5,7 @@ answer of each published version. The records come from the Failure Map, and are
 small teaching models, not a production library.
 
 `cases` reads the records and answers them, `arguments` checks a case of your own, and `bug_reports` reads reports.json.
+`failed_tests` puts a case and its answers into words, and `table` shows them for several versions.
 """
 
 from .bug_reports import reports

@@ -22,6 +22,7 @@ RECORDS = {  # family -> name of its record, in the order of the lessons
     "causal_context": "FA-75001",
     "tombstone_gc": "FA-75126",
 }
+VARIANTS = range(1, 6)
 SECONDS = 3  # for one case; it usually takes far less, but the machine may be busy
 LATE = "no answer in three seconds"
 
@@ -120,7 +121,7 @@ def run_cases(
     data_type = find(family)
     version = data_type.version(version)
     if variant is not None:
-        pick(variant, range(1, 6), "variant")
+        pick(variant, VARIANTS, "variant")
     name = without_network(family) if isinstance(family, str) else family
     if name not in RECORDS or (name in SOLVES and not issubclass(version, data_type.base)):
         return []
@@ -141,9 +142,11 @@ def answers(family: str, version: Version, variant: int | None = None) -> list[d
     causal_context and tombstone_gc need a subclass of the family's base class, and a family with another promise, such
     as `lww_element_set:remove-wins`, has no cases. Raises ScheduleError for an unknown name.
     """
-    report = []
-    for case, result in run_cases(family, version, variant):
-        actual = as_answer(result)
-        passed = actual == case.expected
-        report.append({"check": case.case, "actual": actual, "expected": case.expected, "passed": passed})
-    return report
+    return [observation(case, result) for case, result in run_cases(family, version, variant)]
+
+
+def observation(case: Fixture, result: Result) -> dict[str, Any]:
+    """Return the result of one case in the form that `answers` lists."""
+    actual = as_answer(result)
+    passed = actual == case.expected
+    return {"check": case.case, "actual": actual, "expected": case.expected, "passed": passed}

@@ -1,9 +1,10 @@
 """The parts of a lesson that need a kernel.
 
+`walkthrough` puts controls above the comparison of the three versions, and `examples` has the schedules that it offers.
 `workshop` tests a learner's rule, and `hints` chooses a hint from `hints.toml`. `exercises` checks smaller answers,
 `break_it` and `vectors` are games, `editors` are text fields to type into, `playground/` builds and edits schedules,
 and `source` shows code. They share `panel`, `phones` and `solved`. `report` is the page with the result of an exercise;
-`reasons`, `counterexamples`, `failed_tests` and `stories` provide its parts. `symptoms` examines a wrong rule.
+`reasons`, `counterexamples` and `stories` provide its parts. `symptoms` examines a wrong rule.
 """
 
 import sys

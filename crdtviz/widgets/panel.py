@@ -25,15 +25,16 @@ def paragraphs(lines: Sequence[str]) -> str:
 class Result:
     """A result of the running cell, as HTML, that can change later. Outside of a notebook, it does nothing."""
 
-    def __init__(self, page: str = ""):
+    def __init__(self, page: str = "", *, text: str | None = None):
         self.shell, self.name = w.get_ipython(), uuid4().hex  # the name is not saved with the notebook
-        self.publish(page, update=False)
+        self.publish(page, update=False, text=text)
 
-    def publish(self, page: str, update: bool = True) -> None:
-        """Show `page` in the place of what was there."""
+    def publish(self, page: str, update: bool = True, *, text: str | None = None) -> None:
+        """Show `page` in the place of what was there. Its `text` form is by default the page without its tags."""
         if hasattr(self.shell, "kernel"):
-            words = Markup(re.sub("<style>.*?</style>", "", page)).striptags()
-            bundle = {"text/html": page, "text/plain": words}
+            if text is None:
+                text = Markup(re.sub("<style>.*?</style>", "", page)).striptags()
+            bundle = {"text/html": page, "text/plain": text}
             self.shell.display_pub.publish(bundle, transient={"display_id": self.name}, update=update)
 
     def clear(self) -> None:

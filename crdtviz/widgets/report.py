@@ -10,8 +10,8 @@ from jinja2 import FileSystemLoader
 from markupsafe import Markup
 
 from ..base.words import isolate
-from ..pictures.player.pages import PAGES, css, marked_up
-from .failed_tests import FailedTest
+from ..pictures.player.pages import HERE, PAGES, css, marked_up
+from ..records.failed_tests import FailedTest
 from .hints import folded
 
 # The titles of the folded texts
@@ -24,7 +24,7 @@ def prose(text: str) -> Markup:
     return marked_up(isolate(str(text))).replace("\n", Markup("<br>"))
 
 
-TEMPLATES = PAGES.overlay(loader=FileSystemLoader(Path(__file__).with_name("templates")))
+TEMPLATES = PAGES.overlay(loader=FileSystemLoader([Path(__file__).with_name("templates"), HERE]))
 
 
 @dataclass

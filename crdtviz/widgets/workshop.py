@@ -18,6 +18,7 @@ from ..base.tracebacks import describe
 from ..base.words import capitalized, printed, short
 from ..pictures.timeline import STEPS
 from ..records.cases import run_cases
+from ..records.failed_tests import examples, introduction
 from ..runs.storage import STORAGE_LAWS
 from ..runs.trace import Trace
 from ..runs.verdicts import shown_step
@@ -32,7 +33,6 @@ from ..types import Family, find, without_network
 from ..types.operations import Logged
 from . import reasons
 from .counterexamples import player_of, report_stop
-from .failed_tests import examples, introduction
 from .hints import hints
 from .panel import Result, paragraphs
 from .report import CONSEQUENCE, TRIED, Report

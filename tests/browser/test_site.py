@@ -19,6 +19,7 @@ from tests.browser.conftest import require
 from tests.browser.firefox import FIREFOX, Firefox
 from tests.browser.lab import RESULTS
 from tests.browser.servers import NGINX, Quiet, plain_nginx, python_server
+from tests.browser.test_walkthrough import FILLS
 from tests.browser.visitors import Chromium, Visitor
 from tests.notebooks.test_design_lessons import COUNTER, TEXT, solution
 from tests.notebooks.test_saved import saved_playground
@@ -434,3 +435,29 @@ def test_a_build_gives_the_same_bytes_and_no_more_than_50_mb(site, tmp_path):
 
     assert codes(build(tmp_path / "again")) == codes(site)
     assert sum(path.stat().st_size for path in site.rglob("*")) < 50e6
+
+
+@pytest.mark.parametrize("window", ["chromium"], indirect=["window"])
+def test_a_learner_asks_what_if(window, address):
+    learner, page = Visitor(window), window.page
+    window.goto(f"{address}03_mv_register.html")
+    page.get_by_role("link", name="compare the three versions").tap()
+    assert window.run("document.querySelector(':target').innerText").startswith("Broken, attempt, fixed")
+    learner.tap("Run this part live", ":target ~ p a")
+    learner.see("Edit the steps")
+    steps = page.get_by_role("textbox", name="Steps")
+    steps.fill("write mia Zoo; mia -> noah; write noah Lake; noah -> mia")
+    steps.press("Enter")
+    learner.see("mia should show only Lake")
+
+    # the edit is still on offer after the cell has run again
+    learner.tap("▶", f"{EXERCISE} button")
+    learner.see("Not yet")
+    learner.tap("▶", ".jp-Cell:has(.crdtviz-walkthrough) .run-cell")
+    learner.see("Edit the steps")
+    page.get_by_role("combobox", name="Example").select_option("Your own steps")
+    learner.tap("yours", ".crdtviz-controls label")
+    learner.see("mia should show only Lake")
+    page.set_viewport_size({"width": 1366, "height": 768})
+    learner.tap("Full screen")
+    learner.wait(f"({FILLS})(4)")

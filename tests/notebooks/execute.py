@@ -21,6 +21,7 @@ from nbclient.exceptions import CellExecutionError
 from PIL import Image
 
 from crdtviz.cli.lab import trust
+from crdtviz.widgets.walkthrough import WIDGET_VIEW
 from tests import REPOSITORY
 
 NOTEBOOKS = REPOSITORY / "notebooks"
@@ -71,6 +72,8 @@ def normalise(notebook: nbformat.NotebookNode) -> str:
         # An exercise comes without a result: the first one has to be the learner's own.
         if EXERCISE in cell.metadata.get("tags", []):
             cell.outputs, cell.execution_count = [], None
+        elif cell.cell_type == "code":  # of a walkthrough, only the picture is stored
+            cell.outputs = [output for output in cell.outputs if set(output.get("data", {})) != {WIDGET_VIEW}]
         for output in cell.get("outputs", []):
             if "image/png" in output.get("data", {}):
                 output.data["image/png"] = smaller(output.data["image/png"])

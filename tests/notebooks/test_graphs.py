@@ -6,7 +6,7 @@ from itertools import takewhile
 import nbformat
 import pytest
 
-from binder.shared.lessons import lesson
+from binder.shared.lessons import lesson, run
 from crdtviz import Trace, draw_merge_graph, merge_graph
 from crdtviz.pictures.graphs.captions import captions
 from crdtviz.pictures.graphs.column import Column
@@ -26,8 +26,8 @@ def on_main_path(path, code):
 
 
 def player_of(path):
-    exec(on_main_path(path, "graph=True").source.replace("\nPlayer(", "\nplayer = Player("), names := {})
-    return names["player"]
+    code = "Walkthrough(" if path in WITH_VERSIONS else "graph=True"
+    return run(on_main_path(path, code).source)
 
 
 def step_of_figure(path):

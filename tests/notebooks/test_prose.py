@@ -86,7 +86,7 @@ def reading(path):
 @pytest.mark.parametrize("path", EVERY, ids=lambda path: path.stem)
 def test_the_main_path_is_short(path):
     words = len(re.findall(r"\S*\w\S*", reading(path)))
-    players = sum("Player(" in piece.code for piece in main_path(path))
+    players = sum("Player(" in piece.code or "Walkthrough(" in piece.code for piece in main_path(path))
     assert words <= MAIN_PATH and players <= PLAYERS, (words, players)
 
 

@@ -13,7 +13,7 @@ from tests.notebooks.test_lessons import EVERY, WITH_VERSIONS, prose
 each_notebook = pytest.mark.parametrize("path", EVERY, ids=lambda path: path.stem)
 each_lesson = pytest.mark.parametrize("path", WITH_VERSIONS, ids=lambda path: path.stem)
 
-SHOWS = re.compile(r"\b(Player|Quiz|Laws|Dots|draw_merge_graph|program|Markdown)\(")
+SHOWS = re.compile(r"\b(Player|Walkthrough|Cases|Quiz|Laws|Dots|draw_merge_graph|program|Markdown)\(")
 TEACHES = re.compile(r"^(assert|class) |\bhunt\(", flags=re.M)  # a test, a class or a search that the text discusses
 
 

@@ -38,6 +38,7 @@ from crdtviz.types import FAMILIES
 from tests import write_figures
 from tests.browser.conftest import CHROMIUM, FLAGS
 from tests.browser.lab import Lab, LabPage
+from tests.browser.test_walkthrough import comparison, run_it
 from tests.notebooks.execute import NOTEBOOKS, client
 from tests.search.test_hunt import enumerated
 from tests.tools import faults, long_use, visits
@@ -49,6 +50,8 @@ TABLE = """
 | a step | `interact`, where the kernel draws the same picture again, takes {} times as long as a player. |
 | a merge graph | From key to screen, a step takes {} ms with graph and code, and {} ms without; a frame lasts 17 \
 ms. With the graph, a player takes {} times as long to build. |
+| an edit | In the walkthrough of lesson 03, edited steps are on the screen {} ms after Enter, and {} ms in full \
+screen. |
 | a picture | Matplotlib takes {} times as long to draw one as a player with all its steps takes to build. |
 | a hunt | Hypothesis's `find` takes {} times as long, and finds the shortest schedule for {} of our {} types. |
 | a stateful test | Hypothesis's `RuleBasedStateMachine` takes {} times as long as a hunt, and finds a fault in {} of \
@@ -67,6 +70,17 @@ ARM = """box => {
   const frame = () => new Promise(requestAnimationFrame);
   window.step = new Promise(resolve => document.addEventListener('keydown', async event => {
     do await frame(); while ([k, -1].includes(at()));
+    await frame();
+    resolve(performance.now() - event.timeStamp);
+  }, {capture: true, once: true}));
+}"""
+
+# The same for a key after which the kernel replaces the player.
+ARM_FOR_EDIT = """box => {
+  const player = () => box.querySelector('.run'), old = player();
+  const frame = () => new Promise(requestAnimationFrame);
+  window.edit = new Promise(resolve => addEventListener('keydown', async event => {
+    do await frame(); while ([old, null].includes(player()));
     await frame();
     resolve(performance.now() - event.timeStamp);
   }, {capture: true, once: true}));
@@ -174,6 +188,30 @@ def step() -> list[float]:
     return found
 
 
+def edit() -> list[float]:
+    """Milliseconds from Enter to the new picture of a walkthrough: in its lesson, and in full screen."""
+    found = []
+    with opened() as page:
+        page.switch("03_mv_register", width=1366, height=768)
+        run_it(page)
+        area = comparison(page)
+        field = area.get_by_role("textbox")
+        steps = field.input_value()
+        what_if = steps.replace("write noah Beach; mia -> noah", "mia -> noah; write noah Beach")
+        for full_screen in (False, True):
+            if full_screen:
+                area.get_by_role("button", name="Full screen").click()
+            waits = []
+            for text in [what_if, steps] * 6:
+                field.fill(text)
+                area.evaluate(ARM_FOR_EDIT)
+                page.raw.wait_for_timeout(1000)  # until the last picture has stopped moving
+                field.press("Enter")
+                waits.append(page.raw.evaluate("() => window.edit"))
+            found.append(median(waits[2:]))
+    return found
+
+
 def main() -> None:
     """Write the table into tests/README.md, and print it."""
     hunted = partial(search, version="broken", most=5)
@@ -184,6 +222,7 @@ def main() -> None:
         graphs,
         phones,
         times(partial(build, graph=True), build),
+        *edit(),
         times(lambda family: image(timeline(Player(*story(family)).traces).figure), build),
         times(ask, hunted),
         sum(ask(family) == hunted(family) for family in FAMILIES),

@@ -8,11 +8,11 @@ import pytest
 from markupsafe import Markup
 
 from crdtviz import FAMILIES, Exercise, Trace, Workshop
+from crdtviz.records.failed_tests import MOST
 from crdtviz.runs.merge_laws import violated_law
 from crdtviz.runs.wording import contrast
 from crdtviz.types.family import joined
 from crdtviz.widgets import stories
-from crdtviz.widgets.failed_tests import MOST
 from tests import says
 from tests.cases import slow
 from tests.widgets.test_widgets import PEOPLE, both_ways, loops, raises, right

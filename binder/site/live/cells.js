@@ -10,7 +10,9 @@ function addButtons() {
     button.title = "Run this cell (Ctrl+Enter)";
     button.setAttribute("aria-label", "Run this cell");
     button.onclick = () => run(cell);
-    cell.inputArea.node.prepend(button);
+    // The code of a walkthrough is folded, but it has to run for its controls to appear.
+    const isWalkthrough = cell.inputHidden && cell.model.sharedModel.getSource().includes("Walkthrough(");
+    (isWalkthrough ? cell.node : cell.inputArea.node).prepend(button);
     buttons.set(cell, button);
     cell.disposed.connect(() => buttons.delete(cell));
   }

@@ -7,6 +7,7 @@ import { HERE, app, bar, context, element, LESSON, link, notebook, open } from "
 const COPY = / \(my copy (\d+)\)(?=\.ipynb$)/;
 const ORIGINAL = LESSON.replace(COPY, "");
 const SAVE_AFTER = 300; // milliseconds: a phone can close the page at any time
+const EXERCISES = "p a[href^='#']:not([href^='#Broken'])"; // the links of the line "To do", but not the comparison
 const { contents } = app.serviceManager;
 
 // One save after the other: JupyterLab would take the end of the first for a change that somebody else made, and ask
@@ -28,7 +29,8 @@ function save() {
   if (!context.model.dirty) return;
   const marks = JSON.stringify(context.model.toJSON()).match(/<i class=crdtviz-solved-\w+/g); // see solved.py
   const solved = new Set(marks);
-  remember({ solved: solved.size, of: notebook.widgets[0].node.querySelectorAll("p a[href^='#']").length });
+  const exercises = notebook.widgets[0].node.querySelectorAll(EXERCISES);
+  remember({ solved: solved.size, of: exercises.length });
   return context.save();
 }
 context.model.contentChanged.connect(() => {

@@ -139,6 +139,15 @@ class Drawing:
         """Return all that is drawn after k steps except the tokens, from back to front."""
         return [*self.shapes[k], *self.box_contents(k)]
 
+    def outline(self) -> Iterator[Shape]:
+        """Yield the arrows and the empty boxes of the finished graph, without what marks a fault."""
+        last = self.steps[-1]
+        for link in self.links[last]:
+            if link.style != "missed":
+                yield Arrow(self.positions.lines[link.track], "dotted" if link.style == "dotted" else "")
+        for place in self.reached(last):
+            yield self.positions.frames[place]._replace(style="")
+
     def frame(self, state: int) -> Rect:
         """Return the frame of a state."""
         return self.positions.frames[self.places[state]]

@@ -37,6 +37,9 @@ def frames(drawing: Drawing) -> Iterator[str]:
     before = drawing.tokens[0]
     for k, tokens in enumerate(drawing.tokens):
         parts = [*map(written, drawing.picture(k))]
+        if k == 0:
+            outline = "".join(map(element, drawing.outline()))
+            parts.insert(0, f"<g class=outline>{outline}</g>")
         for name, (rect, text) in tokens.items():
             start = f"{before[name].rect.x - rect.x:.0f}px,{before[name].rect.y - rect.y:.0f}px"
             parts.append(f"<g class=replica style=--from:{start}>{written(rect)}{written(text)}</g>")

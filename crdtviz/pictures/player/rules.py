@@ -145,6 +145,8 @@ def listings(traces: Sequence[Trace]) -> list[list[Line]]:
             differs = any(text not in other for other in known)
             listing.append(Line(line.index(text), text, differs))
         missing = Line(0, f"# no source of a method {trace.family.rule} was found", False)
+        if not hasattr(trace.version, trace.family.rule):
+            missing = Line(0, f"# the whole class {trace.name}", False)
         found.append(listing or [missing])
     return found
 

@@ -5,10 +5,12 @@ const MOVES = {ArrowRight: 1, ArrowDown: 1, PageDown: 1, ArrowLeft: -1, ArrowUp:
 const enlarge = (part, most, least, fits) => {
   const setZoom = zoom => {
     part.style.zoom = zoom + "%";
-    // Firefox evaluates container queries again only if the part is laid out anew.
-    part.style.containerType = "normal";
-    part.getBoundingClientRect();
-    part.style.containerType = "";
+    // Firefox evaluates container queries again only if the player is laid out anew.
+    if (!CSS.supports("-moz-appearance: none")) return;
+    const player = part.querySelector(".crdtviz") ?? part;
+    player.style.containerType = "normal";
+    player.getBoundingClientRect();
+    player.style.containerType = "";
   };
   const fitsAt = zoom => { setZoom(zoom); return fits() };
   if (most > least && fitsAt(most)) return;

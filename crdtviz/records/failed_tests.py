@@ -1,4 +1,4 @@
-"""Describe the published cases that a learner's code fails: what each does, what it expects, and what it got."""
+"""Describe the published cases that a version fails: what each does, what it expects, and what it got."""
 
 from __future__ import annotations
 
@@ -7,9 +7,9 @@ from typing import Any, NamedTuple
 
 from ..base.guard import Result
 from ..base.words import shown
-from ..records.cases import Fixture, as_answer
 from ..runs.wording import contrast, items
 from ..schedules.writing import sentence
+from .cases import Fixture, as_answer
 
 MOST = 3  # how many failed tests are shown
 PARTS = {"vv": "vector"}  # the lessons' words for the parts of an answer
@@ -25,6 +25,16 @@ class FailedTest(NamedTuple):
 
     def __str__(self) -> str:
         return f"✗ {self.name}: {'; '.join(self.steps)}. Expected: {self.expected}. With your code: {self.actual}"
+
+
+class Difference(NamedTuple):
+    """The parts of an answer that are wrong, in words."""
+
+    expected: str
+    actual: str
+
+    def __str__(self) -> str:
+        return f"{self.actual} (expected: {self.expected})"
 
 
 def introduction(count: int, failing: Sequence[tuple[Fixture, Result]]) -> str:
@@ -75,20 +85,45 @@ def purge(tombstones: list, acks: dict, members: list, departed: list) -> list[s
     return [*steps, "a purges"]
 
 
-def answers(case: Fixture, result: Result) -> tuple[str, str]:
-    """Return the expected and the actual answer to a case."""
-    if isinstance(case.expected, dict):
-        labels = {key: f"{PARTS.get(key, key)}:" for key in case.expected}
-    else:
-        labels = {place: f"{name} shows" for place, name in enumerate(case.args[1])}
+def answers(case: Fixture, result: Result, *, whole: bool = True) -> tuple[str, str]:
+    """Return the expected and the actual answer to a case: `whole`, or only the parts that differ."""
+    if result.failed:
+        return expected_answer(case), as_answer(result)
     expected, actual = [], []
-    for key, label in labels.items():
-        right = entries(case.expected[key])
-        given = right if result.failed else entries(result.value[key])
-        right_text, given_text = contrast(right, given)
-        expected.append(f"{label} {right_text}")
-        actual.append(f"{label} {given_text}")
-    return "; ".join(expected), as_answer(result) if result.failed else "; ".join(actual)
+    for key, label in _labels(case).items():
+        if whole or case.expected[key] != result.value[key]:
+            right, given = contrast(entries(case.expected[key]), entries(result.value[key]))
+            expected.append(f"{label} {right}")
+            actual.append(f"{label} {given}")
+    return "; ".join(expected), "; ".join(actual)
+
+
+def expected_answer(case: Fixture) -> str:
+    """Return the answer that a case expects."""
+    parts = [f"{label} {items(entries(case.expected[key]))}" for key, label in _labels(case).items()]
+    return "; ".join(parts)
+
+
+def _labels(case: Fixture) -> dict[Any, str]:
+    """Return the words that stand before each part of an answer."""
+    if isinstance(case.expected, dict):
+        return {key: f"{PARTS.get(key, key)}:" for key in case.expected}
+    return {place: f"{name} shows" for place, name in enumerate(case.args[1])}
+
+
+def differences(results: Sequence[tuple[Fixture, Result]]) -> list[Difference | None]:
+    """Return what is wrong in each result of `run_cases`, or None for a case that passes."""
+    found: list[Difference | None] = []
+    has_timed_out = False
+    for case, result in results:
+        if has_timed_out:
+            found.append(Difference(expected_answer(case), "not run, because an earlier case did not finish"))
+        elif result.failed or result.value != case.expected:
+            found.append(Difference(*answers(case, result, whole=False)))
+        else:
+            found.append(None)
+        has_timed_out = result.timed_out
+    return found
 
 
 def entries(values: list) -> list:

@@ -1,0 +1,192 @@
+"""An instructor walks a class through the three versions, in JupyterLab on a projector."""
+
+from contextlib import closing
+
+import pytest
+from playwright.sync_api import expect
+
+from tests.browser.conftest import require
+from tests.browser.firefox import FIREFOX, Firefox
+from tests.browser.test_player import document
+from tests.browser.visitors import Visitor
+from tests.notebooks.test_graphs import on_main_path, player_of
+from tests.notebooks.test_lessons import LESSONS, WITH_VERSIONS, cell_of
+
+SCREENS = [(1366, 768), (911, 512), (1920, 1080)]  # the second is the first at a zoom of 150 %
+# Whether so many columns are side by side and whole, and the picture is neither too large nor much too small.
+FILLS = """count => {
+  const area = document.fullscreenElement;
+  if (!area) return false;
+  const graphs = [...area.querySelectorAll('.step:has(:checked) .graph')].map(one => one.getBoundingClientRect());
+  const {right, bottom} = area.querySelector('.run').getBoundingClientRect();
+  const scrolls = [area, ...area.querySelectorAll('.jp-OutputArea-output, .step:has(:checked) .plot')].some(
+    one => one.scrollWidth > one.clientWidth + 1 || one.scrollHeight > one.clientHeight + 1
+  );
+  return graphs.length == count && graphs.every(one => Math.abs(one.top - graphs[0].top) < 1) && !scrolls
+    && right <= innerWidth && right > 0.95 * innerWidth && bottom <= innerHeight && bottom > 0.7 * innerHeight;
+}"""
+EXECUTE = """async code => {
+  await jupyterapp.shell.currentWidget.sessionContext.session.kernel.requestExecute({code}).done;
+}"""
+
+
+def comparison(page):
+    return page.notebook.locator(".jp-OutputArea:has(.crdtviz-walkthrough)")
+
+
+def run_it(page):
+    page.wait_idle()
+    comparison(page).get_by_text("click here and run the cell").click()
+    page.raw.keyboard.press("Control+Enter")
+    expect(comparison(page).get_by_role("textbox")).to_be_visible()
+
+
+def fills(page, columns):
+    page.raw.wait_for_function(FILLS, arg=columns)
+
+
+def leave(page):
+    page.raw.keyboard.press("Escape")
+    expect(page.raw.locator(":fullscreen, .crdtviz-screen")).to_have_count(0)
+
+
+def stored(path):
+    (output,) = on_main_path(path, "Walkthrough(").outputs
+    return f"<!DOCTYPE html><meta charset=utf-8>{output.data['text/html']}"
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("path", WITH_VERSIONS, ids=lambda path: path.stem)
+def test_full_screen_shows_all_columns_also_with_a_fourth_and_after_an_edit(tab, path):
+    tab.switch(path.stem)
+    run_it(tab)
+    area = comparison(tab)
+    exercise = next(cell.source for cell in tab.lab.read(path.stem).cells if "import Workshop" in cell.source)
+    tab.raw.evaluate(EXECUTE, exercise.partition("\nWorkshop(")[0])
+    field, steps = area.get_by_role("textbox"), area.locator("[name=step]")
+    text, count = field.input_value(), steps.count()
+    for width, height in SCREENS:
+        tab.raw.set_viewport_size({"width": width, "height": height})
+        area.get_by_role("button", name="Full screen").click()
+        fills(tab, 3)
+        for _ in range(count):
+            tab.raw.keyboard.press("PageDown")
+        expect(steps.last).to_be_checked()
+        fills(tab, 3)
+        area.get_by_role("checkbox", name="yours").check()
+        fills(tab, 4)
+        field.fill(f"{text}; {text.partition(';')[0].replace('tom', 'max')}")
+        field.press("Enter")
+        expect(steps).to_have_count(count + 1)
+        expect(steps.last).to_be_checked()
+        fills(tab, 4)
+        leave(tab)
+        area.get_by_role("checkbox", name="yours").uncheck()
+        area.get_by_role("combobox").select_option(index=0)
+        expect(steps).to_have_count(count)
+    tab.lab.shutdown_kernels(tab.opened)
+
+
+@pytest.mark.slow
+def test_from_the_top_of_a_lesson_to_a_published_case_and_a_restart(page, lab):
+    name = lab.add("class.ipynb", lab.read(LESSONS[2].stem))
+    page.open(name, width=1366, height=768)
+    area, keyboard = comparison(page), page.raw.keyboard
+    field, steps = area.get_by_role("textbox"), area.locator("[name=step]")
+    page.notebook.get_by_role("link", name="compare the three versions").click()
+    expect(area).to_be_in_viewport()
+
+    # before the cell has run; a clicker's key for a black screen is JupyterLab's for a new cell
+    cells = page.notebook.locator(".jp-Cell").count()
+    area.get_by_role("button", name="Full screen").click()
+    fills(page, 3)
+    for key in ("PageDown", "ArrowRight", "b", "ArrowDown", "PageUp"):
+        keyboard.press(key)
+    expect(steps.nth(2)).to_be_checked()
+    leave(page)
+    assert page.notebook.locator(".jp-Cell").count() == cells
+
+    run_it(page)
+    assert page.findings(".jp-OutputArea:has(.crdtviz-walkthrough, .cases)") == []
+    area.get_by_role("button", name="Full screen").click()
+    area.get_by_role("checkbox", name="yours").click()
+    expect(area).to_contain_text("Run the cell that defines it")
+    page.raw.evaluate(EXECUTE, cell_of(LESSONS[2], "Workshop").partition("\nWorkshop(")[0])
+    area.get_by_role("checkbox", name="yours").check()
+    fills(page, 4)
+    field.fill("write mia Park; noah dances")
+    field.press("Enter")
+    expect(area).to_contain_text("Step 2:")
+    expect(field).to_have_value("write mia Park; noah dances")
+    fills(page, 4)
+
+    area.get_by_role("combobox").focus()
+    area.get_by_role("combobox").select_option(area.get_by_text("stale incoming").get_attribute("value"))
+    expect(steps.first).to_be_checked()
+    for _ in range(steps.count()):
+        keyboard.press("ArrowRight")
+    expect(area.locator(".rule.bad .version:visible")).to_have_text(["attempt"])
+    leave(page)
+
+    page.command("docmanager:save")
+    page.raw.evaluate("jupyterapp.shell.currentWidget.sessionContext.restartKernel()")
+    expect(area.locator(".graph:visible")).to_have_count(4)
+    lab.shutdown_kernels({name})
+    page.open(name)
+    expect(comparison(page).locator(".graph:visible")).to_have_count(4)
+    expect(page.notebook.get_by_text("Loading widget").locator("visible=true")).to_have_count(0)
+    run_it(page)
+
+
+@pytest.mark.slow
+def test_an_untrusted_notebook_has_the_table_and_no_button(page, lab):
+    page.open(lab.untrusted(LESSONS[2].name))
+    expect(comparison(page)).to_contain_text("text version")
+    assert comparison(page).get_by_role("button").count() == 0
+    table = page.notebook.locator(".cases")
+    expect(table.get_by_text("6 of 9")).to_be_visible()
+    table.locator("summary").first.click()
+    expect(table.get_by_text("Expected:", exact=True).first).to_be_visible()
+
+
+@pytest.mark.parametrize(("allowed", "buttons"), [("*", 1), ("'none'", 0)])
+def test_there_is_a_button_only_where_full_screen_is_possible(chromium, allowed, buttons):
+    with chromium.new_context() as profile:
+        page = profile.new_page()
+        page.set_content(f'<iframe allow="fullscreen {allowed}"></iframe>')
+        page.frames[1].set_content(stored(LESSONS[0]))
+        assert page.frames[1].locator("button").count() == buttons
+
+
+@pytest.mark.slow
+def test_firefox_fills_the_screen_from_a_plain_page(tmp_path):
+    require(FIREFOX, "apt install firefox-esr, or name a browser in FIREFOX")
+    (file := tmp_path / "page.html").write_text(stored(LESSONS[2]), encoding="utf-8")
+    with closing(Firefox(tmp_path / "profile", 1366, 768)) as window:
+        # Only a page with the focus may fill the screen, and in the first tab, the address bar has it.
+        window.page = window.ask("browsingContext.create", type="tab")["context"]
+        window.goto(file.as_uri())
+        Visitor(window).tap("Full screen")
+        Visitor(window).wait(f"({FILLS})(3)", seconds=30)
+
+
+def test_graphs_shrink_by_up_to_a_fifth_before_the_columns_stack(plain):
+    plain.set_content(document([player_of(LESSONS[2])]))
+    side_by_side, stacked = [], []
+    for width in range(600, 900, 20):
+        plain.locator(".crdtviz").evaluate(f"player => player.style.width = '{width}px'")
+        graphs = plain.locator(".plot svg:visible").evaluate_all(
+            "all => all.map(svg => [svg.getBoundingClientRect().top, svg.getScreenCTM().a])"
+        )
+        tops, scales = zip(*graphs)
+        (side_by_side if len(set(tops)) == 1 else stacked).extend(scales)
+    assert 0.795 < min(side_by_side) < 0.84 and min(stacked) >= 1
+
+
+def test_before_the_first_step_a_graph_has_all_its_boxes_but_not_their_contents(plain):
+    plain.set_content(document([player_of(LESSONS[2])]))
+    places = "all => all.map(box => JSON.stringify(box.getBoundingClientRect()))"
+    empty = plain.locator(".outline rect:visible").evaluate_all(places)
+    assert set(plain.locator(".plot text:visible").all_text_contents()) == {"mia", "noah", "pia"}
+    plain.locator("[name=step]").last.check(force=True)
+    assert empty == plain.locator(".state:visible").evaluate_all(places) != []

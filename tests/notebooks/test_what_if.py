@@ -1,0 +1,77 @@
+"""Each lesson's "what if" has the answer that its text gives, and its table is that of its record."""
+
+import pytest
+
+from binder.shared.lessons import execute
+from crdtviz.records.cases import RECORDS
+from tests.cases import slow_except
+from tests.notebooks.test_graphs import on_main_path
+from tests.notebooks.test_lessons import LESSONS, WITH_VERSIONS, prose
+
+
+def what_if(number, *order):
+    """Return the three runs of a lesson's walkthrough after an edit. A number stands for that step of the lesson."""
+    (path,) = [path for path in WITH_VERSIONS if path.stem.startswith(number)]
+    walkthrough = execute(on_main_path(path, "Walkthrough(").source)
+    steps = dict(enumerate(walkthrough.steps.value.split("; "), 1))
+    walkthrough.steps.value = "; ".join(steps.get(step, step) for step in order)
+    assert walkthrough.says.value == ""
+    return walkthrough.player.traces
+
+
+def ends(traces, name):
+    return [trace.view(len(trace), name) for trace in traces]
+
+
+def at_fault(traces):
+    return [trace.name for trace in traces if any(trace.violations)]
+
+
+def test_01_a_merge_back_hides_the_bug_of_the_attempt():
+    traces = what_if("01", 1, 2, 3, 4, 5, 6, "ana -> ben")
+    assert ends(traces, "ana") == [["milk"], [], []] and ends(traces, "ben") == [["eggs"], [], []]
+
+
+def test_02_different_elements_hide_the_bug_of_the_attempt():
+    traces = what_if("02", 1, 2, "add nora zoo", 4, 5, 6)
+    assert ends(traces, "nora") == [[], ["park", "zoo"], ["park", "zoo"]] and at_fault(traces) == ["broken"]
+
+
+def test_03_without_siblings_only_the_attempt_is_wrong():
+    traces = what_if("03", 1, 3, 2, 4, 5, 6)
+    assert ends(traces, "noah") == [["Garden"], ["Beach", "Garden"], ["Garden"]] and at_fault(traces) == ["attempt"]
+
+
+def test_04_without_deltas_the_broken_version_is_right():
+    assert at_fault(what_if("04", 1, 2, 4, 5)) == ["attempt"]
+
+
+def test_05_the_broken_version_waits_for_a_member_that_has_reported():
+    traces = what_if("05", 1, 2, 3, 6, 4, 5, 7, 8)
+    assert at_fault(traces) == ["attempt"]
+    assert [len(trace.worlds[-1]["door"].tombstones) for trace in traces] == [0, 1, 0]
+
+
+def test_07_the_attempt_is_right_by_luck():
+    traces = what_if("07", 1, 2, 3, 4, 5, "decrement south", 7)
+    assert ends(traces, "north") == [[2], [3], [3]] and traces[1].violations[6]
+
+
+def test_08_without_concurrent_edits_all_versions_are_right():
+    traces = what_if("08", 1, 2, 3, 4, 7, 5, 6)
+    assert ends(traces, "ana") == ends(traces, "ben") == [["chat"]] * 3
+
+
+@pytest.mark.parametrize("path", slow_except(WITH_VERSIONS, LESSONS[0]), ids=lambda path: path.stem)
+def test_the_lessons_other_examples_show_the_faults_of_the_wrong_versions(path):
+    walkthrough = execute(on_main_path(path, "Walkthrough(").source)
+    for label, version in (("The opening story", "broken"), ("Where the attempt fails", "attempt")):
+        walkthrough.example.value = label
+        assert walkthrough.says.value == "" and version in at_fault(walkthrough.player.traces)
+
+
+@pytest.mark.parametrize("path", LESSONS, ids=lambda path: path.stem)
+def test_a_lesson_names_its_record_and_shows_its_cases(path):
+    record = RECORDS[path.stem[3:]]
+    (table,) = on_main_path(path, "Cases(").outputs
+    assert record in table.data["text/plain"] and record in prose(path)
