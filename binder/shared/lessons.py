@@ -25,6 +25,7 @@ from .links import ROOT
 FURTHER = ("Going further", "Further on")  # the heading that ends the main path, and its former wording
 WHY = "Why the fix works"  # the heading of the section that explains a lesson
 EXERCISES = "nbval-ignore-output"  # the tag of cells in which learners write or play
+ANCHOR = re.compile(r'<div id="[^"]*"></div>\n\n')  # before a heading that other lessons have too
 # Folded text, as (summary, answer)
 FOLDED = re.compile(r"<details><summary>(.*?)</summary>(.*?)</details>", re.DOTALL)
 
@@ -127,7 +128,7 @@ def lesson(name: str) -> Lesson:
         if cell.cell_type == "code":
             sections[-1].pieces.extend(pieces(cell))
             continue
-        for part in re.split(r"^(?=#{1,2} )", cell.source, flags=re.M):
+        for part in re.split(r"^(?=#{1,2} )", ANCHOR.sub("", cell.source), flags=re.M):
             first, _, rest = part.partition("\n")
             if first.startswith("# "):
                 title, part = first[2:], rest

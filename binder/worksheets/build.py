@@ -186,21 +186,18 @@ def exercise(piece: Piece) -> Part:
 def text_parts(text: str, before: str) -> list[Part]:
     """Return a text of a lesson, and each folded answer in it as a question to answer in writing.
 
-    before: the kind of part that comes before it. After a rule to write or a scene, what is folded is its solution,
-    unless it asks "what if". Hints are for the teacher to give.
+    before: the kind of part that comes before it. After a rule to write or a scene, what is folded is its solution.
+    Hints and "what if" questions are for the teacher to give.
     """
     shut = FOLDED.findall(text)
     text = on_paper(FOLDED.sub("", text))
     parts: list[Part] = []
     if text:
         parts.append({"kind": "text", "text": text})
+    kind = "solution" if before in ("rule", "scene") else "why"
     for asked, said in shut:
-        kind = "why"
-        if asked.startswith("Hint"):
-            kind = "hint"
-        elif before in ("rule", "scene") and not asked.startswith("What if"):
-            kind = "solution"
-        parts.append({"kind": kind, "question": asked, "answer": said})
+        for_teacher = asked.startswith(("Hint", "What if"))
+        parts.append({"kind": "hint" if for_teacher else kind, "question": asked, "answer": said})
     return parts
 
 

@@ -5,8 +5,8 @@ from __future__ import annotations
 import sys
 from importlib import import_module
 from importlib.util import module_from_spec, spec_from_file_location
+from inspect import isfunction, signature
 from pathlib import Path
-from types import FunctionType
 from typing import Any
 
 from ..base.errors import ScheduleError
@@ -31,8 +31,9 @@ def load(name: str) -> Any:
         ]
         raise ScheduleError(f"{short(place)} has no class {short(called)}; it has {listed(classes) or 'none'}")
     found = getattr(module, called)
-    if not isinstance(found, (type, FunctionType)):
-        raise ScheduleError(f"{short(name)} is not a class or a function, but {short(found)}")
+    is_rule = isfunction(found) and "self" in signature(found).parameters
+    if not isinstance(found, type) and not is_rule:
+        raise ScheduleError(f"{short(name)} is not a class or a function that takes self, but {short(found)}")
     return found
 
 

@@ -103,6 +103,7 @@ def read_steps(steps: str, known: Sequence[str], family: Family) -> tuple[list[E
     new = [name for name in named if name not in known]
     for name in new:
         if similar := [other for other in known if same_name(name, other, idle=False)]:
-            raise ScheduleError(f"{short(name)} looks like {short(similar[0])}; use that name, or a different one")
+            remedy = "correct the spelling, or give a new replica a clearly different name"
+            raise ScheduleError(f"{short(name)} looks like {short(similar[0])}; {remedy}")
     replicas = new if new and new == named else [*known, *new]
     return read_schedule(events, replicas, family.events)

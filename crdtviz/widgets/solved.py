@@ -20,7 +20,7 @@ EXERCISES = {  # -> the heading of its part in a lesson
 }
 FORMER_HEADINGS = {"converge": "Now-you"}  # in lessons that people have saved
 MARK = Markup(
-    "<style>:is(.jp-Notebook,main):has(.crdtviz-solved-{name}) a[href$='#{heading}']:not([class*=nchor])::after"
+    "<style>:is(.jp-Notebook,main):has(.crdtviz-solved-{name}) a[href*='#{heading}']:not([class*=nchor])::after"
     "{{content:' ✓';color:#12a150;font-weight:700}}</style><i class=crdtviz-solved-{name} hidden></i>"
 )
 done: set[str] = set()  # in this kernel, which means in this lesson: who goes on trying keeps the mark

@@ -55,6 +55,7 @@ def main_path(name):
 def asked(name):
     """The questions of a lesson, by name."""
     _, code = main_path(name)
+    code = "\n".join(re.findall(r"(?:ask=|Quiz\().*", code))
     return {key: value for key, value in questions().items() if f'"{key}"' in code}
 
 

@@ -88,7 +88,7 @@ def test_bootstrap_hides_and_moves_nothing(viewer, path):
     usual = viewer.evaluate(BOXES)
     viewer.add_style_tag(content=BOOTSTRAP)
     assert viewer.evaluate(BOXES) == usual
-    assert viewer.locator("form:visible").count() == viewer.locator("section").count()
+    assert viewer.locator(":is(form, .cases):visible").count() == viewer.locator("section").count()
 
 
 @with_and_without_hidden
@@ -101,7 +101,8 @@ def test_without_styles_a_lesson_is_short_and_gives_no_answer_away(viewer, path,
     assert [question for question in asked if question not in text] == []
     replies = [reply for question in questions().values() for _, reply in question["options"]]
     assert [reply for reply in replies if reply in text] == []
-    assert "Should be" not in text and "✗" not in text
+    pictures = viewer.locator("section").filter(has_not_text="The published cases").all_inner_texts()
+    assert "Should be" not in text and "✗" not in "".join(pictures)
     heights = viewer.locator("section").evaluate_all("all => all.map(one => one.offsetHeight)")
     assert 0 < min(heights) and max(heights) < 600
 

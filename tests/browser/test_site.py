@@ -442,7 +442,7 @@ def test_a_learner_asks_what_if(window, address):
     learner, page = Visitor(window), window.page
     window.goto(f"{address}03_mv_register.html")
     page.get_by_role("link", name="compare the three versions").tap()
-    assert window.run("document.querySelector(':target').innerText").startswith("Broken, attempt, fixed")
+    assert window.run("document.querySelector(':target + h2').innerText").startswith("Broken, attempt, fixed")
     learner.tap("Run this part live", ":target ~ p a")
     learner.see("Edit the steps")
     steps = page.get_by_role("textbox", name="Steps")

@@ -36,7 +36,7 @@ def comparison(page):
 
 def run_it(page):
     page.wait_idle()
-    comparison(page).get_by_text("click here and run the cell").click()
+    comparison(page).get_by_text("click here and press Ctrl+Enter").locator("visible=true").click()
     page.raw.keyboard.press("Control+Enter")
     expect(comparison(page).get_by_role("textbox")).to_be_visible()
 
@@ -90,7 +90,9 @@ def test_full_screen_shows_all_columns_also_with_a_fourth_and_after_an_edit(tab,
 @pytest.mark.slow
 def test_from_the_top_of_a_lesson_to_a_published_case_and_a_restart(page, lab):
     name = lab.add("class.ipynb", lab.read(LESSONS[2].stem))
-    page.open(name, width=1366, height=768)
+    page.open(LESSONS[0].stem, width=1366, height=768)  # it stays open, and has the same headings
+    page.raw.evaluate("async path => { await jupyterapp.commands.execute('docmanager:open', {path}) }", name)
+    page.wait_open(name, "light")
     area, keyboard = comparison(page), page.raw.keyboard
     field, steps = area.get_by_role("textbox"), area.locator("[name=step]")
     page.notebook.get_by_role("link", name="compare the three versions").click()

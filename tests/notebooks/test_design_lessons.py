@@ -88,7 +88,7 @@ def test_the_starter_code_has_a_short_counterexample_and_the_fix_earns_the_mark(
     first = run(cells[exercise])
     assert not first.solved and not first.mark and 2 <= len(first.words) <= 5
     fixed = judged(cells[exercise], solution(cells[fix]))
-    assert fixed.solved and re.findall(r"href\$='#(.*?)'", fixed.mark) == [heading]
+    assert fixed.solved and re.findall(r"href\*='#(.*?)'", fixed.mark) == [heading]
 
 
 @pytest.mark.parametrize(("cells", "family"), [(COUNTER, "counter"), (TEXT, "text")], ids=["counter", "text"])
@@ -150,7 +150,7 @@ def test_07_tags_with_the_name_of_the_door_survive_repeats():
     first = run(COUNTER["repeats"])
     assert not first.solved and len(first.words) == 3
     fixed = run(COUNTER["repeats"].replace("operation = (self.made, change)\n", solution(COUNTER["further"])))
-    assert fixed.solved and re.findall(r"href\$='#(.*?)'", fixed.mark) == ["Survive-repeats"]
+    assert fixed.solved and re.findall(r"href\*='#(.*?)'", fixed.mark) == ["Survive-repeats"]
 
 
 class SendsCommands:

@@ -95,7 +95,7 @@ def test_a_player_that_explains_no_faults_marks_no_call():
 def test_a_rule_without_source_still_shows_its_calls_and_a_class_without_the_rule_says_so():
     typed = type("Typed", (OrSet,), {"tag": eval("lambda self, replica, element, counter: [7][0]")})
     page = Player("or_set", "add a x", ["a"], [typed, Union], code=True).html()
-    assert says(page, "no source … tag(a, x, 1) → … 7 … no source")
+    assert says(page, "no source … tag(a, x, 1) → … 7 … whole class Union")
 
 
 def test_a_static_rule_and_one_that_returns_a_generator_have_their_calls_shown_without_an_address():
