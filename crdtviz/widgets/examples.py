@@ -86,8 +86,8 @@ def published_examples(name: str | Family) -> Iterator[tuple[str, Example]]:
         elif failing:
             steps = OUR_SCHEDULES[case.case]
             replicas = sorted(named_replicas(steps, family.events))
-            fails = "versions fail" if len(failing) > 1 else "version fails"
-            remark = f"These steps are ours. {case.record} has only states, on which the {series(failing)} {fails}."
+            names = series([f"“{version}”" for version in failing])
+            remark = f"These steps are ours. {case.record} gives this case as states, and it fails for {names}."
             yield f"Our steps for {case.record}: {case.case}", Example(steps, replicas, remark)
 
 
