@@ -90,7 +90,7 @@ def pieces(cell: Any) -> list[Piece]:
     code = cell.source
     html = "".join(as_html(output) for output in cell.outputs if "data" in output)
     asked = [name for name in re.findall(r'"([^"\n]+)"', code) if name in questions()]
-    if asked and "Walkthrough(" not in code:  # that only offers their schedules
+    if asked and "Walkthrough(" not in code:  # a walkthrough names questions only to use their schedules
         return [Piece("question" if "schedule" in questions()[name] else "quiz", name, code, html) for name in asked]
     if re.search(r"\b(Laws|Dots)\(", code):
         return [Piece("picture", code, code, html)]
@@ -106,7 +106,7 @@ def execute(code: str) -> Any:
 
 
 def run(code: str) -> Any:
-    """Run the code of a cell without printing, and return the value of its last line; of a walkthrough, its Player."""
+    """Run the code of a cell without printing, and return its last value. For a walkthrough, return its Player."""
     with redirect_stdout(StringIO()):
         value = execute(code)
     return value.player if isinstance(value, Walkthrough) else value

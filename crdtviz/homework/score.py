@@ -22,7 +22,11 @@ from ..types.family import Version
 from ..types.operations import without_log
 
 
-def marks(family: str, version: Version, seconds: float = 20) -> list[dict[str, Any]]:
+def marks(
+    family: str,
+    version: Version,
+    seconds: float = 20,
+) -> list[dict[str, Any]]:
     """Score a version or a class of your own in the search of `seek` and on random schedules.
 
     Returns a list of dictionaries with the keys check, actual, expected, passed, note and points, which are (earned,

@@ -135,7 +135,11 @@ def run_cases(
     return results
 
 
-def answers(family: str, version: Version, variant: int | None = None) -> list[dict[str, Any]]:
+def answers(
+    family: str,
+    version: Version,
+    variant: int | None = None,
+) -> list[dict[str, Any]]:
     """Return the results of a version on the published cases, as dictionaries: check, actual, expected, passed.
 
     With `variant` (1 to 5), only the cases of that variant. The list is empty if no case applies: the cases of

@@ -85,16 +85,23 @@ def purge(tombstones: list, acks: dict, members: list, departed: list) -> list[s
     return [*steps, "a purges"]
 
 
-def answers(case: Fixture, result: Result, *, whole: bool = True) -> tuple[str, str]:
+def answers(
+    case: Fixture,
+    result: Result,
+    *,
+    whole: bool = True,
+) -> tuple[str, str]:
     """Return the expected and the actual answer to a case: `whole`, or only the parts that differ."""
     if result.failed:
         return expected_answer(case), as_answer(result)
     expected, actual = [], []
     for key, label in _labels(case).items():
         if whole or case.expected[key] != result.value[key]:
-            right, given = contrast(entries(case.expected[key]), entries(result.value[key]))
-            expected.append(f"{label} {right}")
-            actual.append(f"{label} {given}")
+            right = entries(case.expected[key])
+            given = entries(result.value[key])
+            right_text, given_text = contrast(right, given)
+            expected.append(f"{label} {right_text}")
+            actual.append(f"{label} {given_text}")
     return "; ".join(expected), "; ".join(actual)
 
 

@@ -9,7 +9,7 @@ from ..base.errors import ScheduleError, pick
 from ..base.guard import guarded
 from ..pictures.player.pages import PAGES, CellOutput, css
 from ..types import find
-from ..types.family import Version
+from ..types.family import Version, Versions, version_list
 from .cases import RECORDS, VARIANTS, run_cases
 from .failed_tests import Difference, differences, expected_answer, steps_of
 
@@ -42,7 +42,7 @@ class Cases(CellOutput):
     def __init__(
         self,
         family: str,
-        versions: Version | Sequence[Version] | Mapping[str, Version] = ("broken", "attempt", "fixed"),
+        versions: Versions = ("broken", "attempt", "fixed"),
         *,
         variant: int = 1,
     ):
@@ -69,7 +69,9 @@ class Cases(CellOutput):
 
     def __str__(self) -> str:
         totals = [f"{count} of {len(self.rows)}" for count in self.passed]
-        widths = [max(len(label), len(total)) for label, total in zip(self.versions, totals)]
+        widths = []
+        for label, total in zip(self.versions, totals):
+            widths.append(max(len(label), len(total)))
 
         def line(cells: Sequence[str], text: str) -> str:
             padded = [cell.ljust(width) for cell, width in zip(cells, widths)]
@@ -90,10 +92,9 @@ class Cases(CellOutput):
         return PAGES.get_template("cases.html").render(table=self, style=css("page", "cases"))
 
 
-def _labelled(versions: Version | Sequence[Version] | Mapping[str, Version]) -> list[tuple[str, Version]]:
+def _labelled(versions: Versions) -> list[tuple[str, Version]]:
     """Return each version with the label of its column."""
     if isinstance(versions, Mapping):
         return [(str(label), version) for label, version in versions.items()]
-    if isinstance(versions, str) or callable(versions):
-        versions = [versions]
+    versions = version_list(versions)
     return [(getattr(version, "__name__", str(version)), version) for version in versions]

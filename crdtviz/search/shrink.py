@@ -13,7 +13,7 @@ from ..runs.trace import Trace
 from ..schedules.events import Event
 from ..schedules.reading import read_schedule
 from ..types import Family, find
-from ..types.family import Version
+from ..types.family import Version, version_list
 
 
 def with_distinct_values(
@@ -72,9 +72,7 @@ def shrink(
             return False
 
     family = find(family)
-    if isinstance(versions, str) or callable(versions):
-        versions = [versions]
-    classes = [family.version(one) for one in versions]
+    classes = [family.version(one) for one in version_list(versions)]
     schedule, replicas = read_schedule(schedule, replicas, family.events)
     allowed = blind(Trace(family, "fixed", schedule, replicas))
     return min([schedule, *reductions(schedule, family, still, tries)], key=len)

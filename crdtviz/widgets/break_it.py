@@ -58,7 +58,11 @@ def check_own_class(family: Family, version: type, *arguments: Any) -> None:
 
 
 def play(
-    family: str, schedule: Sequence[Event], replicas: Sequence[str], versions: Sequence[Version], **more: Any
+    family: str,
+    schedule: Sequence[Event],
+    replicas: Sequence[str],
+    versions: Sequence[Version],
+    **more: Any,
 ) -> tuple[Player, str]:
     """Return a player that is open at its last step, and a description of the problem if a user's own class fails.
 

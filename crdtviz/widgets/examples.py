@@ -46,7 +46,7 @@ def as_lines(steps: str, family: Family) -> str:
 
 
 def example(schedule: Any, replicas: Sequence[str], family: Family) -> Example:
-    """Write a schedule on one line. A text keeps its wording, unless it needs its lines, as a table does."""
+    """Write a schedule on one line. A text keeps its wording if it means the same without its line breaks."""
     events, replicas = read_schedule(schedule, replicas, family.events)
     if isinstance(schedule, str):
         steps = _one_line(schedule)
@@ -91,7 +91,11 @@ def published_examples(name: str | Family) -> Iterator[tuple[str, Example]]:
             yield f"Our steps for {case.record}: {case.case}", Example(steps, replicas, remark)
 
 
-def read_steps(steps: str, known: Sequence[str], family: Family) -> tuple[list[Event], tuple[str, ...]]:
+def read_steps(
+    steps: str,
+    known: Sequence[str],
+    family: Family,
+) -> tuple[list[Event], tuple[str, ...]]:
     """Return the events on a line, and who takes part. Raises ScheduleError if they are invalid.
 
     New names are added to the `known` replicas, or replace them if the steps name none of these.
@@ -105,5 +109,6 @@ def read_steps(steps: str, known: Sequence[str], family: Family) -> tuple[list[E
         if similar := [other for other in known if same_name(name, other, idle=False)]:
             remedy = "correct the spelling, or give a new replica a clearly different name"
             raise ScheduleError(f"{short(name)} looks like {short(similar[0])}; {remedy}")
-    replicas = new if new and new == named else [*known, *new]
-    return read_schedule(events, replicas, family.events)
+    if new and new == named:
+        known = []
+    return read_schedule(events, [*known, *new], family.events)

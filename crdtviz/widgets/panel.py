@@ -29,7 +29,13 @@ class Result:
         self.shell, self.name = w.get_ipython(), uuid4().hex  # the name is not saved with the notebook
         self.publish(page, update=False, text=text)
 
-    def publish(self, page: str, update: bool = True, *, text: str | None = None) -> None:
+    def publish(
+        self,
+        page: str,
+        update: bool = True,
+        *,
+        text: str | None = None,
+    ) -> None:
         """Show `page` in the place of what was there. Its `text` form is by default the page without its tags."""
         if hasattr(self.shell, "kernel"):
             if text is None:

@@ -11,16 +11,15 @@ import ipywidgets as w
 from markupsafe import Markup
 
 from ..base.errors import ScheduleError
-from ..base.guard import users_call
+from ..base.guard import Case, users_call
 from ..base.words import capitalized, isolate, series
 from ..pictures.player import Player
 from ..pictures.timeline import check_picture
 from ..runs.trace import Trace
-from ..schedules.events import Event
 from ..types import Family, find
 from ..types.family import Version
 from .break_it import run_versions
-from .examples import as_lines, example, further_example, published_examples, read_steps
+from .examples import Example, as_lines, example, further_example, published_examples, read_steps
 from .panel import STYLE, Panel, Result, paragraphs
 from .playground.edits import misread, shifted
 from .report import TEMPLATES
@@ -28,7 +27,7 @@ from .report import TEMPLATES
 FIRST, EDITED = "The lesson's example", "Your own steps"  # in the list of examples
 YOURS = "yours"  # the label of the learner's column
 WIDGET_VIEW = "application/vnd.jupyter.widget-view+json"
-# How a message begins, after its sign. Here, events are called steps, and they are all on one line.
+# Matches "event 2 (line 2)" after the ✗ or ⚠ of a message. A walkthrough says "Step 2" instead.
 PLACE = re.compile(r"(?<=^. )[Ee]vent (\d+)(?: \(line \d+\))?", re.MULTILINE)
 
 
@@ -65,21 +64,26 @@ class Walkthrough(Panel):
         self._new_player = partial(Player, family, explain=explain, graph=True, code=True)
         self.player = self._new_player(schedule, replicas)
         check_picture(self.player.schedule, replicas)
-        self._chosen = example(schedule, replicas, self._family)
-        self._examples = {FIRST: self._chosen}
+        first = example(schedule, replicas, self._family)
+        self._examples = {FIRST: first}
         for label, steps in (examples or {}).items():
             self._examples[label] = further_example(steps, self._family)
         self._examples.update(published_examples(family))
-        self._examples[EDITED] = self._chosen
+        self._examples[EDITED] = first
         self._busy = False  # whether a control is being changed by this class, and not by the user
         super().__init__(self._controls())
         self.add_class("crdtviz-controls")
-        if isinstance(self.former, dict) and self.former[FIRST] == self._chosen:
-            self._examples[EDITED] = self.former[EDITED]
-        self.keeps = self._examples
+        if self.former and self.former[0] == first:
+            _, former_examples = self.former
+            self._examples[EDITED] = former_examples[EDITED]
+        self.keeps = first, self._examples
 
     def __str__(self) -> str:
         return str(self.player)
+
+    @property
+    def _chosen(self) -> Example:
+        return self._examples[self.example.value]
 
     def _controls(self) -> list[w.Widget]:
         """Create the controls, and return their rows."""
@@ -95,7 +99,8 @@ class Walkthrough(Panel):
             self.shown[label] = w.Checkbox(label != YOURS, description=label, indent=False)
             self.shown[label].observe(partial(self._perform, self._draw), "value")
         self.says = w.HTML(paragraphs(["Edit the steps, and press Enter. An arrow leads from sender to receiver."]))
-        return [w.HBox([self.example, *self.shown.values()]), self.steps, self.says]
+        choices = w.HBox([self.example, *self.shown.values()])
+        return [choices, self.steps, self.says]
 
     def _ipython_display_(self) -> None:
         """Show the controls and the picture. The controls get no text form, so nbval compares only the picture."""
@@ -123,14 +128,12 @@ class Walkthrough(Panel):
 
     def _load(self) -> list[str]:
         """Show the chosen example before its first step."""
-        self._chosen = self._examples[self.example.value]
         self.steps.value = self._chosen.steps
         return self._draw(end=False)
 
     def _edit(self) -> list[str]:
         """Keep what was typed as an example of its own, and show how it ends."""
-        self._chosen = self._chosen._replace(steps=self.steps.value, remark="")
-        self._examples[EDITED] = self._chosen
+        self._examples[EDITED] = Example(self.steps.value, self._chosen.replicas)
         self.example.value = EDITED
         before = self.player.schedule
         remarks = self._draw()
@@ -144,41 +147,44 @@ class Walkthrough(Panel):
         remarks = [remark, misread(as_lines(steps, self._family), replicas, self._family)]
         if replicas != tuple(known):
             remarks.append(f"Now taking part: {series(replicas)}.")
-        ticked: dict[str, Version] = {label: label for label, box in self.shown.items() if box.value}
+        ticked = [label for label, box in self.shown.items() if box.value]
         if not ticked:
             raise ScheduleError("no version is ticked; tick at least one")
+        versions: dict[str, Version] = {label: label for label in ticked}
+        case = Case(events, replicas)
         if YOURS not in ticked:
-            self._show(*self._picture(events, replicas, ticked, end))
-        elif problem := self._draw_with_yours(events, replicas, ticked, end):
+            self._show(*self._picture(case, versions, end))
+        elif problem := self._draw_with_yours(case, versions, end):
             self.shown[YOURS].value = False  # or else every change would wait for an endless loop
             remarks = self._draw(end) if len(ticked) > 1 else []
-            remarks.append(f"✗ {problem}, and tick “{YOURS}” again.")
+            remarks.append(f"✗ {problem} Then tick “{YOURS}” again.")
         elif not self.player.traces[-1].fails():
             remarks.append("Your code shows the right screens here, but other steps may still break it.")
         return remarks
 
-    def _draw_with_yours(
-        self, events: list[Event], replicas: Sequence[str], ticked: dict[str, Version], end: bool
-    ) -> str:
+    def _draw_with_yours(self, case: Case, versions: dict[str, Version], end: bool) -> str:
         """Replace the picture by one with the learner's column. If that fails, return the problem and its remedy."""
         yours = self._yours
         if isinstance(yours, str):
             yours = getattr(w.get_ipython(), "user_ns", {}).get(yours)
         if not callable(yours):
-            return f"There is no function or class `{self._yours}` yet. Run the cell that defines it"
-        Trace(self._family, "fixed", events, replicas)  # an impossible step is not the fault of the learner's code
-        draw = partial(users_call, self._picture, events, replicas, ticked | {YOURS: yours}, end)
+            return f"There is no function or class `{self._yours}` yet. Run the cell that defines it."
+        Trace(self._family, "fixed", *case)  # an impossible step is not the fault of the learner's code
+        draw = partial(users_call, self._picture, case, versions | {YOURS: yours}, end)
         result, problem = run_versions(draw, [yours])
         if problem:
-            return f"{problem}. Correct it, run its cell"
+            return f"{problem}. Correct your code, and run its cell."
         self._show(*result.value)
         return ""
 
     def _picture(
-        self, events: list[Event], replicas: Sequence[str], versions: dict[str, Version], end: bool
+        self,
+        case: Case,
+        versions: dict[str, Version],
+        end: bool,
     ) -> tuple[Player, str, str]:
         """Return a player, its page and its text. Making any of them can run the learner's code."""
-        player = self._new_player(events, replicas, versions, end=end)
+        player = self._new_player(case.schedule, case.replicas, versions, end=end)
         return player, _page(player), str(player)
 
     def _show(self, player: Player, page: str, text: str) -> None:

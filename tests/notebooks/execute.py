@@ -72,7 +72,7 @@ def normalise(notebook: nbformat.NotebookNode) -> str:
         # An exercise comes without a result: the first one has to be the learner's own.
         if EXERCISE in cell.metadata.get("tags", []):
             cell.outputs, cell.execution_count = [], None
-        elif cell.cell_type == "code":  # of a walkthrough, only the picture is stored
+        elif cell.cell_type == "code":  # the controls of a walkthrough are not stored
             cell.outputs = [output for output in cell.outputs if set(output.get("data", {})) != {WIDGET_VIEW}]
         for output in cell.get("outputs", []):
             if "image/png" in output.get("data", {}):

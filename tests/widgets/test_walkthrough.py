@@ -4,7 +4,7 @@ from html import unescape
 
 import pytest
 
-from crdtviz import FAMILIES, Player, Walkthrough
+from crdtviz import FAMILIES, Player, Playground, Walkthrough
 from crdtviz.records.cases import RECORDS, SOLVES, fixtures
 from crdtviz.widgets.walkthrough import EDITED, FIRST
 from tests import says
@@ -125,3 +125,8 @@ def test_an_impossible_step_is_not_blamed_on_the_rule():
     walkthrough.shown["yours"].value = True
     walkthrough.steps.value = "add a x; delta a b 2"
     assert says(walkthrough.says.value, "✗ Step 2") and walkthrough.shown["yours"].value
+
+
+def test_a_playground_can_take_the_place_of_a_walkthrough_in_its_cell(monkeypatch):
+    monkeypatch.setattr(Playground, "former", Walkthrough(*PARTY).keeps)
+    assert Playground("or_set", "add ana milk").text == "add ana milk"

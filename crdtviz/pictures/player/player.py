@@ -14,7 +14,7 @@ from ...runs.states import states
 from ...runs.trace import Trace
 from ...runs.verdicts import Verdict, verdict
 from ...types import Family
-from ...types.family import Version
+from ...types.family import Versions, version_list
 from ...types.roles import gone
 from ..timeline import LABEL, Timeline, check_picture, neighbours
 from .graph import graph_view
@@ -85,7 +85,7 @@ class Player(CellOutput):
         family: str | Family | None = None,
         schedule: Any = None,
         replicas: Sequence[str] | None = None,
-        versions: Version | Sequence[Version] | Mapping[str, Version] | None = None,
+        versions: Versions | None = None,
         ask: str | dict[str, Any] | None = None,
         end: bool = False,
         explain: str | None = None,
@@ -102,10 +102,9 @@ class Player(CellOutput):
         if missing := [name for name in given if name not in scene]:
             raise ScheduleError(f"a player needs {series(missing)}, or the name of a question that has them")
         versions, explain = scene["versions"], scene["explain"]
-        several = [versions] if isinstance(versions, str) or callable(versions) else versions
-        called = dict(several) if isinstance(several, Mapping) else {}
+        called = dict(versions) if isinstance(versions, Mapping) else {}
         case = scene["schedule"], scene["replicas"]
-        chosen = called.values() or several
+        chosen = called.values() or version_list(versions)
         if clocks is None:
             clocks = asked.get("clocks")
         self.traces = [Trace(scene["family"], version, *case, clocks) for version in chosen]
