@@ -4,6 +4,8 @@ from __future__ import annotations
 
 import os
 import shutil
+import subprocess
+from contextlib import closing
 from importlib.metadata import distributions
 from pathlib import Path
 
@@ -13,6 +15,18 @@ HERE = Path(__file__).parents[1]  # the package
 # A wheel has the lessons and the settings for JupyterLab inside the package; in a clone they are next to it.
 INSIDE = (HERE / "notebooks").exists()
 LESSONS, SETTINGS = (HERE / "notebooks", HERE) if INSIDE else (HERE.parent / "notebooks", HERE.parent / "binder")
+# Only these are signed. In a clone, their folder can also contain other people's notebooks.
+COURSE = (
+    "00_start_here",
+    "01_lww_element_set",
+    "02_or_set",
+    "03_mv_register",
+    "04_causal_context",
+    "05_tombstone_gc",
+    "06_playground",
+    "07_counter",
+    "08_text",
+)
 # For Colab's sake, installing crdtviz does not upgrade ipywidgets 7. Whether JupyterLab 4 can display those widgets
 # depends on the version of jupyterlab_widgets.
 OLD_WIDGETS = "with ipywidgets 7, JupyterLab may not show games and playgrounds: run `pip install --upgrade ipywidgets`"
@@ -23,18 +37,65 @@ def trust(path: Path) -> None:
     from nbformat import NO_CONVERT, read
     from nbformat.sign import NotebookNotary
 
-    NotebookNotary().sign(read(path, as_version=NO_CONVERT))
+    notebook = read(path, as_version=NO_CONVERT)
+    notary = NotebookNotary()
+    # nbformat 5.11 asks for `with notary`, which older versions do not support
+    with notary if hasattr(notary, "__enter__") else closing(notary.store):
+        notary.sign(notebook)
 
 
 def lay_out(folder: Path) -> None:
-    """Copy the lessons that are missing in `folder`, and leave all other files there unchanged."""
+    """Copy the lessons that are missing in `folder`, sign the unchanged ones, and report damaged ones.
+
+    No existing file is changed. A changed lesson may contain any script, so Jupyter decides whether to trust it.
+    """
     folder.mkdir(parents=True, exist_ok=True)
-    for lesson in sorted(LESSONS.glob("*.ipynb")):
-        copy = folder / lesson.name
+    changed = _changed_in_git()
+    for original in sorted(LESSONS.glob("*.ipynb")):
+        is_lesson = original.stem in COURSE
+        if not _is_notebook(original):
+            if is_lesson:
+                _report_damage(original, _how_to_restore(original, changed))
+            continue
+        copy = folder / original.name  # with `make lab`, this is the original itself
         if not copy.exists():
-            shutil.copyfile(lesson, copy)
-        if copy.read_bytes() == lesson.read_bytes():  # a changed copy may contain anything: do not trust it
-            trust(copy)
+            shutil.copyfile(original, copy)
+        if not _is_notebook(copy):
+            _report_damage(copy, "run this command again")
+        elif is_lesson and original.name not in changed:
+            if copy.read_bytes() == original.read_bytes():
+                trust(copy)
+
+
+def _changed_in_git() -> list[str]:
+    """Return the names of the lessons that differ from the last commit. Without git, none are known to differ."""
+    if not (LESSONS.parent / ".git").exists() or not shutil.which("git"):
+        return []
+    command = ["git", "diff", "--name-only", "--relative", "HEAD", "--"]
+    done = subprocess.run(command, cwd=LESSONS, capture_output=True)
+    return done.stdout.decode(errors="replace").splitlines()
+
+
+def _is_notebook(path: Path) -> bool:
+    """Return whether a file can be read as a notebook."""
+    from nbformat.reader import reads
+
+    try:
+        notebook = reads(path.read_text(encoding="utf-8"))
+    except Exception:  # nbformat raises many kinds of error for JSON of the wrong shape
+        return False
+    return "cells" in notebook
+
+
+def _how_to_restore(original: Path, changed: list[str]) -> str:
+    """Return how to get back one of the files from which lessons are copied."""
+    if original.name in changed:
+        return f"run `git checkout HEAD -- notebooks/{original.name}` in the clone"
+    return "install crdtviz again" if INSIDE else "download that file again"
+
+
+def _report_damage(path: Path, remedy: str) -> None:
+    complain(f"{path} cannot be read as a notebook: rename it to keep its content, and then {remedy}")
 
 
 def join_values(words: list[str]) -> list[str]:

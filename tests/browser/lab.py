@@ -113,7 +113,8 @@ class Lab:
 
     def trust(self, name: str) -> None:
         notebook = nbformat.read(self.root / name, as_version=nbformat.NO_CONVERT)
-        NotebookNotary(data_dir=self.environment["JUPYTER_DATA_DIR"]).sign(notebook)
+        with NotebookNotary(data_dir=self.environment["JUPYTER_DATA_DIR"]) as notary:
+            notary.sign(notebook)
 
     def add(self, name: str, notebook: nbformat.NotebookNode, trusted: bool = True) -> str:
         """Lay a test's own notebook beside the copies."""

@@ -56,7 +56,8 @@ def test_the_saved_notebook_is_valid_and_trusted(folder):
     execute.main([], folder)
     saved = nbformat.read(path, as_version=nbformat.NO_CONVERT)
     nbformat.validate(saved)
-    assert NotebookNotary().check_signature(saved)
+    with NotebookNotary() as notary:
+        assert notary.check_signature(saved)
 
 
 @pytest.mark.slow

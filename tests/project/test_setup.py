@@ -12,14 +12,11 @@ import sys
 from pathlib import Path
 from urllib.parse import parse_qs, urlsplit
 
-import nbformat
 import pytest
 import yaml
-from nbformat.sign import NotebookNotary
 
 import crdtviz
 from binder.shared.links import on_pages, remote
-from crdtviz.cli.lab import lay_out
 from tests import FIGURES, GROUPS, PROJECT, REPOSITORY, mark
 from tests.cases import needs
 from tests.tools import benchmark, faults, visits
@@ -194,19 +191,6 @@ def test_arguments_reach_jupyterlab(arguments):
 def test_an_address_arrives_whole(goal, given, address):
     command = make("-n", goal, f"ARGS={given}").splitlines()[-1]
     assert subprocess.getoutput(f"echo {command}").split()[-1] == address
-
-
-def test_lessons_are_copied_once_and_never_over_what_somebody_wrote(tmp_path, monkeypatch):
-    monkeypatch.setenv("JUPYTER_DATA_DIR", str(tmp_path / "signatures"))
-    mine, gone = (tmp_path / "mine" / f"{name}.ipynb" for name in ("01_lww_element_set", "02_or_set"))
-    lay_out(mine.parent)
-    original = mine.read_bytes()
-    mine.write_text(original.decode().replace("Ana", "Eva"), encoding="utf-8")
-    gone.unlink()
-    lay_out(mine.parent)
-    assert gone.exists() and b"Eva" in mine.read_bytes() and b"Ana" not in mine.read_bytes()
-    trusted = {path.stem: NotebookNotary().check_signature(nbformat.read(path, 4)) for path in (mine, gone)}
-    assert trusted == {mine.stem: False, gone.stem: True}
 
 
 @pytest.mark.parametrize("path", ["binder/postBuild", ".ci/run"])

@@ -1,0 +1,134 @@
+"""`crdtviz lab` signs only the unchanged lessons of the course, and a damaged file does not stop it."""
+
+import re
+import shutil
+import subprocess
+
+import nbformat
+import pytest
+from nbformat.sign import NotebookNotary
+from nbformat.v4 import new_code_cell, new_notebook, new_output
+
+from crdtviz.cli.lab import COURSE, LESSONS, lay_out, trust
+from tests import says
+
+FIRST, SECOND = "00_start_here.ipynb", "01_lww_element_set.ipynb"
+SCRIPT = "<script>alert(1)</script>"
+DAMAGED = [b"", b'{"cells": [', b"[]", b"{}", b'{"nbformat": 4}', b"\xff\xfe{"]
+
+
+def write(path, page):
+    """Write a notebook with one stored output."""
+    output = new_output("display_data", {"text/html": page})
+    nbformat.write(new_notebook(cells=[new_code_cell(id="cell", outputs=[output])]), path)
+
+
+def is_trusted(path):
+    with NotebookNotary() as notary:
+        return notary.check_signature(nbformat.read(path, as_version=4))
+
+
+def git(lessons, command, check=True):
+    author = ["-c", "user.name=test", "-c", "user.email=test@example.org"]
+    subprocess.run(["git", *author, *command.split()], cwd=lessons.parent, check=check, capture_output=True)
+
+
+@pytest.fixture
+def download(tmp_path, monkeypatch):
+    """The folder `notebooks` of a project without git, with two lessons."""
+    lessons = tmp_path / "project" / "notebooks"
+    lessons.mkdir(parents=True)
+    for name in (FIRST, SECOND):
+        write(lessons / name, name)
+    monkeypatch.setenv("JUPYTER_DATA_DIR", str(tmp_path / "signatures"))
+    monkeypatch.setattr("crdtviz.cli.lab.LESSONS", lessons)
+    return lessons
+
+
+@pytest.fixture
+def clone(download):
+    """The same folder, with its lessons committed."""
+    for command in ("init", "add .", "commit -m lessons"):
+        git(download, command)
+    return download
+
+
+def test_every_lesson_is_listed():
+    assert list(COURSE) == sorted(path.stem for path in LESSONS.glob("*.ipynb"))
+
+
+def test_lessons_are_copied_once_and_never_over_what_somebody_wrote(download, tmp_path):
+    mine = tmp_path / "mine"
+    lay_out(mine)
+    write(mine / FIRST, SCRIPT)
+    (mine / SECOND).unlink()
+    lay_out(mine)
+    assert SCRIPT in (mine / FIRST).read_text()
+    assert is_trusted(mine / SECOND) and not is_trusted(mine / FIRST)
+
+
+@pytest.mark.parametrize("project", ["download", "clone"])
+@pytest.mark.parametrize("name", ["ana.ipynb", "01_lww_element_set_ana.ipynb", "09_homework.ipynb"])
+def test_a_submission_next_to_the_lessons_is_not_signed(request, tmp_path, project, name):
+    lessons = request.getfixturevalue(project)
+    write(lessons / name, SCRIPT)
+    lay_out(lessons)
+    lay_out(tmp_path / "mine")
+    assert is_trusted(lessons / FIRST) and not is_trusted(lessons / name)
+
+
+@pytest.mark.parametrize("staged", [False, True])
+def test_a_submission_in_place_of_a_lesson_is_not_signed_and_neither_is_its_copy(clone, tmp_path, staged):
+    write(clone / FIRST, SCRIPT)
+    if staged:
+        git(clone, "add .")
+    lay_out(clone)
+    lay_out(tmp_path / "mine")
+    assert is_trusted(clone / SECOND) and not is_trusted(clone / FIRST)
+
+
+def test_a_changed_lesson_that_was_signed_stays_trusted(clone):
+    write(clone / FIRST, "a new picture")
+    trust(clone / FIRST)  # as `make notebooks` does
+    lay_out(clone)
+    assert is_trusted(clone / FIRST)
+
+
+def test_a_clone_shows_its_pictures_where_git_is_not_installed(clone, monkeypatch):
+    monkeypatch.setenv("PATH", "")
+    lay_out(clone)
+    assert is_trusted(clone / FIRST)
+
+
+@pytest.mark.parametrize("content", DAMAGED)
+@pytest.mark.parametrize(("place", "remedy"), [("project/notebooks", "download"), ("mine", "this command again")])
+def test_a_damaged_lesson_gets_one_line_and_stays_as_it_is(download, tmp_path, capsys, content, place, remedy):
+    folder = tmp_path / place
+    folder.mkdir(exist_ok=True)
+    (folder / FIRST).write_bytes(content)
+    lay_out(folder)
+    (line,) = capsys.readouterr().err.splitlines()
+    assert says(line, f"{FIRST} … rename … {remedy}")
+    assert (folder / FIRST).read_bytes() == content and is_trusted(folder / SECOND)
+
+
+def test_other_damaged_files_are_ignored(clone, capsys):
+    (clone / "notes.ipynb").touch()
+    (clone / "folder.ipynb").mkdir()
+    (clone / "link.ipynb").symlink_to("nowhere")
+    lay_out(clone)
+    assert capsys.readouterr().err == "" and is_trusted(clone / FIRST)
+
+
+def test_the_remedy_restores_a_lesson_with_conflict_markers(clone, capsys):
+    write(clone / FIRST, "my answer")
+    git(clone, "stash")
+    write(clone / FIRST, "an update")
+    git(clone, "commit -a -m update")
+    git(clone, "stash pop", check=False)
+    lay_out(clone)
+    (command,) = re.findall("`git (.*)`", capsys.readouterr().err)
+    shutil.move(clone / FIRST, clone / "mine.ipynb")
+    git(clone, command)
+    lay_out(clone)
+    assert capsys.readouterr().err == "" and is_trusted(clone / FIRST)
