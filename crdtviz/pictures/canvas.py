@@ -7,7 +7,7 @@ import warnings
 from io import BytesIO
 from typing import Any
 
-from matplotlib import rc_context
+from matplotlib import rc_context, rcParams
 from matplotlib.axes import Axes
 from matplotlib.figure import Figure
 from matplotlib.font_manager import FontProperties
@@ -40,6 +40,11 @@ def canvas(ax: Axes | None, right: float, bottom: float, per_inch: int) -> tuple
     ax.set(xlim=(0, right), ylim=(bottom, 0), aspect="equal")
     ax.apply_aspect()
     return ax, ax.get_window_extent().height / ax.figure.dpi * 72 / bottom
+
+
+def font_families() -> list[str]:
+    """Return the fonts of matplotlib's settings, and then its own, which has signs such as ✓ that others lack."""
+    return [*rcParams["font.family"], "DejaVu Sans"]
 
 
 def text_width(text: str, font: FontProperties) -> float:

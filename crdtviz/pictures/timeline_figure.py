@@ -13,7 +13,7 @@ from matplotlib.font_manager import FontProperties
 
 from ..base.words import isolate, shown
 from ..runs.trace import Trace
-from .canvas import canvas, text_width
+from .canvas import canvas, font_families, text_width
 from .colours import WRONG
 from .graphs.painter import dark
 from .graphs.shapes import Point
@@ -43,7 +43,7 @@ def wrapped(text: str) -> list[str]:
 
 def width(lines: list[str]) -> float:
     """Return the width of the longest line in bold, with a margin for glyphs that are rounded up to whole pixels."""
-    font = FontProperties(size=SIZE, weight="bold")
+    font = FontProperties(family=font_families(), size=SIZE, weight="bold")
     return max((1.08 * text_width(line, font) for line in lines), default=0)
 
 
@@ -162,7 +162,8 @@ def draw(traces: list[Trace], letters: Sequence[dict[str, str]], ax: Axes | None
         notes.append(note)
     right, bottom = max(x[-1], width(notes) + GAP) + GAP, lanes[first.replicas[-1]][-1] + (1 + 2 * len(notes)) * GAP
     ax, scale = canvas(ax, right, bottom, 72)
-    write: Any = partial(ax.text, color="black", size=SIZE * scale, parse_math=False, usetex=False)
+    font = FontProperties(family=font_families(), size=SIZE * scale)
+    write: Any = partial(ax.text, color="black", fontproperties=font, parse_math=False, usetex=False)
     write(GAP, bottom - GAP / 2, "\n".join(notes), va="bottom")
     for box in boxes:
         top, low = lanes[box.replica][1 + box.top] + 1, lanes[box.replica][1 + box.bottom] - 1

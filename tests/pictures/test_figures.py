@@ -115,6 +115,15 @@ def test_one_warning_names_the_characters_that_the_font_lacks(draw, ending, tmp_
         assert warning.filename == __file__
 
 
+@pytest.mark.parametrize("font", ["serif", "STIXGeneral"])
+@pytest.mark.parametrize("draw", [timeline, draw_merge_graph])
+def test_a_users_font_is_kept_and_no_sign_is_lost(draw, font, tmp_path):
+    with rc_context({"font.family": font}), warnings.catch_warnings(action="error"):
+        picture = draw(MILK)
+        save(picture, tmp_path / "milk.png")
+    assert {text.get_family()[0] for text in picture.texts} == {font}
+
+
 def test_a_second_font_supplies_what_the_first_lacks(tmp_path):
     trace = Trace("or_set", "fixed", "add a Ⓐ", ["a"])
     with pytest.warns(MissingCharacters):

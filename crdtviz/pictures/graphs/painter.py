@@ -11,7 +11,7 @@ from matplotlib.font_manager import FontProperties
 from matplotlib.patches import FancyBboxPatch, Polygon
 
 from ...base.words import isolate
-from ..canvas import text_width
+from ..canvas import font_families, text_width
 from ..colours import RIGHT, WRONG
 from .shapes import FONT, Arrow, Rect, Shape, Text
 
@@ -62,7 +62,8 @@ def paint(ax: Axes, shapes: Sequence[Shape], scale: float) -> None:
 def paint_text(ax: Axes, shape: Text, scale: float) -> None:
     """Draw a line of text, smaller if the font is wider than the layout expects."""
     weight: Any = "bold" if "bold" in shape.style else "normal"
-    text, font = isolate(shape.text), FontProperties(size=FONT, weight=weight)
+    text = isolate(shape.text)
+    font = FontProperties(family=font_families(), size=FONT, weight=weight)
     natural = text_width(text, font)
     room = 0.94 * shape.width  # at a low resolution, letters are rounded up to whole pixels
     size = FONT * scale * min(0.87, room / max(natural, 1))
@@ -70,7 +71,7 @@ def paint_text(ax: Axes, shape: Text, scale: float) -> None:
     if shape.colour:
         ink = dark(shape.colour)
     written = ax.text(shape.x, shape.baseline, text, parse_math=False, usetex=False)
-    written.set(size=size, weight=weight, color=ink)
+    written.set(family=font.get_family(), size=size, weight=weight, color=ink)
 
 
 def paint_rect(ax: Axes, shape: Rect, scale: float) -> None:
