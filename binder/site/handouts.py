@@ -14,8 +14,6 @@ from nbconvert import HTMLExporter
 from nbformat.v4 import new_markdown_cell, new_notebook
 
 from crdtviz.pictures.player.pages import Unindent, read_sheet
-from crdtviz.pictures.player.pages import css as player_css
-from crdtviz.pictures.player.player import STYLE
 
 from ..shared import PAGE_STYLE
 from ..shared.links import LESSONS, ROOT, on_binder, remote
@@ -58,10 +56,12 @@ def to_pages(text: str) -> str:
     return re.sub(r"(\]\(\w+)\.ipynb(?=[)#])", r"\1.html", text)
 
 
-def _with_one_style(page: str) -> str:
-    """Return a page in which only the first player has the style that all players share."""
-    before, style, after = page.partition(str(player_css(*STYLE)))
-    return before + style + after.replace(style, "")
+def _without_repeated_styles(page: str) -> str:
+    """Return a page in which, of all pictures with the same style sheets, only the first one has them."""
+    for style in set(re.findall(r"<style>\.cz.*?</style>", page)):
+        before, _, after = page.partition(style)
+        page = before + style + after.replace(style, "")
+    return page
 
 
 FILTERS = {"to_pages": to_pages}
@@ -87,7 +87,7 @@ def main(folder: Path, live: bool = False) -> None:
                 cell.source = for_touch(cell.source).replace("▶", "▶ Run this part live")
         page, _ = exporter.from_notebook_node(notebook, resources={"handout": about})
         page = re.sub('(<div class="[^"]*highlight[^"]*"><pre)>', r'\1 tabindex="0">', page)  # keys can scroll it
-        (folder / f"{name}.html").write_text(_with_one_style(page), encoding="utf-8")
+        (folder / f"{name}.html").write_text(_without_repeated_styles(page), encoding="utf-8")
     print(f"{len(LESSONS)} lessons, and index.html, are in {folder}")
 
 

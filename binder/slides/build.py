@@ -41,14 +41,11 @@ def html(text: str) -> Markup:
     return Markup(markdown2html(FOLDED.sub(r"### \1\n\2", text)))
 
 
-def bare(player: Player) -> Markup:
-    """Return a player without its style, which each page has once."""
-    return Markup(player.html().replace(pages.css(*GRAPH_STYLE), "").replace(pages.css(*STYLE), ""))
-
-
-def without_style(picture: Laws | Dots) -> Markup:
-    """Return a picture to click without its style, which each page has once."""
-    return Markup(picture.html().partition("</style>")[2])
+def without_style(picture: Player | Laws | Dots) -> Markup:
+    """Return a picture without its style sheets, in the scope of those that each page has once."""
+    style, _, page = picture.html().partition("</style>")
+    (scope,) = re.findall(r"^<style>\.(\w+)", style, flags=re.MULTILINE)
+    return Markup(page.replace(scope, pages.SCOPE))
 
 
 def as_on_screen(style: str) -> Markup:
@@ -96,7 +93,7 @@ def content(entry: dict[str, Any]) -> dict[str, Any]:
     elif "lesson" in entry:
         shows["lesson"] = named(entry["lesson"])
     if "edits" in entry:
-        shows["player"] = bare(Player("text", entry["edits"], ["ana", "ben"], "fixed"))
+        shows["player"] = without_style(Player("text", entry["edits"], ["ana", "ben"], "fixed"))
     text = shows.pop("prose")
     if "text" in entry:  # it replaces the lesson's prose, but not its last program
         text = "\n\n".join([entry["text"], *CODE.findall(text)[-1:]])
@@ -163,7 +160,7 @@ def vote(part: Part, ask: dict[str, str]) -> dict[str, Any]:
     }
     if piece.kind == "question":
         player = run(piece.code)
-        shows |= {"player": bare(player), "cause": cause(player), "talk": bool(program)}
+        shows |= {"player": without_style(player), "cause": cause(player), "talk": bool(program)}
     return shows
 
 
@@ -172,7 +169,7 @@ def scene(part: Part) -> dict[str, Any]:
     paragraphs = part.after().replace("Press *Next*", "Go on").split("\n\n")
     prose = "\n\n".join(said for said in paragraphs if not re.match(r"\*[^*].*\*$|\*\*To do:", said))
     if player := part.player():
-        return {"prose": prose, "player": bare(player), "graphs": player.graph}
+        return {"prose": prose, "player": without_style(player), "graphs": player.graph}
     if part.result() and (programs := [*CODE.finditer(prose)]):
         prose = prose[: programs[-1].end()]  # what follows belongs to the test
     return {"prose": prose}

@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from ..base.errors import ScheduleError, pick
 from ..base.guard import guarded
-from ..pictures.player.pages import PAGES, CellOutput, css
+from ..pictures.player.pages import PAGES, CellOutput, render
 from ..types import find
 from ..types.family import Version, Versions, version_list
 from .cases import RECORDS, VARIANTS, run_cases
@@ -89,7 +89,8 @@ class Cases(CellOutput):
 
     def html(self) -> str:
         """Return the table as HTML, with its style, for use in any page."""
-        return PAGES.get_template("cases.html").render(table=self, style=css("page", "cases"))
+        template = PAGES.get_template("cases.html")
+        return render(template, ["page", "cases"], table=self)
 
 
 def _labelled(versions: Versions) -> list[tuple[str, Version]]:

@@ -77,7 +77,7 @@ WITHOUT_KERNEL = """
   pointer-events: none;
 }
 """
-STYLE = shrink(WITHOUT_KERNEL).replace("\n", "")
+STYLE = shrink(WITHOUT_KERNEL)
 AGAIN = Markup(f"<style>{STYLE}</style><p class=crdtviz-again>To use this, run the cell (▶).</p>")
 
 

@@ -10,7 +10,7 @@ from jinja2 import FileSystemLoader
 from markupsafe import Markup
 
 from ..base.words import isolate
-from ..pictures.player.pages import HERE, PAGES, css, marked_up
+from ..pictures.player.pages import HERE, PAGES, marked_up, render
 from ..records.failed_tests import FailedTest
 from .hints import folded
 
@@ -72,7 +72,7 @@ class Report:
         """Return the report as HTML, with its style."""
         template = TEMPLATES.get_template("report.html")
         hints = folded(self.hints)
-        page = template.render(report=self, hints=hints, style=css("page"), prose=prose)
+        page = render(template, ["page", "report"], report=self, hints=hints, prose=prose)
         return Markup(page)
 
     def bundle(self, mark: Markup) -> dict[str, str]:

@@ -12,7 +12,7 @@ from ...base.errors import pick
 from ...base.words import series, shown
 from ...types.causal_context import FAMILY, dot_field
 from ...types.notation import Field
-from .pages import PAGES, CellOutput, css
+from .pages import PAGES, CellOutput, render
 
 SENDER, RECEIVER = "ana", "ben"
 NOTES = {1: "pills", 2: "food", 3: "water", 4: "brush"}  # by the number of their dot
@@ -86,7 +86,7 @@ class Dots(CellOutput):
     def html(self) -> str:
         """Return the picture as HTML, with its style, for use in any page."""
         template = PAGES.get_template("dots.html")
-        return template.render(dots=self, notes=NOTES, style=css("page", "choices", "dots"))
+        return render(template, ["page", "choices", "dots"], dots=self, notes=NOTES)
 
 
 def what_happened(number: int, before: Any, after: Any) -> str:

@@ -15,7 +15,7 @@ from ..graphs.focus import figure_graphs
 from ..graphs.model import StateGraph
 from ..graphs.sheet import Sheet
 from ..graphs.svg import element, frames
-from .pages import PAGES, css
+from .pages import PAGES, render
 
 # In pixels: the height that graphs, lanes and lines of code share on a laptop's screen; that of a lane, and of a line.
 HEIGHT, LANE, LINE = 435, 31, 15
@@ -58,7 +58,8 @@ class GraphFigure:
             return {"text/plain": message}
         sheet = Sheet(self.graphs, step=self.step)
         svg = Markup("".join(map(element, sheet.shapes)))
-        page = PAGES.get_template("figure.html").render(sheet=sheet, svg=svg, style=css("page", "plot"))
+        template = PAGES.get_template("figure.html")
+        page = render(template, ["page", "plot"], sheet=sheet, svg=svg)
         return {"text/html": page, "text/plain": sheet.alt}
 
 

@@ -6,13 +6,13 @@ The files are indented for readability. `shrink` and `Unindent` remove that whit
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from functools import cache
 from hashlib import sha256
 from itertools import groupby
 from pathlib import Path
 
-from jinja2 import Environment, FileSystemLoader
+from jinja2 import Environment, FileSystemLoader, Template
 from jinja2.ext import Extension
 from markupsafe import Markup, escape
 
@@ -26,7 +26,7 @@ LITERAL = r"""'(?:\\.|[^'\\])*'|"(?:\\.|[^"\\])*"|url\([^"')]*\)|\\[0-9a-fA-F]{1
 
 
 def shrink(sheet: str) -> str:
-    """Return a style sheet without comments and needless white space, one rule per line. A comment counts as a space.
+    """Return a style sheet without comments and needless white space, on one line. A comment counts as a space.
 
     This is not left to a library because the player depends only on Jinja2.
     """
@@ -46,7 +46,7 @@ def shrink(sheet: str) -> str:
         signs = ",>+~" if is_selector else ",<>=" if end == "{" else ",*/!"
         parts += [re.sub(rf"(?<=[{signs}(:]) | (?=[{signs})])", "", text.strip()), end]
     sheet = re.sub(r"([ :,(*/]-?)0(?=\.\d)", r"\1", "".join(parts))  # 0.5 becomes .5
-    sheet = re.sub(r";?(}+)", r"\1\n", sheet)
+    sheet = sheet.replace(";}", "}")
     return re.sub("\0", lambda _: literals.pop(0), sheet)
 
 
@@ -71,9 +71,20 @@ class Unindent(Extension):
 
 
 SHEETS = {file.stem: read_sheet(file) for file in sorted(HERE.glob("*.css"))}
-# The class `cz` of the style sheets gets a name that changes with them: a notebook can contain players that were saved
-# by different versions of the package.
-SCOPE = f"cz{sha256(''.join(SHEETS.values()).encode()).hexdigest()[:6]}"
+
+
+@cache
+def _scope(*names: str) -> str:
+    """Return the name that replaces the class `cz` in some style sheets.
+
+    It changes with them, because a notebook can contain outputs that were saved by different versions of the package.
+    """
+    sheets = "".join(SHEETS[name] for name in names)
+    return "cz" + sha256(sheets.encode()).hexdigest()[:6]
+
+
+# For widgets and slides, whose parts share their sheets. No notebook stores those; for outputs, see `render`.
+SCOPE = _scope(*SHEETS)
 
 
 def marked_up(text: str) -> Markup:
@@ -96,7 +107,6 @@ def environment(*folders: Path) -> Environment:
 
 PAGES = environment(HERE)
 PAGES.finalize = isolate
-PAGES.globals["scope"] = SCOPE
 PAGES.filters["marked_up"] = marked_up
 PAGES.filters["visible"] = visible
 PAGES.filters["grouped"] = grouped
@@ -104,10 +114,27 @@ PAGES.filters["colour"] = field_colour
 
 
 @cache
-def css(*names: str) -> Markup:
+def css(*names: str, scope: str = SCOPE) -> Markup:
     """Return some of the style sheets as one text for a page."""
     sheets = "".join(SHEETS[name] for name in names)
-    return Markup(re.sub(r"\bcz\b", SCOPE, sheets))
+    return Markup(re.sub(r"\bcz\b", scope, sheets))
+
+
+def render(
+    template: Template,
+    sheets: Sequence[str],
+    *,
+    later_sheets: Sequence[str] = (),
+    **values: object,
+) -> str:
+    """Return an output as HTML, in a scope that depends only on its own style sheets.
+
+    The template gets the `values`, the `scope`, the `sheets` as `style`, and the `later_sheets` as `later_style`.
+    """
+    scope = _scope(*sheets, *later_sheets)
+    style = css(*sheets, scope=scope)
+    later_style = css(*later_sheets, scope=scope)
+    return template.render(values, scope=scope, style=style, later_style=later_style)
 
 
 class CellOutput:

@@ -18,7 +18,7 @@ from ...types.family import Versions, version_list
 from ...types.roles import gone
 from ..timeline import LABEL, Timeline, check_picture, neighbours
 from .graph import graph_view
-from .pages import PAGES, CellOutput, css
+from .pages import PAGES, CellOutput, render
 from .quiz import question
 from .rules import Rules
 from .screens import attributes, screen, storage, transfer
@@ -140,8 +140,10 @@ class Player(CellOutput):
         if self.graph:
             graphs = graph_view(self.traces, self.faults, lines_above=lines)
         steps = [self.step(k) for k in range(len(self.schedule) + 1)]
-        style = css(*STYLE, *GRAPH_STYLE) if rules or graphs else css(*STYLE)
-        return PAGES.get_template("page.html").render(
+        return render(
+            PAGES.get_template("page.html"),
+            sheets=STYLE + GRAPH_STYLE if rules or graphs else STYLE,
+            later_sheets=["window"] if len(steps) > 9 else [],
             player=self,
             steps=steps,
             need=timeline_width(steps),
@@ -149,8 +151,6 @@ class Player(CellOutput):
             below=BELOW.get(self.explain),
             rules=rules,
             view=graphs,
-            style=style,
-            window=css("window"),
         )
 
     def save_html(self, file: str | Path) -> None:

@@ -13,7 +13,7 @@ from typing import Any
 
 from ...base.errors import ScheduleError, pick
 from ...base.words import short
-from .pages import PAGES, CellOutput, css
+from .pages import PAGES, CellOutput, render
 
 
 @cache
@@ -66,4 +66,5 @@ class Quiz(CellOutput):
 
     def html(self) -> str:
         """Return the questions as HTML, with their style, for use in any page."""
-        return PAGES.get_template("quiz.html").render(questions=self.questions, style=css("page", "choices", "quiz"))
+        template = PAGES.get_template("quiz.html")
+        return render(template, ["page", "choices", "quiz"], questions=self.questions)

@@ -1,8 +1,14 @@
 """Style sheets and templates are written to be read, and their layout stays out of the pages."""
 
+import re
+import shutil
+import subprocess
+import sys
+
 import pytest
 from jinja2 import TemplateSyntaxError
 
+from crdtviz import Quiz
 from crdtviz.pictures.player.pages import HERE, PAGES, SHEETS, environment, shrink
 from tests import REPOSITORY
 
@@ -24,13 +30,13 @@ def test_lines_have_at_most_120_characters(path):
     [
         ("", ""),
         ("/* only\n a comment */\n", ""),
-        ("a,\nb {\n  top: 0;\n  left: 0 !important;\n}\n\ni { top: 0 }", "a,b{top:0;left:0!important}\ni{top:0}\n"),
-        ("/* Ana's { */ a { margin: 0/* Ben's ; */1px; }", "a{margin:0 1px}\n"),
-        ("a > b + i:has( ~ p ) { top: 0; }", "a>b+i:has(~p){top:0}\n"),
-        ("a\n  b { top: calc((1em + 2px) * -1 / 2 - 3px); }", "a b{top:calc((1em + 2px)*-1/2 - 3px)}\n"),
-        ("a { margin: -0.5em 0.5em 10.5em 1.05em; }", "a{margin:-.5em .5em 10.5em 1.05em}\n"),
-        ("@media print {\n  a { top: 0; }\n  b { top: 0; }\n}", "@media print{a{top:0}\nb{top:0}}\n"),
-        ("@container phone (width >= 5em) { a { top: 0; } }", "@container phone (width>=5em){a{top:0}}\n"),
+        ("a,\nb {\n  top: 0;\n  left: 0 !important;\n}\n\ni { top: 0 }", "a,b{top:0;left:0!important}i{top:0}"),
+        ("/* Ana's { */ a { margin: 0/* Ben's ; */1px; }", "a{margin:0 1px}"),
+        ("a > b + i:has( ~ p ) { top: 0; }", "a>b+i:has(~p){top:0}"),
+        ("a\n  b { top: calc((1em + 2px) * -1 / 2 - 3px); }", "a b{top:calc((1em + 2px)*-1/2 - 3px)}"),
+        ("a { margin: -0.5em 0.5em 10.5em 1.05em; }", "a{margin:-.5em .5em 10.5em 1.05em}"),
+        ("@media print {\n  a { top: 0; }\n  b { top: 0; }\n}", "@media print{a{top:0}b{top:0}}"),
+        ("@container phone (width >= 5em) { a { top: 0; } }", "@container phone (width>=5em){a{top:0}}"),
     ],
 )
 def test_comments_and_needless_space_are_dropped(sheet, shrunk):
@@ -52,16 +58,31 @@ def test_comments_and_needless_space_are_dropped(sheet, shrunk):
     ],
 )
 def test_what_has_a_meaning_stays(rule):
-    assert shrink(rule) == f"{rule}\n"
+    assert shrink(rule) == rule
 
 
 def test_the_sheets_of_the_player_are_shrunk():
     assert {name: shrink(sheet) for name, sheet in SHEETS.items()} == SHEETS
 
 
+@pytest.mark.parametrize(("sheet", "changed_lines"), [("editors", 0), ("steps", 0), ("quiz", 3), ("page", 3)])
+def test_a_changed_sheet_changes_the_style_and_scope_of_only_the_outputs_that_use_it(sheet, changed_lines, tmp_path):
+    shutil.copytree(REPOSITORY / "crdtviz", tmp_path / "crdtviz")
+    file = tmp_path / HERE.relative_to(REPOSITORY) / f"{sheet}.css"
+    file.write_bytes(file.read_bytes() + b".cz a { top: 1px; }")
+    program = "from crdtviz import Quiz; print(Quiz('later-time').html())"
+    after = subprocess.check_output([sys.executable, "-c", program], cwd=tmp_path, text=True)
+    before = Quiz("later-time").html()
+    assert len(set(before.splitlines()) - set(after.splitlines())) == changed_lines
+
+
+def test_no_selector_expects_another_output_to_have_the_same_scope():
+    assert re.findall(r"\.cz\b[^{,]*\.cz\b", "".join(SHEETS.values())) == []
+
+
 def test_css_in_a_template_is_shrunk_and_not_escaped():
     template = PAGES.from_string('{% filter shrink %}a > b { content: "&"; }{% endfilter %}')
-    assert template.render() == 'a>b{content:"&"}\n'
+    assert template.render() == 'a>b{content:"&"}'
 
 
 def test_indentation_is_dropped_and_a_backslash_joins_lines():
