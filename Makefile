@@ -22,6 +22,8 @@ TESTS := $(VENV)/.installed-tests
 SITE := $(VENV)/site/.installed
 # The tests of a file stay in one process, so that they share its set-up.
 PYTEST := $(BIN) -m pytest -n 2 --dist loadfile --no-loadscope-reorder
+# Lets kernels import crdtviz without the .pth file in .venv. Python skips that file if macOS has marked it as hidden.
+IN_CLONE := PYTHONPATH="$$PWD$${PYTHONPATH:+:$$PYTHONPATH}"
 
 # One line for each requirement that may be missing, with its remedy.
 define CHECK_PYTHON
@@ -59,7 +61,7 @@ help: ## Show this list
 	@echo "Arguments pass through: make lab ARGS=--no-browser, or make lab -- --no-browser"
 
 lab: $(LESSONS) ## Open the notebooks in JupyterLab
-	@$(BIN) -m crdtviz lab notebooks $(ARGS_ALL)
+	@$(IN_CLONE) $(BIN) -m crdtviz lab notebooks $(ARGS_ALL)
 
 test: $(TESTS) ## Run the tests: unit, records, notebooks, browser
 	@$(PYTEST) -m "not slow" $(ARGS_ALL)
@@ -67,8 +69,8 @@ test: $(TESTS) ## Run the tests: unit, records, notebooks, browser
 test-all: $(SITE) ## Run the slow tests too, as CI does: Binder, clients, a wheel
 	@$(PYTEST) $(ARGS_ALL)
 
-nbval: $(NBVAL) ## Run every notebook again, and compare its outputs with the stored ones
-	@$(BIN) -m pytest --nbval notebooks $(ARGS_ALL)
+nbval: $(NBVAL) ## Run all lessons and exercises, and compare their outputs with the stored ones
+	@$(IN_CLONE) $(PYTEST) --nbval tests/notebooks/exercises.ipynb notebooks $(ARGS_ALL)
 
 fuzz: $(TESTS) ## Test with random input and classes for some minutes
 	@$(BIN) -m pytest -n 2 tests/test_fuzz.py --hypothesis-profile=fuzz $(ARGS_ALL)
@@ -89,7 +91,7 @@ links: ## Print the links that open the lessons on Binder; with ARGS=https://…
 	@$(PYTHON) -m binder.shared.links $(call quoted,$(ARGS_ALL))
 
 notebooks: $(TESTS) ## Execute every notebook again, in place
-	@$(BIN) -m tests.notebooks.execute $(ARGS_ALL)
+	@$(IN_CLONE) $(BIN) -m tests.notebooks.execute $(ARGS_ALL)
 
 pictures: $(TESTS) ## Record the animation of the README again; needs Chromium
 	@$(BIN) -m tests.tools.pictures

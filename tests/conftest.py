@@ -2,24 +2,37 @@
 
 import gc
 from functools import cache
+from importlib.util import find_spec
 
 import pytest
-from hypothesis import HealthCheck, settings
 
 from crdtviz.homework.exam import exam
 
-# the same examples on every run, no deadline, and nothing written to disk
-settings.register_profile(
-    "steady",
-    derandomize=True,
-    database=None,
-    deadline=None,
-    suppress_health_check=[HealthCheck.too_slow, HealthCheck.data_too_large],
-)
-settings.register_profile(
-    "fuzz", database=None, deadline=None, max_examples=1000, suppress_health_check=list(HealthCheck)
-)
-settings.load_profile("steady")
+
+def set_up_hypothesis():
+    from hypothesis import HealthCheck, settings
+    from hypothesis.internal.conjecture.junkdrawer import gc_cumulative_time
+
+    # the same examples on every run, no deadline, and nothing written to disk
+    settings.register_profile(
+        "steady",
+        derandomize=True,
+        database=None,
+        deadline=None,
+        suppress_health_check=[HealthCheck.too_slow, HealthCheck.data_too_large],
+    )
+    settings.register_profile(
+        "fuzz", database=None, deadline=None, max_examples=1000, suppress_health_check=list(HealthCheck)
+    )
+    settings.load_profile("steady")
+    # Hypothesis times the garbage collector, for deadlines. A time limit that interrupts its callback causes a warning.
+    callbacks = list(gc.callbacks)
+    gc_cumulative_time()  # only the first call adds the callback
+    gc.callbacks[:] = callbacks
+
+
+if find_spec("hypothesis"):  # `make nbval` does not install it
+    set_up_hypothesis()
 
 
 def pytest_collection_finish():

@@ -25,6 +25,7 @@ from crdtviz.widgets.walkthrough import WIDGET_VIEW
 from tests import REPOSITORY
 
 NOTEBOOKS = REPOSITORY / "notebooks"
+RESULTS = Path(__file__).with_name("exercises.ipynb")  # stores what the lessons leave out
 KERNELSPEC = {"display_name": "Python 3 (ipykernel)", "language": "python", "name": "python3"}
 # No `version`: a patch release of Python is no change to a notebook.
 LANGUAGE = {
@@ -92,6 +93,8 @@ def run(path: Path) -> str:
 def chosen(names: Iterable[str], folder: Path) -> list[Path]:
     """The notebooks whose names begin with one of `names`; all of them where none is given."""
     every = sorted(folder.glob("*.ipynb"))
+    if folder == NOTEBOOKS:
+        every.append(RESULTS)
     names = [Path(name).stem for name in names]
     for name in names:
         if not any(path.stem.startswith(name) for path in every):

@@ -1,4 +1,4 @@
-"""Lessons 07 and 08: the exercises can be solved, and what the text says about counters and text is true."""
+"""Lessons 07 and 08: what the text says about counters and text is true."""
 
 import ast
 import re
@@ -15,7 +15,6 @@ from binder.shared.lessons import run
 from crdtviz import FAMILIES, Player, Trace, hunt, merge_graph
 from crdtviz.search.random_runs import random_schedules
 from crdtviz.types.text import Insert, TextFixed
-from tests.cases import slow
 from tests.notebooks.execute import NOTEBOOKS
 from tests.pictures.graphs.test_model import taken
 
@@ -75,34 +74,12 @@ def test_a_question_ends_as_its_replies_say(name, screens):
     assert last_screens(trace) == screens
 
 
-@pytest.mark.parametrize(
-    ("cells", "exercise", "fix", "heading"),
-    [
-        (COUNTER, "counter", "counter-hints", "Build-a-counter"),
-        slow(COUNTER, "operations", "operations-fix", "Count-with-operations"),
-        slow(TEXT, "rule", "rule-fix", "Your-turn"),
-    ],
-    ids=["counter", "operations", "text"],
-)
-def test_the_starter_code_has_a_short_counterexample_and_the_fix_earns_the_mark(cells, exercise, fix, heading):
-    first = run(cells[exercise])
-    assert not first.solved and not first.mark and 2 <= len(first.words) <= 5
-    fixed = judged(cells[exercise], solution(cells[fix]))
-    assert fixed.solved and re.findall(r"href\*='#(.*?)'", fixed.mark) == [heading]
-
-
 @pytest.mark.parametrize(("cells", "family"), [(COUNTER, "counter"), (TEXT, "text")], ids=["counter", "text"])
 def test_the_rules_in_the_text_are_those_that_run(cells, family):
     source = getsource(import_module(f"crdtviz.types.{family}"))
     runs = {ast.dump(node) for node in ast.walk(ast.parse(source))}
     shown = re.findall(r"```python\n(def .*?)```", "\n".join(cells.values()), flags=re.S)
     assert len(shown) >= 2 and all(ast.dump(ast.parse(code).body[0]) in runs for code in shown)
-
-
-@pytest.mark.parametrize(("cells", "steps"), [(COUNTER, 3), (TEXT, 4)], ids=["counter", "text"])
-def test_the_version_in_the_game_can_be_broken_in_a_few_steps(cells, steps):
-    family, version, names = run(cells["break-it"]).case
-    assert len(hunt(family, version, replicas=names).schedule) == steps
 
 
 def test_07_two_increments_are_one_box_and_a_decrement_goes_down():
@@ -143,14 +120,6 @@ def test_07_only_an_operation_counts_twice():
         player = run(own + COUNTER["repeated-message"])
         assert [last_screens(trace)[1] for trace in player.traces] == shown
     assert last_screens(Trace("counter:repeated", "fixed", player.schedule, DOORS)) == [1, 1]
-
-
-@pytest.mark.slow
-def test_07_tags_with_the_name_of_the_door_survive_repeats():
-    first = run(COUNTER["repeats"])
-    assert not first.solved and len(first.words) == 3
-    fixed = run(COUNTER["repeats"].replace("operation = (self.made, change)\n", solution(COUNTER["further"])))
-    assert fixed.solved and re.findall(r"href\*='#(.*?)'", fixed.mark) == ["Survive-repeats"]
 
 
 class SendsCommands:
@@ -391,13 +360,7 @@ def typed_and_sent(editors, anas_text, bens_text):
     return [field.value for field in editors.fields.values()]
 
 
-def test_08_the_first_editors_garble_anas_text():
-    ana, ben = typed_and_sent(run(TEXT["editors"]), "a big hot tea", "hot tea pot")
-    assert ben == "a big hot tea pot" and "tea pot" not in ana
-
-
 def test_08_skipping_one_letter_puts_a_word_inside_another_one():
-    assert typed_and_sent(run(TEXT["tree-editors"]), "hot tea", "mint tea") == ["mint hot tea"] * 2
     exec(TEXT["rule"].rpartition("\nWorkshop(")[0], names := {})
     *first_lines, last_line = TEXT["own-editors"].splitlines()
     exec("\n".join(first_lines), names)

@@ -7,7 +7,7 @@ from importlib.metadata import distributions
 
 import pytest
 
-from tests import GROUPS, README, says
+from tests import GROUPS, README
 from tests.cases import left_out
 from tests.project.test_line_endings import committed
 from tests.project.test_setup import TEST, distribution, make
@@ -54,6 +54,12 @@ def test_every_group_has_wheels(python, platform):
 
 
 @pytest.mark.slow
+@pytest.mark.parametrize("python", PYTHONS)
+def test_the_lessons_and_nbval_have_wheels_for_windows(python):
+    check_wheels(requirements_of(["pinned", "nbval"]), python, "x86_64-pc-windows-msvc")
+
+
+@pytest.mark.slow
 def test_a_missing_wheel_is_noticed():
     assert resolve(["automerge==1.0.0rc1"], "3.12", PLATFORMS[0]).returncode == 0
     assert resolve(["automerge==1.0.0rc1"], "3.13", PLATFORMS[0]).returncode != 0
@@ -80,7 +86,11 @@ def test_a_fresh_clone_works_on_the_newest_python_and_each_command_adds_only_wha
     assert (clone / ".venv/lib" / f"python{PYTHONS[-1]}").exists()
     assert installed_in(clone).isdisjoint({"nbval", "pytest", "playwright", "mypy"})
 
-    assert says(make("nbval", folder=clone), "01_lww_element_set … passed")
+    make(".venv/.installed-nbval", folder=clone)
+    (path_file,) = clone.glob(".venv/lib/*/site-packages/*crdtviz*.pth")
+    path_file.unlink()  # as on macOS, where Python skips it if it is marked as hidden
+    report = make("nbval", "ARGS=-v", folder=clone)
+    assert "PASSED notebooks/01_lww_element_set" in report and "PASSED tests/notebooks/exercises" in report
     assert installed_in(clone).isdisjoint({"playwright", "mypy"})
 
     report = make("test", "ARGS=tests/search/test_libraries.py", folder=clone)

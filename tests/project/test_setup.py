@@ -17,7 +17,7 @@ import yaml
 
 import crdtviz
 from binder.shared.links import on_pages, remote
-from tests import FIGURES, GROUPS, PROJECT, REPOSITORY, mark
+from tests import FIGURES, GROUPS, PROJECT, REPOSITORY, mark, says
 from tests.cases import needs
 from tests.tools import benchmark, faults, visits
 
@@ -27,7 +27,7 @@ TEST = [requirement for requirement in GROUPS["nbval"] + GROUPS["test"] if requi
 OPTIONAL = {"ipykernel", "pycrdt"}
 PUBLISHED = {"nexus", "xotl"}  # the tests find them, where make has put them
 BROWSER = {"pyodide", "pyodide_js"}  # Python in a browser has them
-JUPYTER = {"zmq"}  # JupyterLab chooses its version, and `crdtviz lab` only asks what it can do
+JUPYTER = {"IPython", "zmq"}  # JupyterLab chooses their versions
 TOP_LEVEL = {
     "notebooks", "crdtviz", "tests", "binder", "environment.yml", "pyproject.toml", "Makefile",
     "README.md", "CONTRIBUTING.md", "LICENSE", "CHANGELOG.md", ".ci",
@@ -101,7 +101,7 @@ def test_a_wheel_asks_for_what_is_pinned_and_not_optional():
 
 
 def test_conda_installs_the_same_versions():
-    assert sorted(conda("environment.yml")[1]) == sorted(map(pin, RUNTIME + TEST))
+    assert sorted(conda("environment.yml")[1]) == sorted(RUNTIME + GROUPS["nbval"])
 
 
 def test_binder_installs_the_same_versions():
@@ -151,7 +151,7 @@ def test_the_workflow_has_a_step_for_nbval():
     workflow = yaml.safe_load((REPOSITORY / ".github" / "workflows" / "pages.yml").read_text(encoding="utf-8"))
     steps = [step for job in workflow["jobs"].values() for step in job["steps"]]
     (command,) = [step["run"] for step in steps if "nbval" in step.get("name", "")]
-    assert "pytest --nbval notebooks" in make("-n", command.removeprefix("make "))
+    assert says(make("-n", command.removeprefix("make ")), "pytest … --nbval … exercises.ipynb notebooks")
 
 
 def test_the_changelog_begins_with_this_version_and_dates_each():
@@ -178,6 +178,13 @@ def test_help_lists_every_target():
 def test_arguments_reach_jupyterlab(arguments):
     (line,) = [line for line in make("-n", "lab", *arguments).splitlines() if "-m crdtviz lab notebooks" in line]
     assert line.split()[-2:] == ["--no-browser", "--port=9"] and line.count("--port") == 1
+
+
+@pytest.mark.parametrize("goal", ["lab", "nbval", "notebooks"])
+def test_kernels_find_the_package_without_its_pth_file(goal):
+    start, _ = make("-n", goal).splitlines()[-1].split(" -m ")
+    as_a_kernel = "import os; os.chdir('notebooks'); from importlib.util import find_spec; assert find_spec('crdtviz')"
+    subprocess.run(f'{start} -S -c "{as_a_kernel}"', shell=True, cwd=REPOSITORY, check=True)
 
 
 @pytest.mark.parametrize("goal", ["slides", "links"])

@@ -1,0 +1,55 @@
+"""Set up nbval: it ignores styles, and reports a changed output in a few lines.
+
+pyproject.toml loads this plugin. A conftest.py would have to be in the learners' folder.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Generator
+from difflib import unified_diff
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+REPLACEMENTS = Path(__file__).with_name("nbval.cfg")
+MOST_LINES = 16  # of the difference in one cell
+REMEDY = "If this change is intended, run `make notebooks` to store it."
+
+
+def pytest_configure(config: pytest.Config) -> None:
+    """Name the file of replacements. As an option in pyproject.toml, its path would depend on the current folder."""
+    if not config.getoption("nbval_sanitize_with", None) and not config.getoption("sanitize_with", None):
+        config.option.nbval_sanitize_with = str(REPLACEMENTS)
+
+
+@pytest.hookimpl(wrapper=True)
+def pytest_runtest_makereport(item: Any, call: pytest.CallInfo) -> Generator[None, Any, Any]:
+    """Replace nbval's report on a changed output, which can contain whole pages of HTML."""
+    report = yield
+    if call.excinfo and getattr(item, "comparison_traceback", None):
+        if lines := _difference(item, "text/plain") or _difference(item, "text/html"):
+            *_, last_line = item.cell.source.strip().splitlines()
+            report.longrepr = "\n".join([f"The output has changed: {last_line}", *lines, REMEDY])
+    return report
+
+
+def _difference(item: Any, form: str) -> list[str]:
+    """Return the first differences between the stored and the new outputs of a cell, in one of their forms."""
+    stored = _lines(item, item.cell.outputs, form)
+    new = _lines(item, item.test_outputs, form)
+    lines = list(unified_diff(stored, new, "stored", "new", lineterm="", n=1))
+    if len(lines) > MOST_LINES:
+        return [*lines[:MOST_LINES], f"... and {len(lines) - MOST_LINES} more lines"]
+    return lines
+
+
+def _lines(item: Any, outputs: list[dict], form: str) -> list[str]:
+    """Return what nbval compares in some outputs, with a line for each HTML element. Prints count as text."""
+    texts = []
+    for output in outputs:
+        data = output.get("data", {"text/plain": output.get("text", "")})
+        texts.append(item.sanitize(data.get(form, "")))
+    lines = re.split(r"\n|(?=<\w)", "\n".join(texts))
+    return [line for line in lines if line]

@@ -1,0 +1,51 @@
+"""The styles that the lessons store are up to date. nbval does not compare them."""
+
+import re
+
+import nbformat
+from nbval.plugin import get_sanitize_patterns
+
+from binder.shared.lessons import execute
+from crdtviz.widgets.walkthrough import Walkthrough, _page
+from tests.notebooks.execute import EXERCISE
+from tests.notebooks.nbval_plugin import REPLACEMENTS
+from tests.notebooks.test_lessons import EVERY
+
+
+def stored_pages():
+    """Yield the name, the code and the HTML of each cell that stores a page."""
+    for path in EVERY:
+        starters = ""  # a picture can show the class of an earlier exercise
+        for cell in nbformat.read(path, as_version=4).cells:
+            if EXERCISE in cell.metadata.get("tags", []):
+                definitions, _, _ = cell.source.rpartition("\n")
+                starters += f"{definitions}\n"
+            for output in cell.get("outputs", []):
+                if page := output.get("data", {}).get("text/html"):
+                    yield f"{path.name}, cell {cell.id}", starters + cell.source, page
+
+
+def new_page(code):
+    shown = execute(code)
+    if isinstance(shown, Walkthrough):
+        return _page(shown.player)
+    return shown.html()
+
+
+def style_of(page):
+    """Return all parts of a page that nbval leaves out."""
+    replacements = get_sanitize_patterns(REPLACEMENTS.read_text(encoding="utf-8"))
+    return [re.findall(pattern, page) for pattern, _ in replacements]
+
+
+def test_stored_styles_are_up_to_date():
+    pages = [(name, code, page) for name, code, page in stored_pages() if any(style_of(page))]
+    assert pages
+    for name, code, page in pages:
+        up_to_date = style_of(page) == style_of(new_page(code))
+        assert up_to_date, f"the stored styles are out of date, first in {name}: run `make notebooks`"
+
+
+def test_a_stored_style_takes_one_line():
+    for name, _, page in stored_pages():
+        assert len(re.findall("<style>.*?</style>", page)) == page.count("<style>"), name
