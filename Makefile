@@ -69,8 +69,9 @@ test: $(TESTS) ## Run the tests: unit, records, notebooks, browser
 test-all: $(SITE) ## Run the slow tests too, as CI does: Binder, clients, a wheel
 	@$(PYTEST) $(ARGS_ALL)
 
+# Without -rN, pytest would print each difference twice in CI.
 nbval: $(NBVAL) ## Run all lessons and exercises, and compare their outputs with the stored ones
-	@$(IN_CLONE) $(PYTEST) --nbval tests/notebooks/exercises.ipynb notebooks $(ARGS_ALL)
+	@$(IN_CLONE) $(PYTEST) -rN --nbval tests/notebooks/exercises.ipynb notebooks $(ARGS_ALL)
 
 fuzz: $(TESTS) ## Test with random input and classes for some minutes
 	@$(BIN) -m pytest -n 2 tests/test_fuzz.py --hypothesis-profile=fuzz $(ARGS_ALL)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import ast
+import gc
 import importlib.metadata
 import os
 import re
@@ -14,6 +15,7 @@ from urllib.parse import parse_qs, urlsplit
 
 import pytest
 import yaml
+from hypothesis import given, strategies
 
 import crdtviz
 from binder.shared.links import on_pages, remote
@@ -159,6 +161,11 @@ def test_the_changelog_begins_with_this_version_and_dates_each():
     released = [heading for heading in headings if heading not in ("Unreleased", "Former names")]
     assert released[0].startswith(f"{crdtviz.__version__} ")
     assert all(re.search(r"\d{4}-\d\d-\d\d", heading) for heading in released)
+
+
+@given(strategies.none())
+def test_hypothesis_has_no_callback_that_a_time_limit_could_interrupt(_):
+    assert [callback for callback in gc.callbacks if "hypothesis" in callback.__module__] == []
 
 
 def test_one_version_number():
