@@ -15,10 +15,10 @@ from collections.abc import Iterator, Sequence
 from pathlib import Path
 
 import nbformat
-from axe_playwright_python.sync_playwright import Axe
 from nbformat.sign import NotebookNotary
 from playwright.sync_api import BrowserContext, Locator, expect
 
+from tests.browser.accessibility import serious_findings
 from tests.browser.servers import free_port
 
 RESULTS = Path("test-results")
@@ -244,8 +244,7 @@ class LabPage:
 
     def findings(self, selector: str) -> list[dict]:
         """The serious and critical findings of axe-core inside `selector`, as axe tells them."""
-        found = Axe().run(self.raw, context=selector).response["violations"]
-        return [finding for finding in found if finding["impact"] in ("serious", "critical")]
+        return serious_findings(self.raw, selector)
 
     def keep(self, name: str) -> Path:
         """Save what is on screen, for someone to look at."""

@@ -3,13 +3,13 @@
 from contextlib import closing
 
 import pytest
-from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import expect
 
 from crdtviz import Player, Quiz, Workshop
 from crdtviz.pictures.graphs.model import StateGraph
 from crdtviz.pictures.player.pages import css
 from tests import says
+from tests.browser.accessibility import serious_findings
 from tests.browser.conftest import require
 from tests.browser.firefox import FIREFOX, Firefox
 from tests.browser.lab import step_through
@@ -199,5 +199,4 @@ def test_a_screen_reader_hears_the_moves_and_the_fault(chromium, theme):
         assert page.get_by_role("radio", name="Merge graph", exact=True).is_checked()
         heard = page.get_by_role("status").aria_snapshot()
         assert says(heard, "seen() … broken … img … pia … sideways … Garden … Step 5 … fixed … img … pia … up")
-        found = Axe().run(page, context=".crdtviz").response["violations"]
-        assert [one for one in found if one["impact"] in ("serious", "critical")] == []
+        assert serious_findings(page) == []

@@ -1,9 +1,9 @@
 """The row of dots and the four laws in a real browser, without scripts: what a tap or a key shows."""
 
 import pytest
-from axe_playwright_python.sync_playwright import Axe
 
 from crdtviz import Dots, Laws
+from tests.browser.accessibility import serious_findings
 from tests.browser.test_player import THEMES, document, shown
 from tests.cases import slow
 
@@ -62,7 +62,5 @@ def test_everybody_can_use_them_on_a_phone(chromium, scheme):
         page.set_content(f'<html lang="en"><main style="{THEMES[scheme]}">{document([Dots("broken"), Laws()], 252)}')
         deliver(page, 3)
         page.get_by_text("keep duplicates", exact=True).click()
-        found = Axe().run(page, context=".crdtviz").response["violations"]
-        grave = [one for one in found if one["impact"] in ("serious", "critical")]
-        assert [node["html"] for one in grave for node in one["nodes"]] == []
+        assert serious_findings(page) == []
         assert page.locator(".crdtviz").evaluate_all("all => all.every(one => one.scrollWidth <= 252)")
