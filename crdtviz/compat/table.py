@@ -7,6 +7,7 @@ If a module in the left column still exists, and `import crdtviz` does not load 
 FORMER = {
     "adapters": "search.adapters",
     "aliases": "base.aliases",
+    "base.words": "printed=compat.wrappers.printed",
     "browser": "base.browser",
     "calendar": "schedules.dates",
     "check": "homework.score",
@@ -45,6 +46,7 @@ FORMER = {
     "hunt": """
         astray=search.twins.shows_wrong_view watched=search.stopping.within_limits search.hunt search.found search.twins
         search.exhaustive search.random_runs search.stopping search.judge search.verify base.callbacks compat.wrappers
+        search.spaces
     """,
     "incidents": "widgets.playground.incidents",
     "lab": "cli.lab",

@@ -9,7 +9,7 @@ from typing import Any
 from ..base import errors
 from ..base.aliases import formerly
 from ..base.errors import ScheduleError
-from ..base.words import isolate, short
+from ..base.words import amount, isolate, short
 from ..records.arguments import PARTS
 from ..runs.laws import Knowledge
 from ..runs.network import Network
@@ -139,3 +139,12 @@ def seek_longer(
 ) -> Found:
     """Return the result of `seek`, after a hunt that `found` nothing."""
     return seek(family, version, replicas, elements, seconds, progress, omit_advice=omit_advice)
+
+
+def printed(text: str) -> str:
+    """Return what a program printed, as a paragraph: one line in the sentence, or up to ten lines below it."""
+    lines = [line if len(line) <= 100 else f"{line[:100]}…" for line in text.strip("\n").splitlines()]
+    if len(lines) < 2:
+        return f"It printed: {''.join(lines)}"
+    rest = [f"… and {amount(len(lines) - 10, 'more line')}"] if len(lines) > 10 else []
+    return "\n".join(["It printed:", *lines[:10], *rest])

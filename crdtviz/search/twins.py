@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
-from functools import cache
+from functools import cache, lru_cache
 from typing import Any, NamedTuple
 
 from ..base.copies import Freezer
@@ -15,6 +15,8 @@ from ..types import Family
 from ..types.displays import ITEMS, Display
 from ..types.replica import World
 from ..types.roles import call_method, outside
+
+FIXED_RESULTS = 2000  # so many calls of fixed twins are remembered
 
 
 class Step(NamedTuple):
@@ -40,6 +42,7 @@ class Twins:
         self.plans: dict[tuple, list[tuple[Event, list]]] = {}  # how a situation looks from outside -> the next events
         self.steps: dict[tuple, Step] = {}  # by all that the call can depend on
         self.calls: dict[tuple, tuple] = {}  # each call once: the same object is found faster than an equal one
+        self._run_fixed = lru_cache(FIXED_RESULTS)(self.run)  # many pairs have the same fixed twin
         self.stored = 0  # bytes in `frozen`
 
     def number(self, pair: tuple) -> int:
@@ -97,7 +100,8 @@ class Twins:
         ours, fixed = zip(*[self.frozen[here[part]] for part in parts if part in here])
         kind, _, *rest = stamped((call[0], parts[0], *call[1:]), self.family)
         made = self.run((kind, *rest), ours)
-        right = made if ours == fixed and (kind, *rest) == call else self.run(call, fixed)  # equal bytes behave alike
+        alike = ours == fixed and (kind, *rest) == call  # equal bytes behave alike
+        right = made if alike else self._run_fixed(call, fixed)
         pairs = dict(zip(parts, zip(made, right)))  # a result that is no delta has no key
         replicas = (pair for part, pair in pairs.items() if isinstance(part, str))
         wrong = shows_wrong_view(replicas, display=self.family.display)

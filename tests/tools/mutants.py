@@ -42,7 +42,7 @@ LENIENT = """
 """
 STRICT = """
     runs/world runs/network runs/run runs/possible runs/trace
-    search/twins search/exhaustive search/random_runs search/stopping search/hunt
+    search/twins search/spaces search/exhaustive search/random_runs search/stopping search/hunt
 """
 LENIENT, STRICT = ([f"crdtviz/{name}.py" for name in names.split()] for names in (LENIENT, STRICT))
 FILES = [*sorted(map(str, Path("crdtviz/types").glob("*.py"))), *STRICT, *LENIENT]
