@@ -9,15 +9,23 @@ from __future__ import annotations
 
 import signal
 import sys
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from typing import Any
 
-# 2 is SIGINT: after `seconds`, and then every half second, because one can get lost, as in a __del__
-BUFFER = """seconds => {
+# 2 is SIGINT: after `seconds`, and then every half second, because one can get lost, as in a __del__.
+# Until then, the signals of an enclosing time limit are passed on.
+BUFFER = """(seconds, outer) => {
   let next = performance.now() + 1000 * seconds;
   return {
-    get 0() { const now = performance.now(); if (now < next) return 0; next = now + 500; return 2 },
+    late: false,
+    get 0() {
+      const now = performance.now();
+      if (now < next) return outer ? outer[0] : 0;
+      next = now + 500;
+      this.late = true;
+      return 2;
+    },
     set 0(taken) {},
   };
 }"""
@@ -25,27 +33,40 @@ buffers: list[Any] = []  # of nested time limits
 
 
 @contextmanager
-def interrupted(seconds: float, error: type[BaseException]) -> Iterator[None]:
+def interrupted(
+    seconds: float,
+    error: type[BaseException],
+    *,
+    when: Callable[[], bool] = lambda: True,
+) -> Iterator[None]:
     """Raise `error` in code that runs longer than `seconds`. One call into C, as in `sum(count())`, is not stopped."""
     from pyodide.code import run_js
     from pyodide_js import setInterruptBuffer
 
     done = False
+    outer = buffers[-1] if buffers else None
+    buffer = run_js(BUFFER)(seconds, outer)
+    before = signal.getsignal(signal.SIGINT)
 
-    def stop(*_: Any) -> None:
-        if not done:
-            raise error
+    def stop(*signalled: Any) -> None:
+        if done:
+            return
+        if buffer.late:
+            if when():
+                raise error
+        elif callable(before):
+            before(*signalled)
 
-    before = signal.signal(signal.SIGINT, stop)
-    buffers.append(run_js(BUFFER)(seconds))
-    setInterruptBuffer(buffers[-1])
+    signal.signal(signal.SIGINT, stop)
+    buffers.append(buffer)
+    setInterruptBuffer(buffer)
     try:
         yield
         done = True
     finally:
         done = True
         buffers.pop()
-        setInterruptBuffer(buffers[-1] if buffers else None)
+        setInterruptBuffer(outer)
         signal.signal(signal.SIGINT, before)
 
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 import sys
 import warnings
 from collections.abc import Iterable, Sequence, Sized
+from numbers import Integral
 from types import FrameType
 from typing import Any
 
@@ -58,17 +59,23 @@ def check_name(value: Any, what: str, where: str) -> str:
     return value
 
 
-def check_integer(value: Any, what: str, where: str, least: int) -> None:
-    """Raise ScheduleError if `value` is not an integer (a bool, a float), or is less than `least`."""
-    if isinstance(value, bool) or not isinstance(value, int) or value < least:
+def is_integer(value: Any) -> bool:
+    """Return whether a value is an integer of any type, such as one of NumPy's, but not a bool."""
+    return isinstance(value, (int, Integral)) and not isinstance(value, bool)
+
+
+def check_integer(value: Any, what: str, where: str, least: int) -> int:
+    """Return `value` as an int. Raises ScheduleError if it is no integer (a bool, a float), or is less than `least`."""
+    if not is_integer(value) or value < least:
         raise ScheduleError(f"{where}: {what} must be an integer of at least {least}, not {short(value)}")
     if value > LARGEST:
         raise ScheduleError(f"{where}: {what} is too large; the largest is {LARGEST}")
+    return int(value)
 
 
 def check_seconds(seconds: Any) -> None:
     """Raise ScheduleError unless a value can be a time limit."""
-    if isinstance(seconds, bool) or not isinstance(seconds, (int, float)) or not seconds > 0:
+    if not (is_integer(seconds) or isinstance(seconds, float)) or not seconds > 0:
         raise ScheduleError(f"seconds must be a positive number, not {short(seconds)}")
 
 

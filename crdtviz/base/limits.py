@@ -8,7 +8,7 @@ import sys
 import threading
 import time
 from _thread import interrupt_main
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import ExitStack, contextmanager, redirect_stderr, redirect_stdout
 from io import BytesIO, TextIOWrapper
 from typing import Any
@@ -27,8 +27,15 @@ class TooLong(KeyboardInterrupt):
 
 
 @contextmanager
-def at_most(seconds: float, *, error: type[TooLong] = TooLong) -> Iterator[None]:
+def at_most(
+    seconds: float,
+    *,
+    error: type[TooLong] = TooLong,
+    when: Callable[[], bool] = lambda: True,
+) -> Iterator[None]:
     """Raise `error` in code that runs longer than `seconds`, which may be infinite.
+
+    when: a further condition. Once the time is up, it is checked every half second.
 
     Outside the main thread, a call that waits, such as `time.sleep`, is interrupted only when it returns.
     """
@@ -37,10 +44,10 @@ def at_most(seconds: float, *, error: type[TooLong] = TooLong) -> Iterator[None]
     elif sys.platform == "emscripten":  # in a browser, Python cannot start threads
         from .browser import interrupted
 
-        with interrupted(seconds, error):
+        with interrupted(seconds, error, when=when):
             yield
     else:
-        alarm = Alarm(seconds, error)
+        alarm = Alarm(seconds, error, when=when)
         try:
             alarm.set()
             yield
@@ -52,10 +59,17 @@ def at_most(seconds: float, *, error: type[TooLong] = TooLong) -> Iterator[None]
 class Alarm(threading.Thread):
     """A thread that raises an error in the thread that created it, after some seconds and then again and again."""
 
-    def __init__(self, seconds: float, error: type[TooLong]) -> None:
+    def __init__(
+        self,
+        seconds: float,
+        error: type[TooLong],
+        *,
+        when: Callable[[], bool] = lambda: True,
+    ) -> None:
         super().__init__(daemon=True)
         self.end = now() + seconds
         self.error = error
+        self.when = when
         self.target = threading.get_ident()
         self.uses_signal = threading.current_thread() is threading.main_thread()
         self.former_handler = signal.getsignal(signal.SIGINT)
@@ -81,8 +95,9 @@ class Alarm(threading.Thread):
         while self.armed and now() < self.end:
             self.cancelled.wait(self.end - now())
         while self.armed:
-            self.late = True
-            self.interrupt()
+            if self.when():
+                self.late = True
+                self.interrupt()
             self.cancelled.wait(AGAIN)
 
     def interrupt(self) -> None:

@@ -2,9 +2,12 @@
 
 from __future__ import annotations
 
+import ast
+import linecache
 import os
+import re
 from pathlib import Path
-from traceback import FrameSummary, TracebackException, extract_tb
+from traceback import FrameSummary, TracebackException, extract_tb, walk_tb
 
 from .messages import Message, combined, parts
 
@@ -18,12 +21,55 @@ def describe(error: BaseException) -> str:
     text = str(TracebackException.from_exception(error))  # works even if str(error) fails
     said = " ".join(f"{type(error).__name__}: {text}".removesuffix(": ").split())
     said = said.replace(f"'{YOURS}' object", "a replica")  # learners write no class
+    if attribute := _meant_attribute(error):
+        said = f"{said.partition('. Did you ')[0]}. Did you mean self.{attribute}?"
     line = users_line(error)
     if not line:
         return said
     if isinstance(error, NotImplementedError):  # as in an adapter: the code only repeats the message
         line, _ = parts(line)[0]
     return combined(said, " In " if said.endswith("?") else ", in ", line)
+
+
+def _meant_attribute(error: BaseException) -> str:
+    """Return the name in a NameError if the user's `self` has such an attribute, or else ""."""
+    if type(error) not in (NameError, UnboundLocalError):
+        return ""
+    name = re.search(r"'(\w+)'", str(error))
+    for frame, _ in walk_tb(error.__traceback__):
+        is_method = "self" in frame.f_locals and not frame.f_code.co_filename.startswith(OURS)
+        if name and is_method and name[1] in dir(frame.f_locals["self"]):
+            return name[1]
+    return ""
+
+
+def loop_line(interrupt: BaseException | None) -> str:
+    """Return the first line of the user's loop in which an interrupt arrived; without a loop, the line that ran.
+
+    It is the outermost `while` or, if there is none, the outermost `for`.
+    """
+    if interrupt is None:  # the code has caught it
+        return ""
+    frames = [frame for frame in extract_tb(interrupt.__traceback__) if place(frame)]
+    for kind in (ast.While, ast.For):
+        for frame in frames:
+            if number := _enclosing(kind, frame):
+                return place(FrameSummary(frame.filename, number, frame.name))
+    return users_line(interrupt)
+
+
+def _enclosing(kind: type[ast.stmt], frame: FrameSummary) -> int:
+    """Return the number of the line at which the outermost statement of a kind begins that a frame is in, or 0."""
+    try:
+        tree = ast.parse("".join(linecache.getlines(frame.filename)))
+    except SyntaxError:
+        return 0
+    for node in ast.walk(tree):
+        if isinstance(node, kind) and node.end_lineno:
+            lines = range(node.lineno, node.end_lineno + 1)
+            if frame.lineno in lines:
+                return node.lineno
+    return 0
 
 
 def users_line(error: BaseException) -> str:

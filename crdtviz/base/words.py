@@ -48,15 +48,6 @@ def steps(schedule: Sequence) -> str:
     return amount(len(schedule), "step")
 
 
-def printed(text: str) -> str:
-    """Return what a program printed, as a paragraph: one line in the sentence, or up to ten lines below it."""
-    lines = [line if len(line) <= 100 else f"{line[:100]}…" for line in text.strip("\n").splitlines()]
-    if len(lines) < 2:
-        return f"It printed: {''.join(lines)}"
-    rest = [f"… and {amount(len(lines) - 10, 'more line')}"] if len(lines) > 10 else []
-    return "\n".join(["It printed:", *lines[:10], *rest])
-
-
 def amount(number: int, item: str) -> str:
     """Count items: "1 step", "2,000 steps"."""
     return f"{number:,} {item}{'' if number == 1 else 's'}"

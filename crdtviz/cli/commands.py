@@ -14,7 +14,7 @@ from typing import Any
 from ..base.errors import ScheduleError, ScheduleWarning, pick
 from ..base.guard import Outcome, Result, guarded
 from ..base.limits import now
-from ..base.words import short
+from ..base.words import amount, short
 from ..homework.marking import mark_folder
 from ..homework.score import marks, table
 from ..pictures.graphs.drawing import too_large
@@ -77,7 +77,10 @@ def do_check(options: argparse.Namespace) -> tuple[str, int]:
     if options.json:
         return as_json({"observations": cases + parts, "passed": passed}), 0 if passed else 1
     failed = [case for case in cases if not case["passed"]]
-    lines = [f"{'✗' if failed else '✓'} {len(cases) - len(failed)} of {len(cases)}: published cases"] if cases else []
+    (name,) = named(version)
+    lines = [f"✓ {name} passes." if passed else f"✗ {name} does not pass."]
+    if cases:
+        lines.append(f"{'✗' if failed else '✓'} {len(cases) - len(failed)} of {len(cases)} published cases pass")
     for (case, result), difference in zip(results, differences(results)):
         if difference:
             lines.append(f"    {case.case}, variant {case.variant}: {difference}")
@@ -85,10 +88,24 @@ def do_check(options: argparse.Namespace) -> tuple[str, int]:
             lines.append("    The cases after it were not run.")
             break
     for part in parts:
-        lines.append(f"{'✓' if part['passed'] else '✗'} {part['points'][0]} of {part['points'][1]}: {part['check']}")
-        said = part["actual"] if isinstance(part["actual"], str) else part["note"]
-        lines += [f"    {said}"] if said else []
+        lines += _lines_of_part(part)
     return "\n".join(lines), 0 if passed else 1
+
+
+def _lines_of_part(part: dict[str, Any]) -> list[str]:
+    """Describe one part of the result of `marks`."""
+    earned, possible = part["points"]
+    score = f"{'✓' if part['passed'] else '✗'} {earned} of"
+    if isinstance(part["actual"], int):
+        heading = f"{score} {possible} random schedules pass"
+        details = [part["note"]]
+    else:
+        heading = f"{score} {amount(possible, 'point')} for the test that {part['check']}"
+        details = [part["actual"] or part["note"]]
+        if 0 < earned < possible:
+            lengths = f"all schedules of up to {amount(earned, 'step')} with two replicas"
+            details.append(f"It earns {amount(earned, 'point')} because it passes {lengths}.")
+    return [heading, *(f"    {detail}" for detail in details if detail)]
 
 
 def _table_of_cases(options: argparse.Namespace) -> tuple[str, int]:
@@ -192,17 +209,27 @@ def go_on(
     *,
     known: Tally | None = None,
 ) -> Found:
-    """Try longer and longer schedules after a search that `found` nothing. Return what is `known` from both."""
+    """Try longer and longer schedules after a search that `found` nothing. Return what is `known` from both.
+
+    Half of the time is for two replicas and two elements, and half for three replicas and one element.
+    """
     known = known or Tally(found.most, found.tried)
-    tally = Tally()
+    with_two, with_three = Tally(), Tally()
     search = partial(hunt, family, version, found.law, max_events=None, omit_advice=["reliance"])  # it was said
+    notes = [found.note]
+    hunts = [
+        (["a", "b"], ["x", "y"], with_two),
+        (["a", "b", "c"], ["x"], with_three),
+    ]
     try:
-        longer = search(seconds=seconds, progress=progress, tally=tally)
+        for replicas, elements, tally in hunts:
+            longer = search(replicas, elements, seconds=seconds / 2, progress=progress, tally=tally)
+            if longer.schedule is not None:
+                return longer
+            notes.append(longer.note)
     finally:  # also after a Ctrl+C
-        known.reach(tally.done, tally.tried)
-    if longer.schedule is not None:
-        return longer
-    return longer._replace(most=known.done, tried=known.tried, note=f"{found.note} Then {longer.note}")
+        known.reach(with_two.done, with_two.tried + with_three.tried)
+    return found._replace(most=known.done, tried=known.tried, note=" Then ".join(notes))
 
 
 def do_new(options: argparse.Namespace) -> tuple[str, int]:

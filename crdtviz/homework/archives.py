@@ -6,6 +6,7 @@ import lzma
 import re
 import shutil
 import stat
+import sys
 import tarfile
 import zipfile
 import zlib
@@ -26,6 +27,9 @@ BY_A_TOOL = "it is hidden, or was made by a tool"
 ENCRYPTED, UTF_8 = 0x1, 0x800  # flags of a file in a zip archive
 DAMAGE = zipfile.BadZipFile, tarfile.TarError, zlib.error, lzma.LZMAError, EOFError, NotImplementedError, ValueError
 BY_HAND = "unpack it by hand"
+# Windows forbids these characters in names. There, private-use characters stand for them on the disk, as in Cygwin.
+STAND_INS = {ord(character): 0xF000 + ord(character) for character in '"*:<>?|'}
+ON_WINDOWS = sys.platform == "win32"
 
 
 @dataclass
@@ -92,6 +96,8 @@ def write(member: Member, path: PurePosixPath, to: Path) -> str:
         return "its name leads out of the archive"
     if len(path.parts) > LEVELS:
         return f"it is inside more than {LEVELS} folders"
+    if ON_WINDOWS:
+        target = to / str(path).translate(STAND_INS)
     try:
         if member.kind == "folder":
             target.mkdir(parents=True, exist_ok=True)
@@ -105,6 +111,11 @@ def write(member: Member, path: PurePosixPath, to: Path) -> str:
     with file, member.open() as content:
         shutil.copyfileobj(content, file)
     return ""
+
+
+def with_real_names(text: str) -> str:
+    """Return a text in which unpacked files have the names that they had in their archive."""
+    return text.translate({stand_in: real for real, stand_in in STAND_INS.items()})
 
 
 def members(archive: Path) -> Iterator[Member]:

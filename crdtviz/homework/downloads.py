@@ -11,7 +11,7 @@ from pathlib import Path
 from tempfile import mkdtemp
 
 from ..base.errors import ScheduleError
-from .archives import ARCHIVE, BY_A_TOOL, DEPTH, Allowance, is_archive, unpack
+from .archives import ARCHIVE, BY_A_TOOL, DEPTH, Allowance, is_archive, unpack, with_real_names
 from .files import CODE_ENDING, Upload, contents, is_clutter
 from .systems import (
     GRADESCOPE_FOLDER,
@@ -41,6 +41,10 @@ def single(path: Path) -> Submission:
     return Submission([Student(bare_name(path))], [Upload(path, path.name, path.name)])
 
 
+def _alphabetical(submission: Submission) -> str:
+    return with_real_names(submission.uploads[0].place).casefold()
+
+
 class Download:
     """The submissions in a folder or an archive, or a single file. Raises ScheduleError if there are none.
 
@@ -65,7 +69,7 @@ class Download:
         else:
             raise ScheduleError(f"{source} is no folder; name the folder or the archive with the submissions")
         self.keep_latest_on_gradescope()
-        self.submissions = sorted(self.found.values(), key=lambda each: each.uploads[0].place.casefold())
+        self.submissions = sorted(self.found.values(), key=_alphabetical)
         if not self.submissions:
             raise ScheduleError(f"{source} has no submissions: put .py files, notebooks, folders or archives there")
 

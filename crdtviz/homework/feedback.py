@@ -12,14 +12,14 @@ from jinja2 import FileSystemLoader
 from markupsafe import Markup
 
 from ..base.errors import ScheduleError
-from ..base.guard import Outcome, guarded
+from ..base.guard import Case, Outcome, guarded
 from ..base.messages import Message, kinds, message_of, without_kinds
 from ..base.tracebacks import describe
-from ..base.words import printed
 from ..compat.importer import restore_names
 from ..pictures.player import Player
 from ..pictures.player.pages import PAGES
 from ..pictures.timeline import STEPS
+from ..runs.prints import prints
 from ..runs.verdicts import wrong_screens
 from ..schedules.writing import plot, sentence, show_schedule
 from ..search.hunt import hunt
@@ -27,6 +27,7 @@ from ..search.judge import Judge
 from ..search.shrink import shrink
 from ..types import Family, find
 from ..types.playlist import task
+from .archives import with_real_names
 from .exam import ELEMENTS, NAMES, PARTS, SECONDS, Test, total
 
 TEMPLATES = PAGES.overlay(loader=FileSystemLoader(Path(__file__).parent))
@@ -107,13 +108,16 @@ def example(family: Family, version: type, schedule: Sequence[Any], replicas: Se
         return Player(family, events, replicas, versions, end=True, explain="faults")
 
     played = guarded(play, steps, quiet=True)
-    player, said = played.value, played.printed
+    player = played.value
     if played.failed:
         steps = list(played.origin.schedule) or steps
         result = error = f"{sentence(steps[-1])}: {describe(played.error)}"
         player = play(steps[:-1])
     else:
         result = wrong_screens(player.traces[0], len(steps))
+    output = []
+    if played.printed:
+        output = prints(family, version, Case(steps, replicas))
     return {
         "title": title,
         "names": replicas,
@@ -122,7 +126,7 @@ def example(family: Family, version: type, schedule: Sequence[Any], replicas: Se
         "error": error,
         "remark": error or f"{plot(player.schedule)}. {result}",
         "steps": show_schedule(steps),
-        "printed": printed(said) if said.strip() else "",
+        "printed": "\n".join(["It printed:", *output]) if output else "",
     }
 
 
@@ -142,7 +146,7 @@ def write_page(to: Path, most: dict[str, int], result: dict[str, Any], **shown: 
     shown["table"] = [(PARTS[part][1], parts[part], most[part]) for part in parts]
     shown["place"] = for_any_shell(f"{file}:{result.get('class')}") if file.endswith(".py") else ""
     page = TEMPLATES.get_template("feedback.html").render(shown)
-    to.write_text(page, encoding="utf-8", errors="backslashreplace")
+    to.write_text(with_real_names(page), encoding="utf-8", errors="backslashreplace")
 
 
 restore_names(sys.modules[__name__])

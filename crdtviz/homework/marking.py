@@ -13,7 +13,7 @@ from typing import Any
 from ..base.errors import ScheduleError
 from ..base.words import amount, series
 from ..compat.importer import restore_names
-from .archives import is_archive
+from .archives import is_archive, with_real_names
 from .downloads import NO_STUDENT, REPLACED, Download, Submission, single, why_no_submission
 from .exam import SECONDS, Test, exam, not_marked, shares, total
 from .feedback import write_page
@@ -90,7 +90,7 @@ def mark_folder(
         lines.append(f"Testing was cut short for {some(slow)}: to give it more time, add --seconds {4 * seconds:g}")
     if earlier.places():
         lines.append(f"The earlier marks are in {series(earlier.places())}")
-    return "\n".join(lines)
+    return with_real_names("\n".join(lines))
 
 
 def summary_of_one(row: dict[str, Any], out: Path) -> str:

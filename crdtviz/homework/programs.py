@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import ast
-import json
 import re
 import warnings
 from pathlib import Path
@@ -11,6 +10,7 @@ from pathlib import Path
 from ..schedules.formats import decoded
 from ..search.user_classes import calls
 from ..types import find
+from .cells import code_cells
 from .files import CODE, Files
 
 
@@ -37,7 +37,7 @@ def is_outline(file: Path, family: str) -> bool:
     """Return whether the methods in a file are still empty, as they were handed out."""
     try:
         with warnings.catch_warnings(action="ignore"):  # the teacher need not hear of a student's escape sequences
-            tree = ast.parse(re.sub(r"(?m)^[%!?].*", "", code_in(file)))
+            tree = ast.parse(code_in(file))
     except (SyntaxError, ValueError, RecursionError, MemoryError):
         return False
     names = calls(find(family))
@@ -60,6 +60,6 @@ def code_in(file: Path) -> str:
         text = decoded(data).removeprefix("\ufeff")
         if file.suffix != ".ipynb":
             return text
-        return "\n".join("".join(cell["source"]) for cell in json.loads(text)["cells"] if cell["cell_type"] == "code")
+        return "\n".join(code_cells(text).values())
     except (ValueError, LookupError, TypeError, RecursionError):
         return data.decode("latin-1")

@@ -17,15 +17,18 @@ from ..base.errors import ScheduleError
 from ..base.guard import guarded, users_call
 from ..base.tracebacks import describe
 from ..base.words import capitalized, listed, series
+from ..runs.possible import first_schedule
 from ..runs.trace import Trace
 from ..schedules.formats import decoded
 from ..search.advice import other_semantics
 from ..search.random_runs import until_wrong
 from ..search.user_classes import calls, lacking
 from ..types import Family, find
-from .exam import CHANGED, SECONDS, Test, not_marked, points
+from .cells import code_cells
+from .exam import CHANGED, ELEMENTS, NAMES, SECONDS, Test, not_marked, points
 from .feedback import explain
 from .guard import Guard
+from .programs import is_outline
 from .score import growth
 
 TIME = 10  # seconds of computing after which a slow class is given no more tests, unless the search gets more time too
@@ -39,15 +42,13 @@ def sources(file: Path) -> Iterator[Path]:
     """Yield a student's file, or each code cell of a notebook as a file, so that messages can name the line."""
     text = decoded(file.read_bytes()).removeprefix("\ufeff")
     if file.suffix != ".ipynb":
-        file.write_text(text, encoding="utf-8")
+        file.write_text(text, encoding="utf-8", newline="")
         yield file
         return
-    for number, cell in enumerate(json.loads(text)["cells"], 1):  # nbformat would take longer to load than all else
-        if cell["cell_type"] == "code":
-            lines = ["" if line.startswith(("%", "!", "?")) else line for line in "".join(cell["source"]).split("\n")]
-            place = file.with_name(f"cell {number}")
-            place.write_text("\n".join(lines), encoding="utf-8")
-            yield place
+    for number, code in code_cells(text).items():
+        place = file.with_name(f"cell {number}")
+        place.write_text(code, encoding="utf-8")
+        yield place
 
 
 def run(file: Path, guard: Guard) -> tuple[dict[str, Any], str]:
@@ -56,7 +57,7 @@ def run(file: Path, guard: Guard) -> tuple[dict[str, Any], str]:
     Statements run one by one, so that an error costs only what depends on it. Of a notebook, only imports,
     assignments, functions and classes are run. Failed imports are returned only if there is no other error.
     """
-    name = "homework" if file.stem in sys.modules else file.stem
+    name = "homework" if file.stem.partition(".")[0] in sys.modules else file.stem
     module, first, failed_import = ModuleType(name), "", ""
     sys.modules[name] = module
     sys.path.insert(0, str(file.parent))
@@ -80,9 +81,9 @@ def run(file: Path, guard: Guard) -> tuple[dict[str, Any], str]:
                 first = first or describe(error)
                 continue
             for statement in tree.body:
-                if file.suffix == ".ipynb" and not isinstance(statement, IMPORTS + DEFINITIONS):
+                if file.suffix == ".ipynb" and not (_imports(statement) or isinstance(statement, DEFINITIONS)):
                     continue
-                guard.within(30 if isinstance(statement, IMPORTS) else 5)
+                guard.within(30 if _imports(statement) else 5)
                 result = guarded(users_call, execute, statement, source)
                 if not result.failed:
                     continue
@@ -94,6 +95,13 @@ def run(file: Path, guard: Guard) -> tuple[dict[str, Any], str]:
     except Exception as error:  # no text, or no notebook
         return vars(module), describe(error)
     return vars(module), first or failed_import
+
+
+def _imports(statement: ast.stmt) -> bool:
+    """Return whether a statement is an import, or tries one."""
+    if isinstance(statement, ast.Try):
+        return any(map(_imports, statement.body))
+    return isinstance(statement, IMPORTS)
 
 
 def defined_by(statement: ast.stmt) -> Iterator[str]:
@@ -114,7 +122,7 @@ def choose(names: dict[str, Any], family: Family, wanted: str) -> type:
         if not isinstance(held, type):
             continue
         has_update = any(hasattr(held, kind) for kind in family.updates)
-        if has_update and "crdtviz" not in held.__module__:
+        if has_update and not held.__module__.startswith("crdtviz."):
             found[name] = held
     for same in (str, lambda name: name.casefold().replace("_", "")):
         if alike := [held for name, held in found.items() if same(name) == same(wanted)]:
@@ -162,7 +170,8 @@ def mark(job: dict[str, Any], guard: Guard) -> dict[str, Any]:
     family, tests = find(job["family"]), [Test(*test) for test in job["tests"]]
     seconds = job.get("seconds", SECONDS)
     patience = max(seconds / SECONDS, 1)
-    names, error = run(Path(job["file"]), guard)
+    file = Path(job["file"])
+    names, error = run(file, guard)
     try:
         version = choose(names, family, job["class"])
     except ScheduleError as none:
@@ -180,6 +189,10 @@ def mark(job: dict[str, Any], guard: Guard) -> dict[str, Any]:
     examples, hint, right = explain(family, version, wrong, guard.renew, seconds=seconds)
     guard.counts = True
     parts, remarks = points(tests, earned, right), []
+    if not any(parts.values()) and not is_outline(file, job["family"]):
+        guard.renew()
+        if reason := _why_untested(family, version):
+            return not_marked(tests, f"{version.__name__} could not be tested: {reason}")
     if family.bounded and (why := no_solution(tests, family, version, guard)):
         half = " So it earns half of the points." if any(parts.values()) else ""
         parts = {part: earned // 2 for part, earned in parts.items()}
@@ -200,6 +213,13 @@ def mark(job: dict[str, Any], guard: Guard) -> dict[str, Any]:
         remarks.append(f"An error outside the class, which costs no points: {error}")
     slow = cut_short or "slow" in messages.kinds(hint)
     return {"parts": parts, "remarks": remarks, "examples": examples, "class": version.__name__, "slow": slow}
+
+
+def _why_untested(family: Family, version: type) -> str:
+    """Return the error if a class cannot even make one update and show it, or else ""."""
+    schedule = first_schedule(family, NAMES[:1], ELEMENTS)
+    result = guarded(Trace, family, version, schedule, NAMES[:2])
+    return describe(result.error) if result.failed else ""
 
 
 def no_solution(tests: Sequence[Test], family: Family, version: type, guard: Guard) -> str:

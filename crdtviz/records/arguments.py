@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping, Sequence
 from typing import Any
 
-from ..base.errors import ScheduleError
+from ..base.errors import ScheduleError, is_integer
 from ..base.words import short
 
 PARTS = "dots", "vv", "cloud"  # of a state
@@ -27,7 +27,7 @@ class Names:
 
     def check(self, name: Any, role: str, where: str) -> None:
         """Check the name of an "element", or of a replica in any other role."""
-        if isinstance(name, bool) or not isinstance(name, (str, int)):
+        if not (is_integer(name) or isinstance(name, str)):
             raise ScheduleError(f"{where}: the {role} must be a string or an integer, not {short(name)}")
         first = self.first.setdefault("element" if role == "element" else "replica", name)
         if isinstance(name, str) != isinstance(first, str):
@@ -102,7 +102,8 @@ def check_counters(table: Any, what: str, *, names: Names | None = None) -> None
 
 def check_counter(counter: Any, what: str) -> None:
     """Check that a counter is a whole number. JSON may write it as 2.0."""
-    if isinstance(counter, bool) or not isinstance(counter, (int, float)) or counter < 0 or counter % 1 != 0:
+    is_number = is_integer(counter) or isinstance(counter, float)
+    if not is_number or counter < 0 or counter % 1 != 0:
         raise ScheduleError(f"{what} must be an integer of at least 0, not {short(counter)}")
 
 

@@ -11,8 +11,9 @@ from ..base.guard import Result, guarded, users_call
 from ..base.tracebacks import describe
 from ..runs.trace import Trace
 from ..runs.world import views
-from ..types import find, without_network
+from ..types import Family, find, without_network
 from ..types.family import Version
+from ..types.subclasses import inherits_storage, overridden
 from .arguments import check_arguments
 
 RECORDS = {  # family -> name of its record, in the order of the lessons
@@ -123,7 +124,7 @@ def run_cases(
     if variant is not None:
         pick(variant, VARIANTS, "variant")
     name = without_network(family) if isinstance(family, str) else family
-    if name not in RECORDS or (name in SOLVES and not issubclass(version, data_type.base)):
+    if name not in RECORDS or (name in SOLVES and not _takes_states(data_type, version)):
         return []
     results = []
     result = None
@@ -133,6 +134,14 @@ def run_cases(
                 result = run_case(family, version, case)
             results.append((case, result))
     return results
+
+
+def _takes_states(family: Family, version: type) -> bool:
+    """Return whether a version can answer cases that give it states: it has our attributes, and the code they test."""
+    if not inherits_storage(version, family.base, family.updates):
+        return False
+    caller_of_rule = "stable" if family.purging else "merge"
+    return hasattr(version, family.rule) or caller_of_rule in overridden(version, family.base)
 
 
 def answers(

@@ -6,7 +6,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
-from ..base.errors import ScheduleError, check_integer, pick
+from ..base.errors import ScheduleError, check_integer, is_integer, pick
 from ..base.words import short
 from ..schedules.writing import sentence
 from ..types import Family
@@ -29,12 +29,12 @@ def with_clocks(family: Family, clocks: Mapping[str, Any] | None, replicas: Sequ
     wrong = {}
     for name, given in clocks.items():
         ahead, since = given if isinstance(given, (tuple, list)) and len(given) == 2 else (given, 0)
-        if isinstance(ahead, bool) or not isinstance(ahead, int):
+        if not is_integer(ahead):
             raise ScheduleError(
                 f'clocks: {short(ahead)} is not an integer; write {{"phone": -5}} for a clock behind by 5'
             )
-        check_integer(since, "the time of the change", "clocks", 0)
-        wrong[pick(name, replicas, "replica in clocks")] = ahead, since
+        since = check_integer(since, "the time of the change", "clocks", 0)
+        wrong[pick(name, replicas, "replica in clocks")] = int(ahead), since
     return replace(family, clocks=wrong)
 
 

@@ -15,6 +15,7 @@ from ..schedules.writing import plot, sentence
 from ..types import Family
 from ..types.replica import World
 from ..types.roles import gone, refusal
+from ..types.subclasses import inherits_storage
 from ..types.text_judge import Mistake, TextJudge
 from .laws import Knowledge, diverged
 from .network import Network
@@ -70,7 +71,7 @@ class Run:
         if not family.rejoin and not self.is_known:
             # a user's class may have room only for the names that it gets at the start
             self.members += tuple(identities(planned))
-        elif family.rejoin and not issubclass(version, family.base) and identities(planned):
+        elif family.rejoin and identities(planned) and not inherits_storage(version, family.base, family.updates):
             what = f"{version.__name__} cannot be reset in this data type, because its other replicas have to know"
             raise ScheduleError(f"{what}; let the replica depart instead")
         self.network = Network(family, {}, planned, copies, self.members)

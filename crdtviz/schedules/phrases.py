@@ -8,7 +8,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from itertools import pairwise
 from typing import Any
 
-from ..base.errors import ScheduleError
+from ..base.errors import ScheduleError, is_integer
 from ..base.words import listed
 from . import tables
 from .amounts import COUNTING, is_delete, single_steps
@@ -66,8 +66,8 @@ class Reader:
         """Return a number, a date or a time of day as an integer, or None if a word is none of these."""
         if type(word) is float and word.is_integer() and word < 2**53:  # larger ones have lost their last digits
             word = int(word)
-        if type(word) is int:
-            return word if word >= 0 else None
+        if is_integer(word):
+            return int(word) if word >= 0 else None
         if not isinstance(word, str):
             return None
         return self.calendar.number(word)

@@ -146,9 +146,9 @@ def check_event(
         elif len(arguments) == len(roles) - 1 and roles[-1] == "timestamp" and type(arguments[-1]) is str:
             what += "; the time is missing: write it at the end, or in front of the line as a date or as 9:05"
         raise ScheduleError(f"{where}: {what}")
-    for role, value in zip(roles, arguments):
+    for place, (role, value) in enumerate(zip(roles, arguments)):
         if role in COUNT_ROLES:
-            check_integer(value, role, where, COUNT_ROLES[role])
+            arguments[place] = check_integer(value, role, where, COUNT_ROLES[role])
         else:
             check_name(value, role, where)
         if role in REPLICA_ROLES and replicas is not None and value not in replicas:
@@ -158,7 +158,7 @@ def check_event(
             raise ScheduleError(f"{where}: step {value} has not happened yet; name an earlier step, or 0 for the start")
         if role == "outsider" and replicas and value in replicas:
             raise ScheduleError(f"{where}: {short(value)} is a member; an observer needs a name of its own")
-    return tuple(event)
+    return kind, *arguments
 
 
 def check_replicas(replicas: Any, what: str = "replicas") -> tuple[str, ...]:

@@ -75,6 +75,8 @@ def with_advice(
         return found._replace(note=f"This happens before the first step, with the replicas {series(found.replicas)}.")
     if not found.schedule or found.law in STORAGE_LAWS or (found.error and not found.line):
         return found
+    if found.outcome is Outcome.ENDLESS_LOOP:  # each experiment would wait for it
+        return found
     family, case = subject.family, found.case
     own = not family.knows(subject.version)
     notes: list[str] = []
@@ -95,9 +97,23 @@ def with_advice(
                 notes.append(other_reason(trace, "" if any(notes) else intended(trace)))
 
     guarded(users_call, experiment, seconds=min(seconds, SECONDS))  # whatever goes wrong, the find must not get lost
-    if own:
-        notes.append(without_event(family, found.schedule[-1][0]))
+    advice = without_event(family, found.schedule[-1][0])
+    if own and advice and not guarded(_last_update_works, subject, case, seconds=1).value:
+        notes.append(advice)
     return found._replace(note=without_kinds(combined(*notes, separator=" "), *omit))
+
+
+def _last_update_works(subject: Subject, case: Case) -> bool:
+    """Return whether the last event of a case changes a view if it comes directly after the simplest update."""
+    event = case.schedule[-1]
+    if not subject.family.is_update(event):
+        return False
+    name = event[1]
+    schedule = [*first_schedule(subject.family, [name]), event]
+    trial = Trial(subject, case.replicas).run(schedule)
+    if len(trial.screens) <= len(schedule):  # it has stopped early
+        return False
+    return trial.view(1, name) != trial.view(2, name)
 
 
 def without_event(family: Family, kind: str) -> str:

@@ -30,7 +30,7 @@ class Found(NamedTuple):
     how: how the schedule was found.
     tried: how many schedules were run. Of those that lead to equal states, only one is extended.
     result: what is wrong at the end of the schedule.
-    line: the line of your code that raised the error, if there is one.
+    line: the line of your code that raised the error or begins the endless loop, if there is one.
     family, version, law: what was tested, by name: "or_set", "broken" or "my_set:MySet", "shows".
     steps: what happens in the schedule, a line for each event.
     clocks: which replicas have a wrong clock.

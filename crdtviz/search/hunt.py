@@ -72,7 +72,7 @@ def hunt(
     """
     family, replicas, elements = find(family), check_replicas(replicas), check_replicas(elements, "elements")
     if max_events is not None:
-        check_integer(max_events, "max_events", "hunt", 0)
+        max_events = check_integer(max_events, "max_events", "hunt", 0)
     check_seconds(seconds)
     version = family.version(version)
     family = with_clocks(family.for_version(version), clocks, replicas)
@@ -122,7 +122,7 @@ def try_all(
 
 def check_law(family: Family, version: type, law: str) -> None:
     """Raise ScheduleError unless a version can be tested for a law."""
-    if pick(law, LAWS, "law") == "own" and not family.knows(version):
+    if pick(law, LAWS, "law") == "own" and not family.has_invariant(version):
         raise ScheduleError(f'{version.__name__} has no known invariant; use the law "shows" or "agrees"')
 
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterator, Sequence
+from dataclasses import replace
 from math import inf
 from typing import NamedTuple
 
@@ -18,12 +19,14 @@ from ..schedules.reading import check_replicas
 from ..types import Family, find
 from ..types.family import Version
 from ..types.operations import Logged
+from ..types.subclasses import overridden
 from .exhaustive import Progress, shortest
 from .found import Found, nothing_found
 from .hunt import bounds, check_law, try_all
 from .reliance import reliance
 from .replay import report
 from .simplify import simpler_finds, violates
+from .spaces import Path
 from .stopping import Tally, within_limits
 from .swarm import (
     BEYOND_ASCII,
@@ -46,6 +49,7 @@ from .trial import Subject
 # Up to so many steps, every schedule is tried: with the given names; with two replicas and one element; with three
 # replicas and one element; and after a fixed start.
 SHORT, DEEP, WIDE, CONTINUED = 5, 7, 5, 4
+AFTER_CONFLICT = {0: 7, 1: 6}  # steps after two concurrent adds, by how many of them may be adds
 # Random runs for a rule; a whole class gets twice as many.
 RUNS = {12: 120, 30: 100, 80: 20}  # by length
 BURSTS = {12: 16, 70: 6, 270: 1}  # by the number of adds or writes in a row
@@ -176,6 +180,9 @@ class Judge:
             yield self.continued(start, self.three, "a removal")
         if self.family.edits and "reordered" in self.faults:
             yield self.continued(first_schedule(self.family, two), two, "a shared letter")
+        if self._needs_conflicts():
+            for adds, steps in AFTER_CONFLICT.items():
+                yield self._after_conflict(adds, steps)
         # before the long runs, in which a state that doubles with each merge would fill the memory
         if "repeated" in self.faults:
             yield Stage("whether repeated merges make a state grow", self.repeated_merges)
@@ -199,14 +206,10 @@ class Judge:
     ) -> Stage:
         """Return a stage that is a hunt. All but the first have a `how`, which introduces their find."""
         tally = Tally() if how else self.tally
+        progress = self._limited_progress if how else self.progress
 
         def tries(length: int) -> str:
             return f"all schedules of up to {length} steps with {bounds(self.family, replicas, elements)}"
-
-        def progress(length: int, done: int, total: int, tried: int) -> None:
-            if how and total > SITUATIONS:
-                raise FarEnough
-            self.progress(length, done, total, tried)
 
         def search() -> Found:
             try:
@@ -225,18 +228,74 @@ class Judge:
         start: Sequence[Event],
         replicas: tuple[str, ...],
         after: str,
+        *,
+        steps: int | None = None,
+        family: Family | None = None,
+        allows: Callable[[Path], bool] | None = None,
+        progress: Progress | None = None,
     ) -> Stage:
-        """Return a stage that tries all ways to go on from some events. `after` says what these are."""
+        """Return a stage that tries all ways to go on from some events. `after` says what these are.
+
+        family, allows, progress: as for `shortest`; they can narrow the search.
+        """
+        most = steps or CONTINUED
+        scope = family or self.family, self.version, self.law, replicas, self.elements[:1]
+        report_progress = progress or self.progress
+        tally = Tally()
+
+        def tries(length: int) -> str:
+            return f"all ways to go on for {length} steps after {after}"
 
         def search() -> Found:
-            scope = *self.subject[:3], replicas, self.elements[:1]
-            path, tried = shortest(*scope, CONTINUED, self.progress, start=start)
-            self.tally.tried += tried
+            try:
+                path, _ = shortest(*scope, most, report_progress, tally=tally, start=start, allows=allows)
+            except FarEnough:
+                return self.nothing._replace(note=tries(tally.done - len(start)))
+            finally:
+                self.tally.tried += tally.tried
             if path is None:
                 return self.nothing
             return self.find(Case(path, replicas), self.law, "A longer schedule breaks it")
 
-        return Stage(f"all ways to go on for {CONTINUED} steps after {after}", search)
+        return Stage(tries(most), search)
+
+    def _needs_conflicts(self) -> bool:
+        """Return whether this is a whole class for a set in which a wrong merge can stay hidden until a remove."""
+        family = self.family
+        if family.knows(self.version) and not overridden(self.version, family.base):
+            return False
+        has_plain_add = family.events.get("add") == ("replica", "element")
+        return has_plain_add and bool(family.removal) and len(self.three) == 3
+
+    def _after_conflict(self, adds: int, steps: int) -> Stage:
+        """Return a stage that begins with two concurrent adds. To get far, it allows few more, and no deltas."""
+        start = [("add", name, self.elements[0]) for name in self.three[:2]]
+        events = {kind: roles for kind, roles in self.family.events.items() if kind != "delta"}
+
+        def allows(path: Path) -> bool:
+            if path[-1][0] != "add":
+                return True
+            kinds = [event[0] for event in path[len(start) :]]
+            return kinds.count("add") <= adds and len(kinds) <= steps // 2
+
+        after = "two concurrent adds, with merges and removes"
+        if adds:
+            after = f"two concurrent adds, with merges, removes and {amount(adds, 'more add')} in the first half"
+        family = replace(self.family, events=events)
+        return self.continued(
+            start,
+            self.three,
+            after,
+            steps=steps,
+            family=family,
+            allows=allows,
+            progress=self._limited_progress,
+        )
+
+    def _limited_progress(self, length: int, done: int, total: int, tried: int) -> None:
+        if total > SITUATIONS:
+            raise FarEnough
+        self.progress(length, done, total, tried)
 
     def explain(self, found: Found, is_hunt: bool) -> Found:
         """Return a find as it is shown. A hunt's is the shortest; any other is simplified first."""

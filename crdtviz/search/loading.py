@@ -14,6 +14,8 @@ from ..base.guard import guarded, users_call
 from ..base.tracebacks import describe
 from ..base.words import listed, short
 
+_folders: set[Path] = set()  # from which files were loaded
+
 
 def load(name: str) -> Any:
     """Load the class that `package.module:MySet` or `homework.py:MySet` names, or a function that stands for a rule.
@@ -39,8 +41,25 @@ def load(name: str) -> Any:
 
 def import_file(file: str) -> Any:
     """Import a Python file. It can import its neighbours, as with `python homework.py`."""
-    sys.path.insert(0, str(Path(file).resolve().parent))
+    folder = Path(file).resolve().parent
+    _forget_other_neighbours(folder)
+    _folders.add(folder)
+    sys.path.insert(0, str(folder))
     spec: Any = spec_from_file_location(f"their {file}", file)  # a name that no other module can have
     module = sys.modules[spec.name] = module_from_spec(spec)
     spec.loader.exec_module(module)
     return module
+
+
+def _forget_other_neighbours(folder: Path) -> None:
+    """Forget the neighbours of files that were loaded earlier, if this folder has modules with the same names."""
+    earlier = _folders - {folder}
+    for name in {path.stem for path in folder.glob("*")} - {"crdtviz", "__main__"}:
+        spec = getattr(sys.modules.get(name), "__spec__", None)
+        if spec is None:
+            continue
+        places = spec.submodule_search_locations or [spec.origin or ""]
+        if any(Path(place).parent in earlier for place in places):
+            for loaded in list(sys.modules):
+                if loaded.partition(".")[0] == name:
+                    del sys.modules[loaded]

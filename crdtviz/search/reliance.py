@@ -25,7 +25,7 @@ def reliance(
     elements: Sequence[str],
     passed: int,
 ) -> Message:
-    """Return the remarks on a pass. Those about other networks have the kind "network".
+    """Return the remarks on a pass. Those that say what the class needs from the network have the kind "network".
 
     passed: the length up to which every schedule has passed. A longer one might fail on the present network too.
     """
@@ -34,8 +34,7 @@ def reliance(
     for network in NETWORKS:
         if issubclass(version, Logged) and network not in version.network and len(replicas) > 1:
             most = min(passed, SHORT)
-            text = on_network(subject, network, replicas[:2], elements[:1], most)
-            notes.append(Message(text, "network"))
+            notes.append(on_network(subject, network, replicas[:2], elements[:1], most))
     if not family.knows(version):
         simplest = first_schedule(family, replicas, elements)
         if line := clock_line(family, version, simplest, replicas):
@@ -64,4 +63,5 @@ def on_network(
         return f"On {name}, nothing found in up to {amount(most, 'step')}."
     traced = guarded(Trace, family, version, path, replicas, seconds=SECONDS)  # for the sentences of its steps
     steps = traced.origin.schedule if traced.failed else traced.value.schedule
-    return f"{version.__name__} needs {NETWORKS[network]}, because these steps break it on {name}: {plot(steps)}."
+    needs = Message(f"{version.__name__} needs {NETWORKS[network]}, which this network guarantees.", "network")
+    return combined(needs, f"On {name}, these steps would break it: {plot(steps)}.", separator=" ")

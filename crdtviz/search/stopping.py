@@ -9,7 +9,7 @@ from typing import Any
 from ..base.guard import guarded
 from ..base.limits import now
 from ..base.messages import Message, combined
-from ..base.tracebacks import describe, users_line
+from ..base.tracebacks import describe, loop_line, users_line
 from ..base.words import amount
 from ..runs.run import Run
 from ..schedules.events import Event
@@ -80,7 +80,8 @@ def within_limits(
     if not result.timed_out:
         error_text = combined(Message("It stopped: ", "stopped"), describe(result.error))
         return nothing.at(case)._replace(error=error_text, line=users_line(result.error))
-    stuck = EndlessLoop(*known(error=STUCK)).at(case)
+    line = loop_line(result.error)
+    stuck = EndlessLoop(*known(error=STUCK, line=line)).at(case)
     if case.replicas:  # otherwise, the time was up in our own code
         if not ends(family, version, *case):
             return stuck

@@ -9,8 +9,10 @@ from collections import Counter
 from collections.abc import Callable
 from dataclasses import dataclass
 from itertools import islice
+from numbers import Integral
 from typing import Any
 
+from ..base.errors import is_integer
 from ..base.words import short
 from ..schedules.events import EVENTS
 from .text_judge import TextJudge
@@ -103,6 +105,8 @@ class Value:
         """Return a view as a list of one item, and an empty text as []. Raises TypeError if it has another type."""
         if self.kind is int and isinstance(view, list) and len(view) == 1:
             view = view[0]  # as in earlier lessons
+        if self.kind is int and is_integer(view):
+            return [int(view)]
         is_flag = isinstance(view, bool)  # for Python, that is an int too
         if not isinstance(view, self.kind) or is_flag != (self.kind is bool):
             raise unreadable(view, f"It must return {self.type_name}")
@@ -115,5 +119,5 @@ class Value:
 
 Display = Items | Value
 ITEMS = Items()
-MAP = Items(key_and_value, (str, int, float), "a dictionary of what", "dict(self.data.items())")
+MAP = Items(key_and_value, (str, Integral, float), "a dictionary of what", "dict(self.data.items())")
 TEXT = Value(str, TextJudge)

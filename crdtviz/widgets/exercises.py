@@ -7,11 +7,12 @@ from contextlib import suppress
 from copy import deepcopy
 from typing import Any, NamedTuple
 
-from ..base.errors import pick
+from ..base.errors import is_integer, pick
 from ..base.guard import guarded, users_call
-from ..base.tracebacks import describe
+from ..base.tracebacks import describe, loop_line
 from ..base.words import series, short
-from .reasons import crash
+from ..runs.prints import under_heading
+from .reasons import crash, endless
 from .report import Report
 from .solved import solved
 
@@ -68,8 +69,9 @@ def as_table(answer: Any, names: list[str]) -> dict[str, int] | None:
 
 def whole_number(value: Any) -> int | None:
     """Return the number that 2, 2.0 or "2" stands for; for anything else, None."""
+    may_be_number = is_integer(value) or type(value) in (float, str)
     with suppress(ValueError, OverflowError):
-        if type(value) in (int, float, str) and float(value).is_integer():
+        if may_be_number and float(value).is_integer():
             return int(float(value))
     return None
 
@@ -87,12 +89,13 @@ class Exercise:
 
     def __init__(self, name: str, answer: Callable | dict, seconds: float = 5):
         checks = EXERCISES[pick(name, EXERCISES, "exercise")]
+        self._printed: list[str] = []  # by the last call
         mistakes = (self.mistake(name, answer, check, seconds) for check in checks)
         untouched = isinstance(answer, dict) and not any(answer.values())  # as after "Run All Cells"
         problem = [START] if untouched else next(filter(None, mistakes), [])
         self.solved = not problem
         self.reason, *advice = problem or [SOLVED[name]]
-        self.report = Report(self.solved, self.reason, advice)
+        self.report = Report(self.solved, self.reason, advice, printed=self._printed)
         self.said = [f"✗ {self.reason}", *advice] if problem else ["✓ Correct."]
         if untouched:
             self.said = [START]
@@ -112,8 +115,11 @@ class Exercise:
             return [f"Pass the function itself, as in Exercise({name!r}, {name})."]
         call = f"`{name}({', '.join(map(str, check.given))})`"
         result = guarded(users_call, answer, *deepcopy(check.given), seconds=seconds, quiet=True)
+        self._printed = []
+        if result.printed:
+            self._printed = ["Your code printed:", *under_heading(call.strip("`"), result.printed)]
         if result.timed_out:
-            return [f"{call} does not finish: look for an infinite loop."]
+            return [endless(f"{call} does not finish", loop_line(result.error))]
         if result.failed:
             advice = [text for kind, text in ERROR_HINTS.items() if isinstance(result.error, kind)]
             return [crash(describe(result.error)), f"The call was {call}.", *advice]

@@ -14,6 +14,11 @@ from markupsafe import Markup
 from ..base.messages import kinds
 from ..pictures.player.pages import marked_up
 
+LOOP_HINTS = (
+    "Follow each path through the loop. On one of them, nothing brings the loop closer to its end.",
+    "On that path, leave the loop with `break` or `return`, or change what the loop's condition depends on.",
+)
+
 
 @cache
 def all_hints() -> dict[str, list[dict[str, Any]]]:

@@ -34,8 +34,18 @@ def with_full_stop(text: str) -> str:
 
 def crash(error: str) -> str:
     """Return the reason for an error, given as `describe` words it."""
-    texts = [f"`{text}`" if kind == "code" else text for text, kind in parts(error) if kind != "stopped"]
-    return with_full_stop(f"Your code stopped with {''.join(texts)}")
+    return with_full_stop(f"Your code stopped with {_with_code(error)}")
+
+
+def endless(what: str, line: str) -> str:
+    """Return the reason for code that does not end, given the start of the sentence and the result of `loop_line`."""
+    end = f" in {_with_code(line)}" if line else "."
+    return f"{what}: look for an infinite loop{end}"
+
+
+def _with_code(message: str) -> str:
+    texts = [f"`{text}`" if kind == "code" else text for text, kind in parts(message) if kind != "stopped"]
+    return "".join(texts)
 
 
 def stopped(found: Found) -> str:
@@ -43,8 +53,10 @@ def stopped(found: Found) -> str:
     if found.outcome is Outcome.UNFINISHED:
         return UNFINISHED
     if found.outcome is Outcome.ENDLESS_LOOP:
-        when = f"when {sentence(found.schedule[-1])}" if found.schedule else "before the first step"
-        return f"Your code does not finish {when}: look for an infinite loop."
+        when = "before the first step" if found.replicas else "in a test"
+        if found.schedule:
+            when = f"when {sentence(found.schedule[-1])}"
+        return endless(f"Your code does not finish {when}", found.line)
     return crash(found.error)
 
 

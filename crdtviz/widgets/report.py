@@ -34,6 +34,7 @@ class Report:
     solved: bool = False
     reason: str = ""  # one sentence
     remarks: list[str] = field(default_factory=list)  # also on the card
+    printed: Sequence[str] = field(default=(), kw_only=True)  # a sentence, then the code's output
     missed: str = ""  # that the tests do not find the mistake
     lead: str = ""  # introduces the steps
     label: str = ""  # replaces the lead above the player of a counterexample, without repeating the reason
@@ -52,7 +53,7 @@ class Report:
 
     def __str__(self) -> str:
         steps = [f"{k}. {step}" for k, step in enumerate(self.steps, 1)]
-        lines = [f"{self.title}. {self.reason}", *self.remarks, self.missed, self.lead]
+        lines = [f"{self.title}. {self.reason}", *self.remarks, *self.printed, self.missed, self.lead]
         lines += [*steps, *self.notes, self.tests]
         lines += [*map(str, self.failed), *self.more.values()]
         return "\n".join(filter(None, lines))
@@ -60,12 +61,13 @@ class Report:
     def summary(self) -> list[str]:
         """Return what is said about the search, as paragraphs. The steps are left out if a player shows them."""
         verdict = " ".join([f"{self.title}.", self.reason, *self.remarks])
+        printed = ["\n".join(self.printed)] if self.printed else []
         if self.solved:
-            return [f"{verdict} {self.more.get(TRIED, '')}", *self.notes]
+            return [f"{verdict} {self.more.get(TRIED, '')}", *self.notes, *printed]
         lines = [verdict, self.lead, *self.steps]
         if self.player:
             lines = [self.lead, verdict]
-        lines += [*self.more.values(), *self.notes]
+        lines += [*self.more.values(), *self.notes, *printed]
         return [line for line in lines if line]
 
     def html(self) -> Markup:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
-from inspect import signature
+from inspect import getattr_static, isfunction, signature
 from typing import Any
 
 from ..base.guard import guarded, users_call
@@ -14,8 +14,10 @@ from ..schedules.events import Event
 from ..search.found import Found
 from ..search.random_runs import random_schedules
 from ..search.swarm import more_replicas
+from ..search.user_classes import signatures, takes
 from ..types import Family
 from ..types.displays import NO_RETURN
+from ..types.operations import original
 
 
 def returned(family: Family, rule: Callable, *, base: type | None = None) -> list:
@@ -31,7 +33,7 @@ def returned(family: Family, rule: Callable, *, base: type | None = None) -> lis
 
     version, replicas = type("yours", (base or family.base,), {family.rule: kept}), ("a", "b")
     schedule = next(random_schedules(family, replicas, ("x", "y")))
-    guarded(Trace, family, version, schedule, replicas, seconds=1, quiet=True)
+    guarded(Trace, family, version, schedule, replicas, seconds=1)
     return answers
 
 
@@ -53,6 +55,28 @@ def misfit(family: Family, rule: Callable) -> str:
     sets = [answer for answer in answers if type(answer) in (set, frozenset, list, tuple)]
     if right == {frozenset} and any(type(name) is not str for names in sets for name in names):
         return "Your function returned a set that contains a set. Leave out the brackets."
+    return ""
+
+
+def missing_self(family: Family, rule: Callable) -> str:
+    """Return a message if a rule, or a method of a class, has all parameters except `self`; or else ""."""
+    version = original(family.version(rule))
+    if isinstance(rule, type):
+        needs = {"__init__": ["me", "members"], **signatures(family)}
+        if family.is_operation_based(rule):
+            needs["apply"] = ["operation"]
+    else:
+        fixed_rule = getattr(family.fixed, family.rule)
+        _, *arguments = signature(fixed_rule).parameters
+        needs = {family.rule: arguments}
+    for name, arguments in needs.items():
+        method = getattr_static(version, name, None)
+        if not isfunction(method) or takes(version, name, arguments):
+            continue
+        given = list(signature(method).parameters)
+        if "self" not in given and len(given) == len(arguments):
+            parameters = ", ".join(["self", *given])
+            return f"`{name}` needs `self` as its first parameter: write `def {name}({parameters}):`."
     return ""
 
 

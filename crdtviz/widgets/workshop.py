@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Iterator, Sequence
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from time import monotonic
 from typing import Any
 
@@ -12,34 +12,39 @@ import ipywidgets as w
 from markupsafe import Markup
 
 from ..base.errors import ScheduleError
-from ..base.guard import Outcome, guarded, origin_of, users_call
+from ..base.guard import Case, Outcome, guarded, origin_of, users_call
 from ..base.messages import combined, message_of, parts, without_kinds
-from ..base.tracebacks import describe
-from ..base.words import capitalized, printed, short
+from ..base.tracebacks import describe, loop_line
+from ..base.words import capitalized, short
 from ..pictures.timeline import STEPS
 from ..records.cases import run_cases
 from ..records.failed_tests import examples, introduction
+from ..runs.prints import prints
 from ..runs.storage import STORAGE_LAWS
 from ..runs.trace import Trace
 from ..runs.verdicts import shown_step
+from ..schedules.reading import check_replicas, read_schedule
 from ..schedules.writing import plot
 from ..search.exhaustive import Progress
-from ..search.found import Found
+from ..search.found import EndlessLoop, Found
 from ..search.hunt import SHORTEST
 from ..search.judge import Judge
 from ..search.random_runs import random_schedules
-from ..search.stopping import LOOP, Tally
+from ..search.stopping import LOOP, STUCK, Tally
 from ..types import Family, find, without_network
 from ..types.operations import Logged
 from . import reasons
 from .counterexamples import player_of, report_stop
-from .hints import hints
+from .hints import LOOP_HINTS, hints
 from .panel import Result, paragraphs
 from .report import CONSEQUENCE, TRIED, Report
 from .solved import solved
-from .stories import replay_story
+from .stories import opening_story, replay_story
 from .symptoms import KINDS as KINDS  # it was released with this module
-from .symptoms import faults, misfit, returned, unusual
+from .symptoms import faults, misfit, missing_self, returned, unusual
+from .watchdog import Stuck, Watchdog
+
+EXAMPLE = 10  # steps of the run that shows what the code prints, if there is no counterexample and no story
 
 
 @contextmanager
@@ -108,11 +113,15 @@ class Workshop:
         self.answered: Any = None  # what the rule returned last
         self.report = Report()
         self.tally = Tally()  # how far the search has come
-        result = guarded(self.test, rule, replicas or ("a", "b"), elements, seconds, quiet=True)
+        self._watchdog = Watchdog()
+        self._case = Case()  # the counterexample that the report shows
+        replicas = replicas or ("a", "b")
+        result = guarded(self.test, rule, replicas, elements, seconds, quiet=True)
         if result.failed:  # in the player, after the search
             self.report = Report(reason=reasons.crash(describe(result.error)))
-        if result.printed.strip():
-            self.report.notes.append(printed(result.printed))
+        if result.printed:
+            with suppress(KeyboardInterrupt, ScheduleError):  # the verdict must not get lost
+                self._report_prints(find(family).version(rule), replicas, elements)
         if callable(rule) and elsewhere(rule):
             remark = f"(This cell does not define `{rule.__name__}`: the one from another cell was tested.)"
             self.report.remarks.append(remark)
@@ -123,10 +132,15 @@ class Workshop:
         try:
             if not callable(rule):
                 self.refuse(f"Pass the function itself, as in Workshop({self.family!r}, {find(self.family).rule}).")
+            elif problem := missing_self(find(self.family), rule):
+                self.refuse(problem)
             elif not isinstance(rule, type) and (problem := misfit(find(self.family), rule)):
                 self.refuse(problem)
             else:
-                self.judge(self.version(rule), replicas, elements, seconds)
+                with self._watchdog.watching():
+                    self.judge(self.version(rule), replicas, elements, seconds)
+        except Stuck as interrupt:
+            self._report_loop(interrupt)
         except KeyboardInterrupt as interrupt:
             self.report.solved, self.report.reason = False, reasons.INTERRUPTED
             self.report.more[TRIED] = str(self.tally)
@@ -170,7 +184,7 @@ class Workshop:
         family = find(self.family)
 
         def kept(*arguments: Any) -> Any:
-            self.answered = rule(*arguments)
+            self.answered = self._watchdog.call(rule, arguments)
             return self.answered
 
         return family.version(rule if isinstance(rule, type) else kept)
@@ -196,7 +210,11 @@ class Workshop:
             seconds = min(seconds, 3)  # it does not end there either
         found = self.search(version, replicas, elements, seconds)
         family = find(self.family)
-        if found.schedule is not None and family.knows(version):
+        if found.schedule is not None:
+            self._case = found.case
+        if found.outcome is Outcome.ENDLESS_LOOP:
+            self.hints = list(LOOP_HINTS)
+        elif found.schedule is not None and family.knows(version):
             self.hints = self.hints_for(version, found, elements, needs=unusual(family, found, replicas))
         if found.outcome is Outcome.PASSED:
             self.report_pass(version, found, len(cases))
@@ -296,11 +314,43 @@ class Workshop:
         if any(family.roles(event).get("timestamp") == 0 for event in schedule):
             report.notes.append("(A phone whose clock was never set says time 0.)")
 
+    def _report_loop(self, interrupt: Stuck) -> None:
+        """Report a call of the rule that does not end."""
+        self._case = origin_of(interrupt) or Case()
+        self.hints = list(LOOP_HINTS)
+        self.report = Report(hints=self.hints)
+        found = EndlessLoop((), 0, (), STUCK, line=loop_line(interrupt))
+        report_stop(self.report, found.at(self._case))
+        self.mark = solved("rule", now=False)
+
+    def _report_prints(
+        self,
+        version: type,
+        replicas: Sequence[str],
+        elements: Sequence[str],
+    ) -> None:
+        """Report what the code prints in the steps on the screen or, if there are none, in an example."""
+        family = find(self.family).for_version(version)
+        if self._case.replicas:
+            case = self._case
+        elif story := opening_story(self.family, version):
+            case = Case(*read_schedule(story["schedule"], story["replicas"], family.events))
+        else:
+            names = check_replicas(replicas), check_replicas(elements, "elements")
+            schedule = next(random_schedules(family, *names))
+            case = Case(schedule[:EXAMPLE], replicas)
+        where = "In the run below" if self.report.steps else "In an example run"
+        lines = prints(family, version, case)
+        if lines:
+            self.report.printed = [f"{where}, your code printed:", *lines]
+        else:
+            self.report.printed = [f"{where}, your code does not reach a `print`."]
+
     def run_tests(self, version: type) -> list:
-        """Return the published cases with their results. What a rule prints is left out: the search reports that."""
+        """Return the published cases with their results."""
         if not isinstance(self.family, str):
             return []
-        return guarded(run_cases, self.family, version, quiet=True).value
+        return run_cases(self.family, version)
 
     def hints_for(self, version: type, found: Found, elements: Sequence[str], *, needs: str = "") -> list[str]:
         """Return the hints that fit the counterexample for a rule. `needs` is as in hints.toml."""

@@ -121,7 +121,7 @@ def test_homework_is_marked_part_by_part(cli, small_search):
     status, out, _ = cli("check", "or_set", "homework.py:Right")
     assert (
         status == 0
-        and [line[0] for line in out.splitlines() if line[0] != " "] == ["✓"] * 3
+        and [line[0] for line in out.splitlines() if line[0] != " "] == ["✓"] * 4
         and says(out, "✓ 40 of 40")
     )
     status, out, _ = cli("check", "or_set", "homework.py:Wrong")
@@ -306,7 +306,7 @@ def test_a_reader_that_leaves_a_full_disk_and_a_terminal_without_the_marks():
     assert process(*command, shell="| true").stderr == b""
     full = process(*command, shell="> /dev/full")
     assert full.returncode == 2 and full.stderr.count(b"\n") == 1 and b"Traceback" not in full.stderr
-    assert process(*command, encoding="ascii").stdout.startswith(b"\\u2713 8 of 8")
+    assert process(*command, encoding="ascii").stdout.startswith(b"\\u2713 fixed")
 
 
 @pytest.mark.parametrize(

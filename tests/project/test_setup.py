@@ -21,7 +21,7 @@ import crdtviz
 from binder.shared.links import on_pages, remote
 from tests import FIGURES, GROUPS, PROJECT, REPOSITORY, mark, says
 from tests.cases import needs
-from tests.tools import benchmark, faults, visits
+from tests.tools import benchmark, faults, mutated_classes, visits
 
 RUNTIME, SITE = GROUPS["pinned"], GROUPS["site"]
 TEST = [requirement for requirement in GROUPS["nbval"] + GROUPS["test"] if requirement != "crdtviz[nbval]"]
@@ -125,6 +125,7 @@ def test_every_import_is_a_direct_dependency(folder, allowed):
         name: str(path)
         for name, path in imported(folder).items()
         if name not in sys.stdlib_module_names | {"binder", "crdtviz", "tests"} | PUBLISHED | BROWSER | JUPYTER
+        and (folder, name) != ("tests", "numpy")  # students use it, because it comes with matplotlib
         and not known & {distribution(provider) for provider in providers.get(name, [name])}
     }
     assert missing == {}, f"{folder} imports what pyproject.toml does not pin"
@@ -142,6 +143,7 @@ def test_the_top_level_holds_nothing_else():
         ("bench", benchmark.TABLE),
         ("bench ARGS=site", visits.TABLE),
         ("bench ARGS=faults", faults.TABLE),
+        ("bench ARGS=mutants", mutated_classes.TABLE),
     ],
 )
 def test_figures_stand_where_they_are_written(command, text):

@@ -35,6 +35,7 @@ def short_hunts(monkeypatch):
     """Let the full search try all schedules of only three or four steps. Its random runs stay the same."""
     for name, steps in {"SHORT": 3, "DEEP": 4, "WIDE": 3, "CONTINUED": 2}.items():
         monkeypatch.setattr(judge, name, steps)
+    monkeypatch.setattr(judge, "AFTER_CONFLICT", {0: 2, 1: 2})
 
 
 @pytest.fixture

@@ -41,7 +41,7 @@ from tests.browser.lab import Lab, LabPage
 from tests.browser.test_walkthrough import comparison, run_it
 from tests.notebooks.execute import NOTEBOOKS, client
 from tests.search.test_hunt import enumerated
-from tests.tools import faults, long_use, visits
+from tests.tools import faults, long_use, mutated_classes, visits
 from tests.tools.long_use import memory, opened, story
 
 TABLE = """
@@ -243,6 +243,7 @@ def main() -> None:
     write_figures("bench", table)
     print(table)
     faults.main()
+    mutated_classes.main()
 
 
 async def learner(path: Path, done: asyncio.Barrier) -> float:
@@ -280,8 +281,11 @@ def classroom(size: int = 10) -> None:
 
 
 if __name__ == "__main__":
-    sys.exit(
-        {"class": classroom, "faults": faults.main, "long": long_use.main, "site": visits.main}.get(
-            sys.argv[-1], main
-        )()
-    )
+    PARTS = {
+        "class": classroom,
+        "faults": faults.main,
+        "long": long_use.main,
+        "mutants": mutated_classes.main,
+        "site": visits.main,
+    }
+    sys.exit(PARTS.get(sys.argv[-1], main)())

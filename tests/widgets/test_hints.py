@@ -175,6 +175,7 @@ MISTAKES = {
         (lambda self, counter, known: known is None or counter == known + 1, "before it has arrived"),
         (lambda self, counter, known: counter == known + 1, "`(known or 0)`"),
         (lambda self, counter, known: counter == known, "did not advance"),
+        (lambda self, counter, known: None if known else counter == 1, "`return` missing"),
     ],
     "tombstone_gc": [
         (lambda self, devices, reporters, departed: devices & reporters, "still had the name"),

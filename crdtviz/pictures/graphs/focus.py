@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
-from ...base.errors import ScheduleError
+from ...base.errors import ScheduleError, is_integer
 from ...base.words import short
 from ...runs.trace import Trace
 from ..timeline import one_schedule
@@ -32,7 +32,7 @@ def figure_graphs(given: Trace | list[Trace], step: int | None) -> list[StateGra
     if step is not None:
         if last == 0:
             raise ScheduleError("step: the schedule has no steps")
-        if type(step) is not int or not 1 <= step <= last:
+        if not is_integer(step) or not 1 <= step <= last:
             raise ScheduleError(f"step: choose a step of the schedule, from 1 to {last}, not {short(step)}")
     return [StateGraph(trace) for trace in traces]
 

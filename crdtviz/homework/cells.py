@@ -1,0 +1,53 @@
+"""Read the code cells of a notebook as plain Python. IPython is not needed, so marks are the same without it."""
+
+from __future__ import annotations
+
+import ast
+import json
+import re
+import warnings
+
+# `%time f()`, `!ls`, `files = !ls`, `?len`, `pip install numpy`, `replica.view?`
+IPYTHON_LINE = re.compile(r"(?P<indent>\s*)(([\w, ]+=\s*)?[%!]|\?|(pip|conda) \w|[\w.*]+\?+\s*$)")
+OTHER_LANGUAGE = re.compile(r"\s*%%(bash|sh|script|html|javascript|js|latex|markdown|svg)\b")
+
+
+def code_cells(notebook: str) -> dict[int, str]:
+    """Return the Python code in a notebook, by the number of each cell."""
+    cells = {}
+    for number, cell in enumerate(json.loads(notebook)["cells"], 1):  # nbformat would take longer to load than all else
+        if cell["cell_type"] == "code":
+            cells[number] = as_python("".join(cell["source"]))
+    return cells
+
+
+def as_python(cell: str) -> str:
+    """Return a cell without the lines that only IPython understands. The other lines keep their numbers."""
+    if OTHER_LANGUAGE.match(cell):
+        return ""
+    lines = re.split(r"\r\n?|\n", cell)
+    while (at := _first_error(lines)) is not None:
+        command = IPYTHON_LINE.match(lines[at])
+        if not command:
+            break
+        last = at
+        while lines[last].endswith("\\") and last + 1 < len(lines):
+            last += 1
+        for index in range(at, last + 1):
+            lines[index] = ""
+        if command["indent"]:  # it may be all that a block has
+            lines[at] = f"{command['indent']}pass"
+    return "\n".join(lines)
+
+
+def _first_error(lines: list[str]) -> int | None:
+    """Return the index of the line with a syntax error, or None if Python names none."""
+    try:
+        with warnings.catch_warnings(action="ignore"):  # the teacher need not hear of a student's escape sequences
+            ast.parse("\n".join(lines))
+    except SyntaxError as error:
+        if error.lineno:
+            return min(error.lineno, len(lines)) - 1
+    except (ValueError, RecursionError, MemoryError):
+        pass
+    return None

@@ -1,0 +1,87 @@
+"""A submission gets the same marks whatever it is called, and wherever it was written or is marked."""
+
+import ast
+from pathlib import Path
+
+import pytest
+
+from crdtviz.homework.cells import as_python
+from crdtviz.homework.marking import mark_folder
+from crdtviz.homework.submission import sources
+from tests import says
+from tests.homework.mocks import BRIEF, RIGHT, WRONG, notebook, zipped
+from tests.homework.test_marking import marks_of
+
+INSTALLS = b"try:\n    from builtins import set as Set\nexcept ImportError:\n    %pip install sets\n"
+
+
+@pytest.mark.slow
+def test_names_and_commands_of_ipython_cost_nothing(tmp_path, samples):
+    files = {
+        "ana_crdtviz.py": RIGHT,
+        "crdtviz.v2.py": RIGHT,
+        "installs.ipynb": notebook(INSTALLS + RIGHT.replace(b"set()", b"Set()")),
+        "asks.ipynb": notebook(RIGHT, b"r = MySet('a', ['a'])\nr.view?"),
+    }
+    _, rows = marks_of(tmp_path, files, samples, seconds=BRIEF)
+    assert {name: row["total"] for name, row in rows.items()} == dict.fromkeys(files, "100")
+    assert not any("error" in row["remark"] for row in rows.values())
+
+
+@pytest.mark.parametrize(
+    "command",
+    ["files = !ls", "??len", "len??", "!echo don't", "pip install a", "!pip install \\\n  a b", "if 1:\n  %time f()"],
+)
+def test_a_command_leaves_the_rest_of_its_cell_in_place(command):
+    cell = f"{command}\nx = 1"
+    assert ast.parse(as_python(cell)).body[-1].lineno == len(cell.splitlines())
+
+
+@pytest.mark.parametrize("cell", ["x = (7\n% 2\n!= 0)", "x = '''\n%d\nwhy?\n'''", "x = 1 +"])
+def test_python_stays_as_it_is(cell):
+    assert as_python(cell) == cell
+
+
+@pytest.mark.slow
+def test_a_class_that_cannot_be_tested_is_flagged(tmp_path, samples):
+    files = {
+        "view.py": RIGHT + b"\nMySet.view = lambda self: 'milk'\n",
+        "arguments.py": RIGHT.replace(b"me, members", b"me"),
+    }
+    _, rows = marks_of(tmp_path, files, samples, seconds=BRIEF)
+    assert [row["status"] for row in rows.values()] == ["not marked"] * 2
+    assert says(rows["view.py"]["remark"], "could not be tested … view returned")
+
+
+@pytest.mark.parametrize("name", ["a.py", "a.ipynb"])
+def test_line_ends_are_not_doubled_on_windows(name, tmp_path, monkeypatch):
+    real_write = Path.write_text
+
+    def write_as_on_windows(path, text, encoding, newline="\r\n"):
+        real_write(path, text, encoding, newline=newline)
+
+    monkeypatch.setattr(Path, "write_text", write_as_on_windows)
+    code = b"x = 1 + \\\r\n    2\r\ny = 3\r\n"
+    (tmp_path / name).write_bytes(code if name == "a.py" else notebook(code))
+    (source,) = sources(tmp_path / name)
+    assert ast.parse(source.read_text(encoding="utf-8")).body[-1].lineno == 3
+
+
+@pytest.mark.slow
+def test_names_that_windows_forbids_give_the_same_table(tmp_path, monkeypatch, short_exams):
+    real_open = Path.open
+    download = tmp_path / "class.zip"
+    download.write_bytes(zipped({"ana?.py": WRONG, "anab.py": WRONG, 'ben/"final" 10:30.py': b"1 +"}))
+
+    def open_as_on_windows(path, *arguments, **options):
+        assert set(path.name).isdisjoint('"*:<>?|')
+        return real_open(path, *arguments, **options)
+
+    def table(name):
+        mark_folder("or_set", download, tmp_path / name, "MySet", 2, lambda *_: None, seconds=BRIEF)
+        return (tmp_path / name / "marks.csv").read_text(encoding="utf-8")
+
+    on_linux = table("linux")
+    monkeypatch.setattr("crdtviz.homework.archives.ON_WINDOWS", True)
+    monkeypatch.setattr(Path, "open", open_as_on_windows)
+    assert table("windows") == on_linux and "ana?.py" in on_linux

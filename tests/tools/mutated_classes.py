@@ -1,0 +1,130 @@
+"""How many faults the search finds if nobody chooses them. `make bench ARGS=mutants` writes it into tests/README.md."""
+
+from __future__ import annotations
+
+import ast
+import subprocess
+import sys
+from collections.abc import Iterator
+from itertools import cycle
+from pathlib import Path
+from tempfile import TemporaryDirectory
+from time import monotonic
+from typing import NamedTuple
+
+from crdtviz import hunt, load
+from crdtviz.search.judge import Judge
+from tests import REPOSITORY, write_figures
+from tests.search.corpus import FOLDER
+from tests.tools.mutants import apart, mutants
+
+CLASSES = {
+    "lww_element_set": "right_lww_one_table.py",
+    "or_set": "right_or_no_tombstones.py",
+    "mv_register": "right_mv_dotted.py",
+    "causal_context": "right_cc_dot_map.py",
+    "tombstone_gc": "right_gc_waiting_lists.py",
+}
+TABLE = """
+| data type | mutants | known to be wrong | found before tuning | found now |
+|---|---|---|---|---|
+| `lww_element_set` | {} | {} | {} | {} |
+| `or_set` | {} | {} | {} | {} |
+| `mv_register` | {} | {} | {} | {} |
+| `causal_context` | {} | {} | {} | {} |
+| `tombstone_gc` | {} | {} | {} | {} |
+| all | {} | {} | {} % | {} % |
+
+"""
+UNTUNED = "73862e8"  # release 0.4.0, which is older than these classes
+LONGER = 30  # a mutant that passes gets a search that takes so many times as long
+VERIFY = """
+import sys, time, crdtviz
+verify, version = crdtviz.verify, crdtviz.load(sys.argv[2])
+began = time.monotonic()
+try:
+    verify(sys.argv[1], version)
+    print(time.monotonic() - began)
+except (AssertionError, crdtviz.ScheduleError):
+    pass
+"""
+
+
+class Mutant(NamedTuple):
+    family: str
+    name: str  # for `load`
+    change: str
+
+
+class Verdicts(NamedTuple):
+    wrong: bool
+    found_before: bool
+    found_now: bool
+
+
+def write_mutants(family: str, folder: Path) -> Iterator[Mutant]:
+    """Write a file for each mutant of a data type's class."""
+    tree = ast.parse((FOLDER / CLASSES[family]).read_text(encoding="utf-8"))
+    for number, mutant in enumerate(mutants(CLASSES[family], tree)):
+        node, field, wrong = mutant.fault
+        right = getattr(node, field)
+        file = folder / f"{family}_{number}.py"
+        setattr(node, field, wrong)
+        file.write_text(ast.unparse(tree), encoding="utf-8")
+        setattr(node, field, right)
+        yield Mutant(family, f"{file}:Subject", mutant.text)
+
+
+def seconds_to_accept(mutant: Mutant, checkout: Path) -> float | None:
+    """Return how long `verify` of a checkout takes to accept a mutant, or None if it rejects it."""
+    output = subprocess.check_output([sys.executable, "-c", VERIFY, mutant.family, mutant.name], cwd=checkout)
+    return float(output) if output else None
+
+
+def fails_long_search(mutant: Mutant, seconds: float) -> bool:
+    """Use half of the time for all schedules of growing length, and the rest for random runs with new seeds."""
+    end = monotonic() + seconds
+    version = load(mutant.name)
+    for replicas, elements in ((["a", "b", "c"], ["x"]), (["a", "b"], ["x", "y"])):
+        if hunt(mutant.family, version, "shows", replicas, elements, None, seconds / 4).schedule:
+            return True
+    judge = Judge(mutant.family, version)
+    for seed, (kind, length) in enumerate(cycle(judge.runs()), 10**6):
+        if monotonic() > end:
+            break
+        if kind(judge.subject, judge.names, seed).run(length).failed:
+            return True
+    return False
+
+
+def verdicts(mutant: Mutant, untuned: Path) -> Verdicts:
+    """Judge a mutant with the untuned search, with the present one and, if both accept it, with the long one."""
+    found_before = seconds_to_accept(mutant, untuned) is None
+    seconds = seconds_to_accept(mutant, REPOSITORY)
+    found_now = seconds is None
+    wrong = found_before or found_now or fails_long_search(mutant, LONGER * seconds)
+    return Verdicts(wrong, found_before, found_now)
+
+
+def counts(family: str, untuned: Path) -> list[int]:
+    """Return the row of a data type. Print the mutants that one of the searches accepts."""
+    results = []
+    with TemporaryDirectory() as folder:
+        for mutant, result in apart(write_mutants(family, Path(folder)), lambda mutant: verdicts(mutant, untuned)):
+            results.append(result)
+            if not all(result):
+                print(f"{family}: {mutant.change}\n    {result}", flush=True)
+    return [len(results), *map(sum, zip(*results))]
+
+
+def main() -> None:
+    """Write the table into tests/README.md, and print it."""
+    with TemporaryDirectory() as untuned:
+        release = subprocess.check_output(["git", "archive", UNTUNED, "crdtviz"], cwd=REPOSITORY)
+        subprocess.run(["tar", "x"], input=release, cwd=untuned, check=True)
+        rows = [counts(family, Path(untuned)) for family in CLASSES]
+    total, wrong, before, now = map(sum, zip(*rows))
+    rows.append([total, wrong, round(100 * before / wrong, 1), round(100 * now / wrong, 1)])
+    table = TABLE.format(*(f"**{figure}**" for row in rows for figure in row))
+    write_figures("bench ARGS=mutants", table)
+    print(table)

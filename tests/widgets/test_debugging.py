@@ -1,0 +1,165 @@
+"""What helps a learner to find a mistake: printed output, the line of an endless loop, and a missing word."""
+
+import time
+
+import pytest
+
+from crdtviz import FAMILIES, Exercise, Workshop
+from crdtviz.types.family import joined
+from tests import says
+from tests.cases import slow
+
+NAMES = ["ana", "ben"], ["milk", "eggs"]
+
+
+def output(result):
+    """The printed lines with their headings, without the sentence above them."""
+    return [line.strip() for line in result.report.printed[1:]]
+
+
+def test_only_what_the_counterexample_prints_is_shown_with_its_step():
+    def merge(self, source):
+        print(source.removes)
+        self.adds = joined(self.adds, source.adds)
+
+    heading, line = output(Workshop("lww_element_set", merge, *NAMES))
+    assert says(heading, "3 … ben merges") and line == "{'milk': 2}"
+
+
+def test_a_whole_class_prints_once_in_each_step_and_as_its_fields():
+    class Counter:
+        def __init__(self, me, members):
+            self.total = 0
+
+        def increment(self):
+            self.apply(1)
+            return 1
+
+        decrement = increment
+
+        def apply(self, operation):
+            self.total += operation
+            print(self)
+
+        def view(self):
+            return self.total
+
+    heading, line = output(Workshop("counter", Counter, *NAMES))
+    assert says(heading, "1 … ana decrements") and "total=1" in line
+
+
+def test_output_of_other_runs_is_not_shown_below_a_counterexample():
+    def tag(self, replica, element, counter):
+        if counter > 2:
+            print("many")
+        return counter
+
+    result = Workshop("or_set", tag, *NAMES)
+    assert output(result) == [] and "not reach" in str(result.report)
+
+
+@pytest.mark.parametrize("result", ["None", "'devices'", "1 / 0", "reporters", slow("devices")])
+def test_output_is_shown_as_text_with_every_kind_of_result(result):
+    def acknowledgers(self, devices, reporters, departed):
+        print("`<b>`", self)
+        return eval(result)
+
+    page = Workshop("tombstone_gc", acknowledgers, ["door", "laptop"], ["tom"]).report.html()
+    assert says(page, "purge … `&lt;b&gt;` … tombstones=") and " at 0x" not in page
+
+
+def test_a_small_exercise_shows_what_the_wrong_call_prints():
+    def covers(a, b):
+        print(a)
+        return True
+
+    assert output(Exercise("covers", covers))[1:] == ["{'noah': 2}"]
+
+
+def place(self, new):
+    index = self.right_of(new.after)
+    while index < len(self.letters):
+        print(index)
+        if self.letters[index].id > new.id:
+            index += 1
+    return index
+
+
+def merge(self, source):
+    for item in self.view():
+        while item in source.removes:
+            self.rem(item, source.removes[item])
+
+
+def tag(self, replica, element, counter):
+    numbers = [counter]
+    for number in numbers:
+        if number > 20:  # only in long random runs
+            numbers.append(number)
+            time.sleep(0.001)
+    return replica, counter
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("family", "rule", "line"),
+    [("text", place, "while index <"), ("lww_element_set", merge, "while item in"), ("or_set", tag, "for number in")],
+)
+def test_an_endless_loop_is_named_long_before_the_time_limit(family, rule, line):
+    began = time.monotonic()
+    result = Workshop(family, rule, *NAMES, seconds=120)
+    assert time.monotonic() - began < 60
+    assert says(result.reason, f"infinite loop … line … {line}") and result.hints
+    assert len(output(result)) < 15
+
+
+@pytest.mark.slow
+def test_a_right_rule_passes_although_it_is_running_at_every_check():
+    pauses = [0.05] * 80
+
+    def slow_tag(self, replica, element, counter):
+        if pauses:
+            time.sleep(pauses.pop())
+        return replica, counter
+
+    assert Workshop("or_set", slow_tag, *NAMES).solved
+
+
+def defined(source, name):
+    names = {"joined": joined}
+    exec(source, names)
+    return names[name]
+
+
+@pytest.mark.parametrize(
+    "body",
+    [
+        "if known is None: return counter == 1\n counter == known + 1",
+        "if known is None: counter == 1\n else: return counter == known + 1",
+    ],
+)
+def test_a_hint_asks_about_a_missing_return(body):
+    absorbs = defined(f"def absorbs(self, counter, known):\n {body}", "absorbs")
+    assert says(str(Workshop("causal_context", absorbs, *NAMES).report.html()), "return … missing")
+
+
+@pytest.mark.parametrize(
+    ("family", "source", "remedy"),
+    [
+        ("causal_context", "def absorbs(counter, known): return True", "absorbs(self, counter, known)"),
+        ("mv_register", "def seen(): return {}", "seen(self)"),
+        ("lww_element_set", "def merge(self, source): joined(removes, source.removes)", "self.removes?"),
+        ("lww_element_set", "def merge(self, source): adds = joined(adds, source.adds)", "self.adds?"),
+        ("text", "def place(self, new): return [letters[index] for index in [0]]", "self.letters?"),
+        ("text", "def place(self, new): return right_of(new.after)", "self.right_of?"),
+    ],
+)
+def test_a_missing_self_is_named(family, source, remedy):
+    assert remedy in Workshop(family, defined(source, FAMILIES[family].rule), *NAMES).reason
+
+
+def test_a_missing_self_is_named_in_a_whole_class_but_not_for_other_mistakes():
+    counter = type("Counter", (FAMILIES["counter"].fixed,), {"decrement": lambda: None})
+    assert "decrement(self)" in Workshop("counter", counter).reason
+    for source in ("def tag(self, replica, counter): return 1", "def tag(self, replica, element, counter): return x"):
+        assert "self" not in Workshop("or_set", defined(source, "tag")).reason
