@@ -11,7 +11,7 @@ def overridden(version: type, base: type) -> set[str]:
     """Return the methods of `base` that a subclass replaces. A wrapper that limits their time does not count."""
     names = set()
     for name, ours in vars(base).items():
-        theirs = getattr(version, name, None)
+        theirs: Any = getattr(version, name, None)
         if isfunction(ours) and theirs is not ours and unwrap(theirs) is not ours:
             names.add(name)
     return names

@@ -66,7 +66,7 @@ def test_the_most_common_rule_passes_all_tests_but_has_a_counterexample():
         (raises, "self.adds = self.adds + source.adds"),
         (raises, "ben merges ana's copy"),
         (leaves, "SystemExit: 1 … line"),
-        (prints, "after 4 steps … printed:\nStep 1 … here"),
+        (prints, "after 4 steps … printed … Step 4 … here"),
         (lambda self: None, "1 … argument … 2"),
         ("merge", "Workshop('lww_element_set', merge)"),
     ],
