@@ -7,7 +7,8 @@ import linecache
 import os
 import re
 from pathlib import Path
-from traceback import FrameSummary, TracebackException, extract_tb, walk_tb
+from traceback import FrameSummary, TracebackException, walk_tb
+from types import TracebackType
 
 from .messages import Message, combined, parts
 
@@ -50,7 +51,7 @@ def loop_line(interrupt: BaseException | None) -> str:
     """
     if interrupt is None:  # the code has caught it
         return ""
-    frames = [frame for frame in extract_tb(interrupt.__traceback__) if place(frame)]
+    frames = _users_frames(interrupt)
     for kind in (ast.While, ast.For):
         for frame in frames:
             if number := _enclosing(kind, frame):
@@ -74,7 +75,36 @@ def _enclosing(kind: type[ast.stmt], frame: FrameSummary) -> int:
 
 def users_line(error: BaseException) -> str:
     """Return the innermost line of the user's code that an error passed through, or "" if there is none."""
-    return next((line for frame in reversed(extract_tb(error.__traceback__)) if (line := place(frame))), "")
+    frames = _users_frames(error)
+    return place(frames[-1]) if frames else ""
+
+
+def _users_frames(error: BaseException) -> list[FrameSummary]:
+    """Return the frames of the user's code that an error passed through, the outermost first."""
+    frames = []
+    entry = error.__traceback__
+    while entry:
+        code = entry.tb_frame.f_code
+        linecache.checkcache(code.co_filename)  # the file may have been edited
+        linecache.lazycache(code.co_filename, entry.tb_frame.f_globals)
+        frame = FrameSummary(code.co_filename, _line_number(entry), code.co_name)
+        if place(frame):
+            frames.append(frame)
+        entry = entry.tb_next
+    return frames
+
+
+def _line_number(entry: TracebackType) -> int:
+    """Return the line of an entry in a traceback.
+
+    An interrupt often arrives at the jump back to the start of a loop. If that has no line, the one before it counts.
+    """
+    code = entry.tb_frame.f_code
+    number = code.co_firstlineno
+    for offset, _, line in code.co_lines():
+        if line and offset <= entry.tb_lasti:
+            number = line
+    return number
 
 
 def place(frame: FrameSummary) -> str:

@@ -100,10 +100,24 @@ def tag(self, replica, element, counter):
     return replica, counter
 
 
+def tag_with_a_jump_without_a_line(self, replica, element, counter):
+    found = None
+    while found is None:
+        for number in range(1000):
+            if number < 0:
+                found = number
+    return replica, found
+
+
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("family", "rule", "line"),
-    [("text", place, "while index <"), ("lww_element_set", merge, "while item in"), ("or_set", tag, "for number in")],
+    [
+        ("text", place, "while index <"),
+        ("lww_element_set", merge, "while item in"),
+        ("or_set", tag, "for number in"),
+        ("or_set", tag_with_a_jump_without_a_line, "while found is"),
+    ],
 )
 def test_an_endless_loop_is_named_long_before_the_time_limit(family, rule, line):
     began = time.monotonic()
