@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable, Sequence
+from functools import partial
 from inspect import signature
 from typing import Any
 
-from ..types.family import Family, previous
+from ..schedules.events import Event
 
 
 def from_former_arguments(family: Any) -> dict[str, Any]:
@@ -17,19 +19,28 @@ def from_former_arguments(family: Any) -> dict[str, Any]:
             fields |= {"number": family.open, "open": True}
         if isinstance(family.telling, dict):
             fields["promises"] = family.telling
-    picture = family.picture
-    if picture and len(signature(picture).parameters) == 3:  # (before, after, name)
-        fields["picture"] = lambda worlds, name: picture(previous(worlds), worlds[-1], name)
+    if family.picture and not _takes_two_arguments(family.picture):
+        fields["picture"] = partial(_call_former_picture, family.picture)
     return fields
 
 
-def restore_arguments(cls: Any = Family) -> None:
-    """Let Family accept its former arguments, and give it its former method."""
-    finish = cls.__post_init__
+def _takes_two_arguments(function: Callable) -> bool:
+    try:
+        signature(function).bind(None, None)
+    except TypeError:
+        return False
+    return True
 
-    def correct_and_finish(family: Family) -> None:
-        vars(family).update(from_former_arguments(family))
-        finish(family)
 
-    cls.__post_init__ = correct_and_finish
-    cls.breaches = cls.violations
+def _call_former_picture(picture: Callable, worlds: Sequence, name: str) -> Any:
+    """Call a `picture` that takes the replicas before and after the last event."""
+    before = worlds[-2] if len(worlds) > 1 else worlds[0]
+    return picture(before, worlds[-1], name)
+
+
+class FormerFamily:
+    """A base class of Family."""
+
+    def breaches(self: Any, version: type, event: Event, before: dict, after: dict) -> Any:
+        """List how an event violated the invariant."""
+        return self.violations(version, event, before, after)

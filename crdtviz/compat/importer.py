@@ -10,13 +10,11 @@ from importlib.util import module_from_spec
 from types import ModuleType
 from typing import Any
 
-from .families import restore_arguments
 from .table import FORMER
-from .traces import restore_attributes
 
 
 def restore_names(module: ModuleType) -> None:
-    """Give a module the names that it had in earlier releases. Names that it has now stay as they are."""
+    """Give a module the names that it had in earlier releases. Its present names and `__all__` stay as they are."""
     for entry in FORMER[module.__name__.removeprefix("crdtviz.")].split():
         if "=" in entry:
             name, _, place = entry.partition("=")
@@ -26,6 +24,11 @@ def restore_names(module: ModuleType) -> None:
             names = public_names(import_module(f"crdtviz.{entry}"))
         for name, value in names.items():
             vars(module).setdefault(name, value)
+
+
+def _fill(module: ModuleType) -> None:
+    """Give a module that no longer has a file its names, and an `__all__`."""
+    restore_names(module)
     # `import *` must not replace a user's variables with submodules, such as `trace` or `player`
     vars(module)["__all__"] = [name for name, value in public_names(module).items() if type(value) is not ModuleType]
 
@@ -54,7 +57,7 @@ class FormerModules:
     def exec_module(self, module: ModuleType) -> None:
         first, *others = FORMER[module.__name__.removeprefix("crdtviz.")].split()
         if others or hasattr(module, "__path__"):
-            restore_names(module)
+            _fill(module)
         else:  # it moved as a whole, so both paths lead to the same object
             sys.modules[module.__name__] = import_module(f"crdtviz.{first}")
 
@@ -64,8 +67,6 @@ def install(*functions: Callable) -> None:
 
     functions: public functions with the name of a former module. They get its names, as in `crdtviz.hunt.seek`.
     """
-    restore_attributes()
-    restore_arguments()
     sys.meta_path.insert(0, FormerModules())
     for former in FORMER:
         module = sys.modules.get(f"crdtviz.{former}")
@@ -74,6 +75,6 @@ def install(*functions: Callable) -> None:
     for function in functions:
         # loaded now, because a later import would replace the function in `crdtviz` with the module
         module = module_from_spec(ModuleSpec(f"crdtviz.{function.__name__}", None))
-        restore_names(module)
+        _fill(module)
         sys.modules[module.__name__] = module
         vars(function).update(public_names(module))

@@ -12,7 +12,7 @@ FORMER = {
     "calendar": "schedules.dates",
     "check": "homework.score",
     "checks": "base.errors",
-    "cli": "cli.commands cli.options cli.entry",
+    "cli": "answers=records.cases.answers cli.commands cli.options cli.entry",
     "clocks": "told=runs.clocks.sentence_with_clock runs.clocks schedules.clocks",
     "colours": "pictures.colours",
     "edits": "widgets.playground.edits",

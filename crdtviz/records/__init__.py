@@ -12,3 +12,6 @@ from .bug_reports import reports
 from .cases import answers, fixtures, solve
 
 __all__ = ["answers", "fixtures", "reports", "solve"]
+# For earlier programs that use `import *`. compat/table.py supplies these names.
+__all__ += ["Fixture", "GITHUB", "LATE", "RECORDS", "Report", "SOLVES", "Trace", "answer", "check_arguments"]
+__all__ += ["describe", "find", "links", "pick", "project", "purged", "read", "union", "views"]

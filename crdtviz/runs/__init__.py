@@ -11,3 +11,8 @@ operations that arrive in a step. `wording` writes a screen as text.
 from .trace import Trace
 
 __all__ = ["Trace"]
+# For earlier programs that use `import *`. compat/table.py supplies these names.
+__all__ += ["COLOURS", "Event", "Family", "Freezer", "LAWS", "NO_RETURN", "REPLICA_ROLES", "Replica", "ScheduleError"]
+__all__ += ["World", "blame", "call_parts", "copied", "find", "following", "gone", "keyed", "new_colour", "next_delta"]
+__all__ += ["outside", "pick", "play", "read_schedule", "refusal", "sentence", "stamped", "views", "with_clocks"]
+__all__ += ["wrong_clock"]

@@ -19,7 +19,7 @@ from ..types.subclasses import inherits_storage
 from ..types.text_judge import Mistake, TextJudge
 from .laws import Knowledge, diverged
 from .network import Network
-from .world import identities, new_world
+from .world import copied, identities, new_world
 
 
 def blame(error: BaseException, schedule: Sequence, *, replicas: Sequence = ()) -> None:
@@ -172,6 +172,18 @@ class Run:
     def received(self) -> list[dict[str, frozenset]]:
         """The updates that each replica made or received after 0, 1, … events, as (origin, number)."""
         return self.knowledge.follow(self.schedule)
+
+    def branch(self, k: int, version: type) -> Network:
+        """Return a copy of the replicas after k events, which continues with the rule of a version."""
+        network = Network(self.family, {}, self.schedule[k:], members=self.members)
+        for event, world in zip(self.schedule[:k], self.worlds):
+            network.world = world
+            network.advance(event)
+        network.world = copied(self.worlds[k], freezer=network.freezer)
+        if version is not self.version:
+            for name in self.replicas:
+                network.world[name].__class__ = version  # the same data, another rule
+        return network
 
     def parties(self, k: int) -> tuple[str | None, str]:
         """Return the source of event k, if it has one, and the replica where it happens. The start, 0, has neither."""

@@ -1,12 +1,11 @@
 """Mistakes in how a class stores its data, which the screens of a Trace do not show.
 
-Each function takes a trace, and describes the mistake or returns "".
+Each function takes a finished run with copies, such as a Trace, and describes the mistake or returns "".
 """
 
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
-from typing import TYPE_CHECKING
 
 from ..base.copies import stored_size
 from ..base.guard import guarded
@@ -15,15 +14,12 @@ from ..schedules.events import Event
 from .run import Run, UsersCode
 from .wording import contrast
 
-if TYPE_CHECKING:
-    from .trace import Trace
-
 # A state has no bound if it grows between all these numbers of repetitions, until one of the two limits is reached.
 CHECKPOINTS = 4, 8, 12, 16, 32, 64, 128, 256, 512, 1024, 2048, 4096
 MOST_EVENTS, MOST_BYTES = 4096, 1_000_000
 
 
-def shared_memory(trace: Trace) -> str:
+def shared_memory(trace: Run) -> str:
     """Run the schedule again without copying the replicas between events, and describe the first difference."""
     live = Run(trace.family, trace.version, trace.replicas, trace.schedule)
     result = guarded(live.run_schedule)
@@ -41,9 +37,9 @@ def shared_memory(trace: Trace) -> str:
     return ""
 
 
-def needs_views(trace: Trace) -> str:
+def needs_views(trace: Run) -> str:
     """Run a schedule that is right again, without calling `view` on the replicas themselves. Describe any mistake."""
-    if trace.fails():
+    if any(trace.wrong(k) for k in range(len(trace) + 1)):
         return ""
     family = trace.family.unwatched()
     run = Run(family, trace.version, trace.replicas, trace.schedule, copies=True)
@@ -56,7 +52,7 @@ def needs_views(trace: Trace) -> str:
     return f"{without}, step {len(run)} stops: {describe(result.error)}" if result.failed else ""
 
 
-def repeated_merge(trace: Trace) -> str:
+def repeated_merge(trace: Run) -> str:
     """Describe how a replica grows if the last event, a merge or a delta, is repeated."""
     last = trace.schedule[-1:]
     if not last or last[0][0] not in ("merge", "delta"):
@@ -65,7 +61,7 @@ def repeated_merge(trace: Trace) -> str:
     return growth and f"Repeating step {len(trace)} brings nothing new, but {growth}."
 
 
-def nothing_freed(trace: Trace) -> str:
+def nothing_freed(trace: Run) -> str:
     """Describe how the last replica to purge grows if the steps from the last add on are repeated with new elements."""
     adds = [place for place, event in enumerate(trace.schedule) if event[0] == "add"]
     if not adds or trace.schedule[-1][0] != "purge":
@@ -82,13 +78,18 @@ def nothing_freed(trace: Trace) -> str:
     return growth and f"The purge does not free what is stored for a removed element: {repeated}, {growth}."
 
 
-def unexpected_growth(trace: Trace, repetition: Callable[[int], Sequence[Event]]) -> str:
+def unexpected_growth(trace: Run, repetition: Callable[[int], Sequence[Event]]) -> str:
     """Return `endless_growth`, unless the fixed version grows as well."""
     growth = endless_growth(trace, repetition)
-    return "" if growth and endless_growth(trace.twin, repetition) else growth
+    if not growth:
+        return ""
+    fixed = trace.family.version("fixed")
+    twin = Run(trace.family, fixed, trace.replicas, trace.schedule, copies=True)
+    twin.run_schedule()
+    return "" if endless_growth(twin, repetition) else growth
 
 
-def endless_growth(trace: Trace, repetition: Callable[[int], Sequence[Event]]) -> str:
+def endless_growth(trace: Run, repetition: Callable[[int], Sequence[Event]]) -> str:
     """Continue a run with `repetition(0)`, `repetition(1)`, …, and say if the replica of its last event keeps growing.
 
     Less than a byte for each repetition does not count, because counters get longer.

@@ -15,6 +15,7 @@ from typing import Any
 
 from ..base.errors import ScheduleError, pick
 from ..base.guard import in_time
+from ..compat.traces import FormerTrace
 from ..schedules.events import Event, with_common
 from ..schedules.reading import read_schedule
 from ..schedules.writing import sentence, worded
@@ -29,12 +30,11 @@ from .laws import LAWS
 from .network import Network
 from .run import Run
 from .storage import STORAGE_LAWS
-from .world import copied
 
 LONG = 100  # a run with more events is long: no picture shows it, and to examine each pair of steps would be too slow
 
 
-class Trace(Run):
+class Trace(FormerTrace, Run):
     """The run of one version: the state of every replica after 0, 1, … events.
 
     family: a data type, such as "or_set".
@@ -137,23 +137,11 @@ class Trace(Run):
             return bool(in_time(self.seconds, STORAGE_LAWS[law], self))
         return any(self.violates(law, k) for k in range(len(self) + 1))
 
-    def branch(self, k: int, version: type) -> Network:
-        """Return a copy of the replicas after k events, which continues with the rule of a version."""
-        network = Network(self.family, {}, self.schedule[k:], members=self.members)
-        for event, world in zip(self.schedule[:k], self.worlds):
-            network.world = world
-            network.advance(event)
-        network.world = copied(self.worlds[k], freezer=network.freezer)
-        if version is not self.version:
-            for name in self.replicas:
-                network.world[name].__class__ = version  # the same data, another rule
-        self.effort += len(network.world) + len(network.sent)
-        return network
-
     def repaired_view(self, at: int, k: int, name: str) -> list:
         """Return what `name` would show after k events if the fixed rule had applied from event `at` on."""
         if at not in self.repairs or len(self.repairs[at].schedule) > k:
             self.repairs[at] = self.branch(at - 1, self.family.fixed)
+            self.effort += len(self.repairs[at].world) + len(self.repairs[at].sent)
         network = self.repairs[at]
         events = self.schedule[len(network.schedule) : k]
         for event in events:

@@ -16,7 +16,7 @@ from ..runs.clocks import with_clocks
 from ..runs.laws import LAWS
 from ..schedules.reading import check_replicas
 from ..types import Family, find
-from ..types.family import Version
+from ..types.family import Version, has_invariant
 from ..types.operations import Logged
 from .exhaustive import Progress, deepest, shortest
 from .found import Found, nothing_found
@@ -122,7 +122,7 @@ def try_all(
 
 def check_law(family: Family, version: type, law: str) -> None:
     """Raise ScheduleError unless a version can be tested for a law."""
-    if pick(law, LAWS, "law") == "own" and not family.has_invariant(version):
+    if pick(law, LAWS, "law") == "own" and not has_invariant(family, version):
         raise ScheduleError(f'{version.__name__} has no known invariant; use the law "shows" or "agrees"')
 
 

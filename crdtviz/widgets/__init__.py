@@ -16,5 +16,7 @@ from .source import Program, program
 from .workshop import Workshop
 
 __all__ = ["BreakIt", "Panel", "Program", "Workshop", "close", "paragraphs", "program"]
+# For earlier programs that use `import *`. compat/table.py supplies these names.
+__all__ += ["folded"]
 
 restore_names(sys.modules[__name__])

@@ -3,7 +3,10 @@
 import re
 import subprocess
 import sys
+from graphlib import TopologicalSorter
 from pathlib import Path
+
+import grimp
 
 import crdtviz
 from tests import REPOSITORY
@@ -16,6 +19,13 @@ def test_folders_keep_the_contract_in_pyproject():
     command = [Path(sys.executable).with_name("lint-imports"), "--no-cache"]
     done = subprocess.run(command, cwd=REPOSITORY, capture_output=True, text=True)
     assert done.returncode == 0, done.stdout + done.stderr
+
+
+def test_no_modules_import_each_other_in_a_circle():
+    graph = grimp.build_graph("crdtviz", cache_dir=None)
+    imports = {module: graph.find_modules_directly_imported_by(module) for module in graph.modules}
+    order = list(TopologicalSorter(imports).static_order())  # it raises CycleError
+    assert order.index("crdtviz.runs.storage") < order.index("crdtviz.runs.trace")
 
 
 def test_the_core_loads_no_picture_and_no_widget():
