@@ -36,6 +36,7 @@ class FormerTrace:
 
     def identities(self: Any, k: int) -> list[str]:
         """Return what replicas called themselves after each reset up to event k."""
+        k = run.step_number(k, self.schedule)
         return world.identities(self.schedule[:k])
 
     @cached_property

@@ -13,10 +13,13 @@ from matplotlib.figure import Figure
 from matplotlib.font_manager import FontProperties
 from matplotlib.patches import Rectangle
 from matplotlib.textpath import text_to_path
+from matplotlib.transforms import Bbox
 
+from ..base.errors import ScheduleError
 from ..base.words import short
 
 DATES = {".svg": {"Date": None}, ".pdf": {"CreationDate": None}, ".png": None}  # metadata that leaves out the date
+MARGIN = 0.05  # in inches, around a figure that had to grow
 NO_GLYPH = r"Glyph (\d+) .*missing"  # matplotlib's warning, for each use of a character that the font lacks
 
 
@@ -26,9 +29,12 @@ class MissingCharacters(UserWarning):
 
 def canvas(ax: Axes | None, right: float, bottom: float, per_inch: int) -> tuple[Axes, float]:
     """Prepare an Axes, or a new figure, for a picture of a size. Return it, and how many points one unit is there."""
+    if ax is not None and not isinstance(ax, Axes):
+        raise ScheduleError(f"ax must be one matplotlib Axes, not {short(ax)}; put several traces into one list")
     if not ax:
         figure = Figure((right / per_inch, bottom / per_inch), facecolor="white")
         ax = figure.add_axes((0, 0, 1, 1))
+        ax.title.set_color("black")
         # so a notebook displays both without pyplot, at the notebook's text size
         size = {"width": round(96 * right / per_inch)}
         vars(figure)["_repr_png_"] = vars(ax)["_repr_png_"] = lambda: (image(figure), size)
@@ -59,9 +65,19 @@ def image(figure: Figure, ending: str = ".png", *, dpi: int = 200) -> bytes:
     settings: Any = {"svg.hashsalt": "crdtviz", "svg.fonttype": "path", "pdf.fonttype": 42}
     with rc_context(settings), warnings.catch_warnings(record=True) as caught:
         warnings.filterwarnings("always", NO_GLYPH)
-        figure.savefig(file := BytesIO(), format=ending[1:], dpi=dpi, metadata=DATES[ending])
+        file = BytesIO()
+        figure.savefig(file, format=ending[1:], dpi=dpi, metadata=DATES[ending], bbox_inches=_larger_area(figure))
     pass_on(caught)
     return file.getvalue()
+
+
+def _larger_area(figure: Figure) -> Bbox | None:
+    """Return the area to save if something sticks out of a figure, as a title above our pictures does; else None."""
+    if figure.get_layout_engine():  # it makes room itself
+        return None
+    area = Bbox.union([figure.bbox_inches, figure.get_tightbbox()])
+    growth = max(area.width - figure.get_figwidth(), area.height - figure.get_figheight())
+    return area.padded(MARGIN) if growth > MARGIN else None
 
 
 def pass_on(caught: list[warnings.WarningMessage]) -> None:

@@ -10,11 +10,10 @@ from ..base.browser import loading
 from ..base.errors import ScheduleError
 from ..base.words import short
 from ..runs.states import states
-from ..runs.trace import Trace
 from .graphs.drawing import too_large
 from .graphs.focus import figure_graphs
 from .graphs.sheet import Sheet
-from .timeline import one_schedule
+from .timeline import Traces, one_schedule
 
 with loading("matplotlib", "from crdtviz.figures import timeline"):
     from matplotlib.axes import Axes
@@ -27,14 +26,14 @@ with loading("matplotlib", "from crdtviz.figures import timeline"):
 PER_INCH = 80  # the units of a merge graph; its text then has about the size of a notebook's
 
 
-def timeline(traces: Trace | list[Trace], ax: Axes | None = None) -> Axes:
+def timeline(traces: Traces, ax: Axes | None = None) -> Axes:
     """Draw a timeline: a lane for each replica and, below it, what the replica shows in each version.
 
     >>> schedule = [("add", "ana", "milk"), ("merge", "ana", "ben")]
     >>> traces = [Trace("or_set", version, schedule, ["ana", "ben"]) for version in ("broken", "fixed")]
     >>> save(timeline(traces), "milk.svg")
 
-    traces: one trace, or a list of traces of the same schedule, one for each version.
+    traces: one trace, or a list of traces of the same schedule, one for each version; or a Player, for its traces.
     ax: the matplotlib Axes to draw on, with text scaled to fit. By default, a new figure, which a notebook displays.
 
     Returns the Axes. Raises ScheduleError for more than 100 events or 8 replicas.
@@ -43,7 +42,7 @@ def timeline(traces: Trace | list[Trace], ax: Axes | None = None) -> Axes:
 
 
 def draw_merge_graph(
-    trace: Trace | list[Trace],
+    trace: Traces,
     ax: Axes | None = None,
     *,
     step: int | None = None,
@@ -53,7 +52,8 @@ def draw_merge_graph(
     >>> trace = Trace("or_set", "fixed", [("add", "ana", "milk"), ("merge", "ana", "ben")], ["ana", "ben"])
     >>> save(draw_merge_graph(trace), "states.pdf")
 
-    trace: the run of one version, or a list of runs of the same schedule, which are drawn side by side on one grid.
+    trace: the run of one version, or a list of runs of the same schedule, which are drawn side by side on one grid;
+        or a Player, for its runs.
     ax: the matplotlib Axes to draw on, as in `timeline`.
     step: the number of the only step to draw, from 1. Each graph then has the states before and after it, the state
         that it merges, and the one to which it should have led. Raises ScheduleError if there is no such step.
@@ -95,6 +95,9 @@ def save(picture: Axes | Figure, file: str | Path) -> None:
 
     Characters that the font lacks, such as Chinese ones and most emoji, are drawn as boxes; a UserWarning names them.
     """
+    if not hasattr(picture, "figure"):
+        remedy = "pass what timeline or draw_merge_graph returns, or use a Player's save_html"
+        raise ScheduleError(f"{short(picture)} is not a figure; {remedy}")
     ending = Path(file).suffix.lower()
     if ending not in DATES:
         raise ScheduleError(f"{short(str(file))}: the file name must end in .svg, .pdf or .png")

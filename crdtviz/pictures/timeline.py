@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
+from copy import copy
 from itertools import groupby
-from typing import Any
+from typing import Any, Protocol, runtime_checkable
 
 from ..base.errors import ScheduleError, bounded
-from ..base.words import filled, series, visible
+from ..base.words import filled, series, short, visible
 from ..runs.clocks import sentence_with_clock, stamped
 from ..runs.trace import LONG, Trace
 from ..schedules.events import Event
@@ -37,9 +38,30 @@ def neighbours(items: Sequence) -> Iterator[tuple[int, Any, int]]:
         place += span
 
 
-def one_schedule(given: Trace | Sequence[Trace]) -> list[Trace]:
+@runtime_checkable
+class LabelledTraces(Protocol):
+    """Traces with a label for each, as a Player has them."""
+
+    traces: list[Trace]
+    versions: list[str]
+
+
+Traces = Trace | Sequence[Trace] | LabelledTraces
+
+
+def _renamed(trace: Trace, name: str) -> Trace:
+    renamed = copy(trace)
+    renamed.name = name
+    return renamed
+
+
+def one_schedule(given: Traces) -> list[Trace]:
     """Return the traces for a picture as a list. Raises ScheduleError if their schedules differ, or are too large."""
-    traces = [given] if isinstance(given, Trace) else list(given)
+    if isinstance(given, LabelledTraces):
+        given = list(map(_renamed, given.traces, given.versions))
+    traces = list(given) if isinstance(given, Iterable) else [given]
+    if not all(isinstance(trace, Trace) for trace in traces):
+        raise ScheduleError(f"a picture needs a Trace, a list of traces or a Player, not {short(given)}")
     if not traces or any((one.schedule, one.replicas) != (traces[0].schedule, traces[0].replicas) for one in traces):
         raise ScheduleError("a picture shows one schedule: give one trace, or several of the same schedule")
     check_picture(traces[0].schedule, traces[0].replicas)

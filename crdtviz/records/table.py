@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from typing import NamedTuple
 
 from ..base.errors import ScheduleError, pick
 from ..base.guard import guarded
 from ..pictures.player.pages import PAGES, CellOutput, render
 from ..types import find
-from ..types.family import Version, Versions, version_list
+from ..types.family import Versions, labelled_versions
 from .cases import RECORDS, VARIANTS, run_cases
 from .failed_tests import Difference, differences, expected_answer, steps_of
 
@@ -50,7 +50,7 @@ class Cases(CellOutput):
             find(family)  # it reports an unknown name
             raise ScheduleError(f"this data type has no published cases; use one of {', '.join(RECORDS)}")
         self.title = f"The published cases of {RECORDS[family]}, variant {pick(variant, VARIANTS, 'variant')}"
-        labelled = _labelled(versions)
+        labelled = labelled_versions(versions)
         if not labelled:
             raise ScheduleError('versions: name at least one, for example ["broken"]')
         columns = []
@@ -91,11 +91,3 @@ class Cases(CellOutput):
         """Return the table as HTML, with its style, for use in any page."""
         template = PAGES.get_template("cases.html")
         return render(template, ["page", "cases"], table=self)
-
-
-def _labelled(versions: Versions) -> list[tuple[str, Version]]:
-    """Return each version with the label of its column."""
-    if isinstance(versions, Mapping):
-        return [(str(label), version) for label, version in versions.items()]
-    versions = version_list(versions)
-    return [(getattr(version, "__name__", str(version)), version) for version in versions]

@@ -8,7 +8,7 @@ from contextlib import ExitStack
 from functools import partial
 from typing import Any, NamedTuple, Self
 
-from ..base.errors import ScheduleError
+from ..base.errors import ScheduleError, pick
 from ..base.guard import Case, record_origin
 from ..schedules.events import Event
 from ..schedules.writing import plot, sentence
@@ -17,7 +17,7 @@ from ..types.replica import World
 from ..types.roles import gone, refusal
 from ..types.subclasses import inherits_storage
 from ..types.text_judge import Mistake, TextJudge
-from .laws import Knowledge, diverged
+from .laws import LAWS, Knowledge, diverged
 from .network import Network
 from .world import copied, identities, new_world
 
@@ -28,6 +28,16 @@ def blame(error: BaseException, schedule: Sequence, *, replicas: Sequence = ()) 
     vars(error).update(schedule=tuple(schedule), replicas=replicas)
     notes = vars(error).setdefault("__notes__", [])  # `add_note` fails on a frozen dataclass
     notes.append(f"The steps that led there: {plot(schedule)}.")
+
+
+def step_number(k: int, schedule: Sequence[Event]) -> int:
+    """Return the number of a step, which may be counted from the end: -1 is the last."""
+    if k >= 0:
+        return k
+    number = len(schedule) + 1 + k
+    if number < 0:
+        raise IndexError(f"there is no step {k}; choose one from 0 to {len(schedule)}, or -1 for the last")
+    return number
 
 
 class UsersCode(NamedTuple):
@@ -175,6 +185,7 @@ class Run:
 
     def branch(self, k: int, version: type) -> Network:
         """Return a copy of the replicas after k events, which continues with the rule of a version."""
+        k = step_number(k, self.schedule)
         network = Network(self.family, {}, self.schedule[k:], members=self.members)
         for event, world in zip(self.schedule[:k], self.worlds):
             network.world = world
@@ -187,17 +198,20 @@ class Run:
 
     def parties(self, k: int) -> tuple[str | None, str]:
         """Return the source of event k, if it has one, and the replica where it happens. The start, 0, has neither."""
+        k = step_number(k, self.schedule)
         if k == 0:
             return None, ""
         return self.family.parties(self.schedule[k - 1])
 
     def is_merge(self, k: int) -> bool:
         """Return whether event k merges a whole state: the current one of its source, or an earlier one."""
+        k = step_number(k, self.schedule)
         event = self.schedule[k - 1]
         return event[0] == "merge" or self.family.is_late(event)
 
     def source_step(self, k: int) -> int:
         """Return the step after which event k reads its source: k - 1, unless that state arrives late."""
+        k = step_number(k, self.schedule)
         event = self.schedule[k - 1]
         return event[3] if self.family.is_late(event) else k - 1
 
@@ -216,8 +230,8 @@ class Run:
 
     def violates(self, law: str, k: int) -> bool:
         """Return whether one of the LAWS is violated after k events."""
-        if law == "own":
+        if law == "shows":
+            return bool(self.wrong(k))
+        if pick(law, LAWS, "law") == "own":
             return bool(self.violations[k])
-        if law == "agrees":
-            return bool(self.diverged(k))
-        return bool(self.wrong(k))
+        return bool(self.diverged(k))

@@ -15,9 +15,10 @@ from typing import Any
 
 from ..base.errors import ScheduleError, pick
 from ..base.guard import in_time
+from ..base.words import amount, series
 from ..compat.traces import FormerTrace
 from ..schedules.events import Event, with_common
-from ..schedules.reading import read_schedule
+from ..schedules.reading import read_schedule, replicas_or_named
 from ..schedules.writing import sentence, worded
 from ..types import Family, find
 from ..types.family import Version
@@ -28,7 +29,7 @@ from .clocks import stamped, with_clocks, wrong_clock
 from .deliveries import arrivals
 from .laws import LAWS
 from .network import Network
-from .run import Run
+from .run import Run, step_number
 from .storage import STORAGE_LAWS
 
 LONG = 100  # a run with more events is long: no picture shows it, and to examine each pair of steps would be too slow
@@ -40,7 +41,7 @@ class Trace(FormerTrace, Run):
     family: a data type, such as "or_set".
     version: "broken", "attempt", "fixed", a class of your own, or a function that stands for the rule.
     schedule: a list of events, or text with one event per line or in JSON.
-    replicas: their names.
+    replicas: their names. By default, those that occur in the schedule.
     clocks: which replicas have a wrong clock, as {"phone": -5} for one that is behind by 5, or {"phone": (-5, 8)} if
         that is so from time 8 on. The schedule has the right times, and the right state follows from these. No clock
         shows less than 0.
@@ -48,6 +49,8 @@ class Trace(FormerTrace, Run):
 
     Attributes: `schedule` and `replicas`, a list of tuples and a tuple of names; `worlds`, the replicas after 0, 1, …
     events, as objects by name; `violations`, how each event violated the invariant, as pairs (element, sentence).
+
+    Methods take a step as its number: 0 is the start, 1 the first event, and -1 the last.
 
     Raises ScheduleError if an event is malformed or cannot happen at that point. An exception that your class raises
     has the schedule up to that event as `error.schedule`.
@@ -60,7 +63,7 @@ class Trace(FormerTrace, Run):
         family: str | Family,
         version: Version,
         schedule: Any,
-        replicas: Sequence[str],
+        replicas: Sequence[str] | None = None,
         clocks: Mapping[str, Any] | None = None,
         *,
         seconds: float | None = None,
@@ -68,6 +71,7 @@ class Trace(FormerTrace, Run):
         family = find(family)
         self.name = getattr(version, "__name__", str(version))
         version = family.version(version)
+        replicas = replicas_or_named(replicas, schedule, family.events)
         schedule, replicas = read_schedule(schedule, replicas, family.events)
         family = with_clocks(family.for_version(version), clocks, replicas)
         for k, (kind, *_) in enumerate(schedule, 1):
@@ -81,6 +85,12 @@ class Trace(FormerTrace, Run):
         self.operation_steps: dict[tuple, int] = {}  # for an operation-based class: the step that made each operation
         self.unsent: dict[int, str] = {}  # and the updates that changed a screen, but returned no operation
         in_time(self.seconds, self.run_schedule)
+
+    def __repr__(self) -> str:
+        run = f"{amount(len(self), 'step')} with {series(self.replicas)}"
+        wrong = [k for k in range(len(self.screens)) if self.wrong(k)]
+        result = f"first wrong view after step {wrong[0]}" if wrong else "all views are right"
+        return f"<Trace of {self.name} ({self.family.title}): {run}; {result}>"
 
     def play(self, event: Event) -> None:
         """Apply the next event. For an operation-based class, it gets a sentence that says which operations arrive."""
@@ -139,6 +149,8 @@ class Trace(FormerTrace, Run):
 
     def repaired_view(self, at: int, k: int, name: str) -> list:
         """Return what `name` would show after k events if the fixed rule had applied from event `at` on."""
+        at = step_number(at, self.schedule)
+        k = step_number(k, self.schedule)
         if at not in self.repairs or len(self.repairs[at].schedule) > k:
             self.repairs[at] = self.branch(at - 1, self.family.fixed)
             self.effort += len(self.repairs[at].world) + len(self.repairs[at].sent)
@@ -166,6 +178,7 @@ class Trace(FormerTrace, Run):
         replicas: whose mistakes to explain; by default, all.
         effort: no more mistakes are examined once `self.effort` is greater.
         """
+        k = step_number(k, self.schedule)
         if not self.wrong(k):
             return {}
         unsafe = [at for at in self.unsafe if at <= k]
@@ -291,6 +304,7 @@ class Trace(FormerTrace, Run):
 
     def surprises(self, k: int) -> list[str]:
         """Explain why the result of event k is right if it may be surprising; usually there is nothing to explain."""
+        k = step_number(k, self.schedule)
         family = self.family
         made = [stamped(event, family) for event in self.schedule[:k]]
         if not k or not family.surprises or made[-1][0] not in family.events:
@@ -302,6 +316,7 @@ class Trace(FormerTrace, Run):
 
         A long run is bisected. That finds an event at which the rule would have helped, but not from the next one on.
         """
+        k = step_number(k, self.schedule)
 
         def is_too_late(at: int) -> bool:
             return at > k or self.repaired_view(at, k, name).count(element) != count
@@ -315,12 +330,14 @@ class Trace(FormerTrace, Run):
 
     def fault(self, at: int, element: Any) -> str:
         """Return how event `at` violated the invariant for `element` or, if it did not, a description of the event."""
+        at = step_number(at, self.schedule)
         same = [text for spoiled, text in self.violations[at] if spoiled == element]
         others = [text for _, text in self.violations[at]]
         return (same or others or [sentence(self.schedule[at - 1])])[0]
 
     def changed_sources(self, k: int) -> dict[int, str]:
         """Return the merges after which their source is wrong: the only cause known for a user's own class."""
+        k = step_number(k, self.schedule)
         causes = {}
         for at, (kind, source, *rest) in enumerate(self.schedule[:k], 1):
             if kind == "merge" and source in self.wrong(at) and source not in self.wrong(at - 1):

@@ -23,8 +23,8 @@ from .events import COUNT_ROLES, EVENTS, Grammar, event_place, keyed, with_commo
 from .forms import LINKS, SYNONYMS, WHOSE
 from .phrases import Reader
 from .refusals import explained, refuse
-from .tables import columns, header, labelled
-from .tokens import IN_FRONT, INVISIBLE, plain_text
+from .tables import SEPARATORS, columns, empty_cell, header, labelled
+from .tokens import IN_FRONT, INVISIBLE, plain_text, undecorated
 from .writing import SAYS
 
 TEXT = 500_000  # most characters in the text of a schedule
@@ -325,6 +325,7 @@ def malformed(code: str, row: Row, reader: Reader) -> list:
     written = reader.record(row)  # [""] if the line is no row
     words = written
     if not written[0]:
+        _check_cells(code, reader)
         written = code.split()
         words = reader.closest(code) or written
     roles = reader.grammar.get(words[0], ())
@@ -336,6 +337,18 @@ def malformed(code: str, row: Row, reader: Reader) -> list:
         return words
     with_counts(words, roles, "")  # reports a wrong number
     raise ScheduleError(explained(code, reader))
+
+
+def _check_cells(code: str, reader: Reader) -> None:
+    """Raise ScheduleError if a line is a row without a header, and has an empty cell or begins with its time."""
+    for separator in SEPARATORS:
+        first, *cells = columns(undecorated(code).text, separator) or [""]
+        if IN_FRONT.fullmatch(f"{first} ") and any(map(reader.kind, cells)):
+            raise ScheduleError("rows that begin with their time need a header, such as time,event,replica,item")
+        kind = reader.kind(first) or ""
+        for role, cell in zip(reader.grammar.get(kind, ()), cells):
+            if not cell:
+                raise empty_cell(kind, role)
 
 
 def skip(lines: Sequence[tuple[int, str]], reader: Reader) -> None:

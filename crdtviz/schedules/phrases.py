@@ -19,8 +19,9 @@ from .forms import LINKS, NO_DIRECTION, NO_NAMES, SYNONYMS, VERBS, Form, Name, S
 from .tokens import ARROWS, CALL, Token, as_sentence, tokens_of, undecorated
 
 BEFORE_A_TIME = [words.split() for words in ("at time", "at t =", "at", "time", "@", "t =", "ts =", "time =")]
-OUR_REMARK = re.compile(  # in our own output for an operation-based class
+OUR_REMARK = re.compile(  # in our own output for an operation-based class, and for a purge
     r"('s operations(?: from step \d+)?) \((?:step \d|none)[^()]*\)| \(\w+ returned nothing, so nothing was sent\)"
+    r"|(?<=tries to purge\.) (?:The tombstone of|There is no tombstone).*"
 )
 LONGEST = 500  # most tokens in a sentence; a name such as x=1 has several
 POSITION = re.compile(r"\d{1,8}")  # a longer number is a time
@@ -121,12 +122,15 @@ class Reader:
         kind_column, verb = take(tables.EVENT)
         words, used = [kind := self.kind(verb) or verb or ""], []
         roles = self.grammar.get(kind, ()) if isinstance(kind, str) else ()
+        missing = []
         for role in roles:
             name, value = take(tables.COLUMNS.get(role.split()[-1], role))
             if name:
                 as_text = type(value) in (int, float, bool) and role not in COUNT_ROLES
                 words.append(json.dumps(value) if as_text else value)
                 used.append(name)
+            else:
+                missing.append(role)
         amount_column, amount = "", None
         if kind in COUNTING or is_delete(roles):
             amount_column, amount = take(tables.COLUMNS["amount" if kind in COUNTING else "length"])
@@ -134,6 +138,11 @@ class Reader:
         if strange and isinstance(kind, str) and len(words) <= len(roles):
             known = "event, replica, element, value, timestamp, source, destination"
             raise ScheduleError(f"{listed(strange)} is no known column or key; use names such as {known}")
+        if missing and "timestamp" in roles and "timestamp" not in missing:
+            role = missing[0]
+            if role in used:  # its column has stood in for that of an earlier role
+                role = roles[used.index(role)]
+            raise tables.empty_cell(kind, role)
         doubt = ""
         if kind == "merge" and len(used) == 2 and {*used} <= tables.UNDIRECTED:
             order = [*map(tables.column, record)]

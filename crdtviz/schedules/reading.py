@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 import json
+from collections.abc import Mapping, Sequence
 from typing import Any
 
 from ..base.errors import ScheduleError, check_integer, check_list, check_name, warn
 from ..base.messages import Message, kinds, message_of
-from ..base.words import amount, listed, short
+from ..base.words import amount, listed, series, short
 from .events import COUNT_ROLES, EVENTS, REPLICA_ROLES, Event, Grammar, event_place, with_common
 from .formats import Parsed, Reading, parse_with_doubts, unreadable
 from .refusals import refuse
@@ -45,6 +46,9 @@ def read_schedule(schedule: Any, replicas: Any, grammar: Grammar) -> tuple[list[
     - A date without a year is in the next year if it would otherwise be more than half a year before the previous
       date. The first such date is taken to be in a leap year.
     """
+    if not isinstance(grammar, Mapping):
+        expected = 'the events of a data type, such as FAMILIES["or_set"].events'
+        raise ScheduleError(f"the grammar must be {expected}, not {short(grammar)}")
     names = check_replicas(replicas)
     parsed, doubts, _ = as_reading(schedule, grammar)
     checked = check_events(parsed, frozenset(names), grammar)
@@ -121,6 +125,16 @@ def named_replicas(schedule: Any, grammar: Grammar) -> list[str]:
     return list(uses)
 
 
+def replicas_or_named(replicas: Sequence[str] | None, schedule: Any, grammar: Grammar) -> Sequence[str]:
+    """Return the replicas or, in place of None, those that a schedule names. Raises ScheduleError if it names none."""
+    if replicas is not None:
+        return replicas
+    if names := named_replicas(schedule, grammar):
+        return names
+    check_events(as_reading(schedule, grammar).parsed, None, grammar)
+    raise ScheduleError('the schedule names no replica; add an event, or list the replicas, for example ["a", "b"]')
+
+
 def check_event(
     event: Any,
     number: int,
@@ -143,8 +157,8 @@ def check_event(
         what = f"{kind} takes {amount(len(roles), 'argument')} ({' '.join((kind, *roles))}), not {len(arguments)}"
         if len(arguments) > len(roles):
             what += '; put "…" around a name with a space'
-        elif len(arguments) == len(roles) - 1 and roles[-1] == "timestamp" and type(arguments[-1]) is str:
-            what += "; the time is missing: write it at the end, or in front of the line as a date or as 9:05"
+        elif len(arguments) == len(roles) - 1 and roles[-1] == "timestamp" and arguments:
+            what += f"; {_time_or_other(arguments[-1], roles)}"
         raise ScheduleError(f"{where}: {what}")
     for place, (role, value) in enumerate(zip(roles, arguments)):
         if role in COUNT_ROLES:
@@ -159,6 +173,17 @@ def check_event(
         if role == "outsider" and replicas and value in replicas:
             raise ScheduleError(f"{where}: {short(value)} is a member; an observer needs a name of its own")
     return kind, *arguments
+
+
+def _time_or_other(last: Any, roles: Sequence[str]) -> str:
+    """Say what an event with a time lacks, if it has one argument too few and ends with `last`."""
+    no_time = "the time is missing: write it at the end, or in front of the line as a date or as 9:05"
+    other = f"add the {series(roles[:-1], 'or')}"
+    if not isinstance(last, str):  # so it is no name
+        return other
+    if last[:1].isdigit():
+        return f"if {short(last)} is the time, {other}; otherwise, {no_time}"
+    return no_time
 
 
 def check_replicas(replicas: Any, what: str = "replicas") -> tuple[str, ...]:

@@ -77,5 +77,5 @@ def check_names(
         raise ScheduleError(f"{where(changes[0])}: {short(replica)} takes part in merges, so it is no item; {remedy}")
     if pair := doubtful({name: len(uses[name]) for name in uses}, idle):
         what = f"{short(pair[0])} and {short(pair[1])} may be the same replica"
-        remedy = "use one spelling, or list all replicas yourself, as in --replicas a,b"
+        remedy = "use one spelling, or list all replicas yourself, as in --replicas a,b (in Python, replicas=)"
         raise ScheduleError(f"{where(max(uses[name][0] for name in pair))}: {what}; {remedy}")

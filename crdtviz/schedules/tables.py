@@ -7,6 +7,7 @@ import re
 from collections.abc import Sequence
 from typing import Any
 
+from ..base.errors import ScheduleError
 from .forms import REPLICA
 
 SEPARATORS = ",;\t|"
@@ -82,3 +83,9 @@ def labelled(names: Sequence[str], cells: Sequence[str]) -> dict[str, str]:
             name = f"column {number}"
         row[name] = cell
     return row
+
+
+def empty_cell(kind: str, role: str) -> ScheduleError:
+    """Return the error for a row or an object that lacks an argument of its event."""
+    what = "item (element)" if role.endswith("element") else role
+    return ScheduleError(f"the {what} of this {kind} is missing; fill it in")

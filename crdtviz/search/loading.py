@@ -17,12 +17,15 @@ from ..base.words import listed, short
 _folders: set[Path] = set()  # from which files were loaded
 
 
-def load(name: str) -> Any:
+def load(name: str | Path) -> Any:
     """Load the class that `package.module:MySet` or `homework.py:MySet` names, or a function that stands for a rule.
 
     Raises ScheduleError if that fails.
     """
+    name = str(name)
     place, _, called = name.rpartition(":")
+    if not place or called.endswith(".py"):  # on Windows, a path has a colon of its own
+        raise ScheduleError(f'{short(name)} does not name both a file and a class; write it as in "homework.py:MySet"')
     result = guarded(users_call, import_file if place.endswith(".py") else import_module, place)
     if result.failed:
         raise ScheduleError(f"{short(name)} cannot be loaded: {describe(result.error)}")

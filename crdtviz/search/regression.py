@@ -20,7 +20,7 @@ def name_of_version(version: Callable, family: Family) -> str:
     """Return the name of a version: "broken", `package.module:MySet` or `homework.py:MySet`."""
     if version.__name__ == YOURS and isfunction(rule := getattr(version, family.rule)):
         return name_of_version(rule, family)  # only the function can be imported
-    place = version.__module__
+    place = version.__module__ or "__main__"
     if not all(map(str.isidentifier, place.split("."))):  # `load` has read it from a file
         place = Path(getattr(sys.modules.get(place), "__file__", None) or "__main__").name
     ours = (name for name, known in family.versions.items() if known is version)

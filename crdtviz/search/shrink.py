@@ -7,11 +7,13 @@ from itertools import count
 from typing import Any
 
 from ..base.aliases import formerly
-from ..base.errors import ScheduleError
+from ..base.errors import ScheduleError, pick
 from ..base.guard import goes_wrong
+from ..runs.laws import LAWS
+from ..runs.storage import STORAGE_LAWS
 from ..runs.trace import Trace
 from ..schedules.events import Event
-from ..schedules.reading import read_schedule
+from ..schedules.reading import read_schedule, replicas_or_named
 from ..types import Family, find
 from ..types.family import Version, version_list
 
@@ -48,7 +50,7 @@ def shrink(
     family: str | Family,
     versions: Version | Sequence[Version],
     schedule: Any,
-    replicas: Sequence[str],
+    replicas: Sequence[str] | None = None,
     law: str = "shows",
     tries: int = 500,
     *,
@@ -57,6 +59,7 @@ def shrink(
     """Remove events from a schedule as long as all `versions` still violate `law`, as in `hunt`.
 
     `versions` can be one version or several. If no part of the schedule fails, it comes back unchanged.
+    By default, the `replicas` are those that occur in it.
     Large parts are removed first, then smaller ones, until no single event can go or `tries` are used up.
     With `seconds`, TimeoutError is raised if a version takes longer than that for one schedule.
     """
@@ -71,8 +74,10 @@ def shrink(
         except ScheduleError:  # an event depends on one that was removed
             return False
 
+    pick(law, [*LAWS, *STORAGE_LAWS], "law")
     family = find(family)
     classes = [family.version(one) for one in version_list(versions)]
+    replicas = replicas_or_named(replicas, schedule, family.events)
     schedule, replicas = read_schedule(schedule, replicas, family.events)
     allowed = blind(Trace(family, "fixed", schedule, replicas))
     return min([schedule, *reductions(schedule, family, still, tries)], key=len)

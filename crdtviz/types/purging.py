@@ -6,7 +6,7 @@ They also rely on the names of its events, which are those of `tombstone_gc`.
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Sequence
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 from ..schedules.events import Event
 
@@ -20,6 +20,7 @@ class Purging(NamedTuple):
     opening: given replicas and an element, returns events after which a tombstone exists.
     rounds: given the same, yields schedules in which the element is added and removed, and then may be forgotten by the
         replica of the last event.
+    results: given a replica, returns sentences on what a right purge does there.
     """
 
     assumption: str
@@ -27,3 +28,4 @@ class Purging(NamedTuple):
     reference: type
     opening: Callable[[Sequence[str], str], list[Event]]
     rounds: Callable[[Sequence[str], str], Iterable[list[Event]]]
+    results: Callable[[Any], list[str]] = lambda replica: []

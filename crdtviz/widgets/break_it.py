@@ -46,7 +46,7 @@ def run_versions(action: Callable, versions: Sequence[Version]) -> tuple[Result,
         raise result.error
     how = "did not finish" if result.timed_out else f"stopped with {describe(result.error)}"
     where = f"In step {len(result.origin.schedule)}" if result.origin.replicas else "While it was drawn"
-    return result, f"{where}, {series(names)} {how}"
+    return result, f"{where}, {series(names, 'or')} {how}"
 
 
 def check_own_class(family: Family, version: type, *arguments: Any) -> None:

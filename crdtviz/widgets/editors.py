@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 from time import monotonic
+from typing import Any
 
 import ipywidgets as w
 
@@ -28,7 +29,11 @@ def edits(name: str, old: str, new: str, cursor: int) -> list[Event]:
 
     A widget does not report its cursor, and a t typed before "tea" looks like a t typed after its t. If both are
     possible, the letters go to `cursor`, where the previous edit ended. That keeps a word in one piece.
+
+    One letter in place of three or more replaces them all. In place of two, it can be what Backspace has left.
     """
+    if len(new) == 1 and len(old) > 2:
+        return [*edits(name, old, "", cursor), ("insert", name, 0, new)]
     start = common_start(old, new)
     if len(new) > len(old) and new.endswith(old[cursor:]):
         start = min(start, cursor)
@@ -109,8 +114,11 @@ class Editors(Panel):
         """Return the text of a replica after a step, by default the last one."""
         return "".join(self.run.view(step, name))
 
-    def send(self, name: str, other: str) -> None:
-        """Deliver the edits of one writer to the other."""
+    def send(self, name: Any = None, other: Any = None, *, content: Any = None, buffers: Any = None) -> None:
+        """Deliver the edits of one writer to the other. Without a name, send a message, as every widget does."""
+        if not isinstance(name, str):
+            super().send(content if name is None else name, other or buffers)
+            return
         self.play([("merge", name, other)])
         self.late_until = monotonic() + LATE
 

@@ -139,5 +139,8 @@ class Exercise:
             f"Return True or False{quotes}.",
         ]
 
+    def __repr__(self) -> str:
+        return f"{self.report.title}. {self.reason}"
+
     def _repr_mimebundle_(self, **_: Any) -> dict[str, str]:
         return self.report.bundle(self.mark)

@@ -10,7 +10,7 @@ from uuid import uuid4
 import ipywidgets as w
 from markupsafe import Markup
 
-from ..pictures.player.pages import SCOPE, marked_up, shrink
+from ..pictures.player.pages import NO_FORMULAS, SCOPE, marked_up, shrink
 
 
 def paragraphs(lines: Sequence[str]) -> str:
@@ -20,6 +20,15 @@ def paragraphs(lines: Sequence[str]) -> str:
         form = "<p role=status><b>{}</b></p>" if line.startswith("✓") else "<p role=status>{}</p>"
         page += Markup(form).format(marked_up(line).replace("\n", Markup("<br>")))
     return page
+
+
+def cell_request() -> dict[str, Any]:
+    """Return the message that runs the current cell. Outside of a notebook, it is empty."""
+    shell = w.get_ipython()
+    if request := getattr(shell, "parent_header", None):
+        return dict(request)
+    kernel = getattr(shell, "kernel", None)  # in a browser, only the kernel has it
+    return getattr(kernel, "_parent_header", {})
 
 
 class Result:
@@ -40,13 +49,12 @@ class Result:
         if hasattr(self.shell, "kernel"):
             if text is None:
                 text = Markup(re.sub("<style>.*?</style>", "", page)).striptags()
-            bundle = {"text/html": page, "text/plain": text}
+            bundle = {"text/html": page, "text/plain": text} if page or text else {}
             self.shell.display_pub.publish(bundle, transient={"display_id": self.name}, update=update)
 
     def clear(self) -> None:
-        """Remove all results of the cell so far, once the next one comes."""
-        if hasattr(self.shell, "kernel"):
-            self.shell.display_pub.clear_output(wait=True)
+        """Remove this result. The other results of the cell stay."""
+        self.publish("")
 
 
 WITHOUT_KERNEL = """
@@ -97,8 +105,8 @@ class Panel(w.VBox):
     def __init__(self, children: Sequence[w.Widget]):
         super().__init__(children)
         self.add_class("crdtviz-panel")
-        shell = w.get_ipython()  # it has the request that runs this cell; in a browser, its kernel has it
-        request = getattr(shell, "parent_header", None) or getattr(getattr(shell, "kernel", None), "_parent_header", {})
+        without_formulas(self)
+        request = cell_request()
         metadata = request.get("metadata", {})
         if cell := metadata.get("cellId") or metadata.get("colab", {}).get("cell_id"):
             now = cell, request["header"]["msg_id"]
@@ -122,6 +130,13 @@ class Panel(w.VBox):
 def touchable(box: w.Box) -> w.Box:
     """Give a box the classes that the style of the phones needs, and return it."""
     return box.add_class("crdtviz").add_class(SCOPE).add_class("touch")
+
+
+def without_formulas(widget: w.DOMWidget) -> w.DOMWidget:
+    """Keep MathJax from setting the text of a widget as a formula, and return the widget."""
+    for name in NO_FORMULAS:
+        widget.add_class(name)
+    return widget
 
 
 def focus(button: w.Button) -> None:

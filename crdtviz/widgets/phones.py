@@ -16,7 +16,7 @@ from ..schedules.events import Event
 from ..schedules.writing import sentence, worded
 from ..types import Family
 from ..types.operations import sends_operations
-from .panel import focus
+from .panel import focus, without_formulas
 
 TAPS = {  # the label of a button, by kind of event, in the order on a phone; an item is removed by a tap on it
     "add": "Add {1}",
@@ -103,7 +103,7 @@ class Phones(w.Box):
         """Return an empty phone, with room below it for what the replica stores."""
         rows = {row: w.VBox().add_class(row) for row in ("things", "adds", "merges", "rare")}
         self.rows[name] = rows
-        who = w.Label(isolate(name)).add_class("who")
+        who = without_formulas(w.Label(isolate(name))).add_class("who")
         screen = w.VBox([who, *rows.values()]).add_class("phone")
         return w.VBox([screen, w.HTML().add_class("stores")]).add_class("column")
 

@@ -4,9 +4,14 @@ from __future__ import annotations
 
 import ast
 import inspect
-from collections.abc import Sequence
+import linecache
+from collections.abc import Iterator, Sequence
+from contextlib import suppress
 from textwrap import dedent
 from typing import Any
+
+from ..base.errors import ScheduleError
+from ..base.words import short
 
 
 class Program(str):
@@ -30,11 +35,50 @@ def program(*parts: Any, only: Sequence[str] = (), whole: type | None = None) ->
     For example, `program(MvRegister, only=["write"])` or `program(MvRegister.write, whole=MvRegister)`.
     """
     gap = "\n\n\n" if isinstance(parts[0], type) else "\n\n"
-    sources = [dedent(inspect.getsource(part)).rstrip() for part in parts]
+    sources = [dedent(_source(part)).rstrip() for part in parts]
     source = Program(gap.join(folded(source, only) if only else source for source in sources))
     if whole:
         source.whole = program(whole)._repr_markdown_()
     return source
+
+
+def _source(part: Any) -> str:
+    """Return the source of a class or function. Raises ScheduleError if it has none."""
+    try:
+        return inspect.getsource(part)
+    except (OSError, TypeError):
+        if isinstance(part, type) and (source := _class_in_cell(part)):
+            return source
+    raise ScheduleError(f"{short(part)} has no source code; pass a class or function that a cell or a file defines")
+
+
+def _class_in_cell(made: type) -> str:
+    """Return the source of a class from a notebook, which `inspect` cannot find; or "".
+
+    Of several definitions with its name, it is the one that contains a method of the class, or else the latest.
+    """
+    methods = [member.__code__ for member in vars(made).values() if inspect.isfunction(member)]
+    source = ""
+    for cell, node in _definitions(made.__name__):
+        start = node.decorator_list[0].lineno if node.decorator_list else node.lineno
+        lines = linecache.getlines(cell)[start - 1 : node.end_lineno]
+        source = "".join(lines)
+        numbers = range(start, start + len(lines))
+        if any(code.co_filename == cell and code.co_firstlineno in numbers for code in methods):
+            break
+    return source
+
+
+def _definitions(name: str) -> Iterator[tuple[str, ast.ClassDef]]:
+    """Yield each class with a name in the cells that have run, with the name under which IPython keeps its cell."""
+    for cell, entry in list(linecache.cache.items()):
+        if len(entry) == 1 or entry[1] is not None:  # a file, which is not read yet or has a date
+            continue
+        with suppress(SyntaxError):
+            tree = ast.parse("".join(linecache.getlines(cell)))
+            for node in ast.walk(tree):
+                if isinstance(node, ast.ClassDef) and node.name == name:
+                    yield cell, node
 
 
 def folded(source: str, only: Sequence[str]) -> str:

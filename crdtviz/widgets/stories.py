@@ -13,7 +13,7 @@ from ..types import Family, find
 from . import reasons
 from .report import Report
 
-STORY = "the story from the start of the lesson"
+STORY = "an example in which the broken version fails"
 SECONDS = 5
 WHOLE_CLASSES = {"counter"}  # the data types whose own lesson asks for a whole class
 
@@ -47,7 +47,7 @@ def play(report: Report, story: dict[str, Any], version: type) -> str:
     versions: dict[str, str | type] = {"broken": "broken", "yours": version}
     player = Player(family, story["schedule"], replicas, versions, end=True, explain="faults")
     report.player, report.steps = player.html(), player.words()
-    report.lead = f"Here is {STORY} again, with your code next to the broken version:"
+    report.lead = f"Here is {STORY}, with your code next to it:"
     yours = player.traces[-1]
     for k in range(len(yours) + 1):
         if yours.wrong(k):

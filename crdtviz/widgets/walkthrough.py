@@ -17,7 +17,7 @@ from ..pictures.player import Player
 from ..pictures.timeline import check_picture
 from ..runs.trace import Trace
 from ..types import Family, find
-from ..types.family import Version
+from ..types.family import Version, Versions, labelled_versions
 from .break_it import run_versions
 from .examples import Example, as_lines, example, further_example, published_examples, read_steps
 from .panel import STYLE, Panel, Result, paragraphs
@@ -39,10 +39,10 @@ class Walkthrough(Panel):
 
     >>> Walkthrough("or_set", "add ana milk; add ben eggs; rem ana milk; ana -> ben", ["ana", "ben"], yours="tag")
 
-    family, schedule, replicas, explain: as for a Player.
+    family, schedule, replicas, versions, explain: as for a Player.
     examples: more schedules to choose from, as {label: schedule}. The name of a question of the lessons stands for its
         schedule. The published cases of the data type follow them.
-    yours: a rule or a class for a fourth column, which is unticked at first. Give its name as text to look it up in the
+    yours: a rule or a class for one more column, which is unticked at first. Give its name as text to look it up in the
         notebook for each new picture; it then need not be defined yet.
 
     `player` is the Player that is shown, and `example`, `steps` and `shown` (by version) are the controls. The picture
@@ -53,8 +53,9 @@ class Walkthrough(Panel):
         self,
         family: str | Family,
         schedule: Any,
-        replicas: Sequence[str],
+        replicas: Sequence[str] | None = None,
         *,
+        versions: Versions = ("broken", "attempt", "fixed"),
         examples: Mapping[str, Any] | None = None,
         yours: str | Callable | None = None,
         explain: str | None = None,
@@ -62,7 +63,12 @@ class Walkthrough(Panel):
         self._family = find(family)
         self._yours = yours
         self._new_player = partial(Player, family, explain=explain, graph=True, code=True)
-        self.player = self._new_player(schedule, replicas)
+        labelled = labelled_versions(versions)
+        self._versions = dict(labelled)
+        if len(self._versions) < len(labelled) or YOURS in self._versions:
+            raise ScheduleError(f'versions: give each a label of its own other than "{YOURS}", as {{label: version}}')
+        self.player = self._new_player(schedule, replicas, self._versions)
+        replicas = self.player.traces[0].replicas
         check_picture(self.player.schedule, replicas)
         first = example(schedule, replicas, self._family)
         self._examples = {FIRST: first}
@@ -96,7 +102,7 @@ class Walkthrough(Panel):
             labels.append(YOURS)
         self.shown: dict[str, w.Checkbox] = {}
         for label in labels:
-            self.shown[label] = w.Checkbox(label != YOURS, description=label, indent=False)
+            self.shown[label] = _checkbox(label)
             self.shown[label].observe(partial(self._perform, self._draw), "value")
         self.says = w.HTML(paragraphs(["Edit the steps, and press Enter. An arrow leads from sender to receiver."]))
         choices = w.HBox([self.example, *self.shown.values()])
@@ -150,10 +156,11 @@ class Walkthrough(Panel):
         ticked = [label for label, box in self.shown.items() if box.value]
         if not ticked:
             raise ScheduleError("no version is ticked; tick at least one")
-        versions: dict[str, Version] = {label: label for label in ticked}
+        versions = {label: self._versions[label] for label in ticked if label != YOURS}
         case = Case(events, replicas)
         if YOURS not in ticked:
-            self._show(*self._picture(case, versions, end))
+            if problem := self._draw_versions(case, versions, end):
+                raise ScheduleError(f"{problem}; change the steps, or untick that version")
         elif problem := self._draw_with_yours(case, versions, end):
             self.shown[YOURS].value = False  # or else every change would wait for an endless loop
             remarks = self._draw(end) if len(ticked) > 1 else []
@@ -169,13 +176,18 @@ class Walkthrough(Panel):
             yours = getattr(w.get_ipython(), "user_ns", {}).get(yours)
         if not callable(yours):
             return f"There is no function or class `{self._yours}` yet. Run the cell that defines it."
-        Trace(self._family, "fixed", *case)  # an impossible step is not the fault of the learner's code
-        draw = partial(users_call, self._picture, case, versions | {YOURS: yours}, end)
-        result, problem = run_versions(draw, [yours])
-        if problem:
+        if problem := self._draw_versions(case, versions | {YOURS: yours}, end):
             return f"{problem}. Correct your code, and run its cell."
-        self._show(*result.value)
         return ""
+
+    def _draw_versions(self, case: Case, versions: dict[str, Version], end: bool) -> str:
+        """Replace the picture. If a rule or class from the notebook fails, return the problem instead."""
+        Trace(self._family, "fixed", *case)  # an impossible step is not the fault of that code
+        draw = partial(users_call, self._picture, case, versions, end)
+        result, problem = run_versions(draw, list(versions.values()))
+        if not problem:
+            self._show(*result.value)
+        return problem
 
     def _picture(
         self,
@@ -191,6 +203,12 @@ class Walkthrough(Panel):
         self.player = player
         if self.below:
             self.below.publish(page, text=text)
+
+
+def _checkbox(label: str) -> w.Checkbox:
+    """Return the checkbox for a version. MathJax always reads its label, so what could begin a formula is escaped."""
+    escaped = re.sub(r"[$\\]", r"\\\g<0>", label)
+    return w.Checkbox(label != YOURS, description=escaped, indent=False)
 
 
 def _page(player: Player) -> str:

@@ -8,7 +8,6 @@ from contextlib import contextmanager, suppress
 from time import monotonic
 from typing import Any
 
-import ipywidgets as w
 from markupsafe import Markup
 
 from ..base.errors import ScheduleError
@@ -36,7 +35,7 @@ from ..types.operations import Logged
 from . import reasons
 from .counterexamples import player_of, report_stop
 from .hints import LOOP_HINTS, hints
-from .panel import Result, paragraphs
+from .panel import Result, cell_request, paragraphs
 from .report import CONSEQUENCE, TRIED, Report
 from .solved import solved
 from .stories import opening_story, replay_story
@@ -49,12 +48,14 @@ EXAMPLE = 10  # steps of the run that shows what the code prints, if there is no
 
 @contextmanager
 def meanwhile(said: Sequence[str], now: str) -> Iterator[Progress]:
-    """Show what is known and what happens `now` in a notebook while the block runs. The result replaces them.
+    """Show what is known and what happens `now` in a notebook while the block runs, and remove it afterwards.
 
     Yields a function that adds how far a hunt has come.
     """
     lines = [*said, now]
-    shown, last = Result(paragraphs(lines)), monotonic()
+    shown = Result()  # it begins as empty as it ends, because nbval ignores updates
+    shown.publish(paragraphs(lines))
+    last = monotonic()
 
     def progress(length: int, done: int, total: int) -> None:
         nonlocal last
@@ -70,7 +71,8 @@ def meanwhile(said: Sequence[str], now: str) -> Iterator[Progress]:
 
 def elsewhere(rule: Callable) -> bool:
     """Return whether a rule is from another cell of the notebook than the one that runs."""
-    cell, name = getattr(w.get_ipython(), "user_ns", {}).get("In", [""])[-1], getattr(rule, "__name__", "")
+    cell = cell_request().get("content", {}).get("code", "")
+    name = getattr(rule, "__name__", "")
     named = name.isidentifier() and rule.__module__ == "__main__"  # a lambda has no name
     return bool(cell) and named and not re.search(rf"(def|class) {name}\b", cell)
 
@@ -92,7 +94,7 @@ class Workshop:
         Workshop("or_set", tag, ["ana", "ben"], ["milk", "eggs"])
 
     A notebook shows the verdict with its `reason` in one sentence, then a counterexample, hints and failed tests.
-    `solved` says whether all tests and searches passed; then a lesson's exercise replays the lesson's first story.
+    `solved` says whether all tests and searches passed; then an example shows the rule next to the broken version.
     `said` is a list of sentences about the tests and the search, and `page` a player of the counterexample as HTML (or
     ""), with `words`, the same as lines of text. Errors that the rule raises are part of the result. `hints` is a list
     of hints for the mistake, from the first to the clearest.
@@ -365,6 +367,9 @@ class Workshop:
         return hints(
             self.name, wrong, lambda: faults(family, version, long, found.replicas), returned=values, needs=needs
         )
+
+    def __repr__(self) -> str:
+        return f"{self.report.title}. {self.reason}"
 
     def _repr_mimebundle_(self, **_: Any) -> dict[str, str]:
         return self.report.bundle(self.mark)

@@ -113,7 +113,7 @@ def test_what_the_forms_of_other_data_types_read(family, text, events):
         (": add tea", "not"),
         ("ana", "not understood"),
         ("()", "not"),
-        ("add,,tea", 'not understood … "add phone milk"'),
+        ("add,,tea", "replica … missing"),
         ('add,ana,x "a,b"', "not understood"),
         ("1. ana adds tea; 2. nonsense", "not understood"),
         ("ana shows tea. ana adds tea.", "not understood"),

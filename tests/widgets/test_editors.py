@@ -160,3 +160,28 @@ def test_a_rule_that_fails_on_the_first_text_is_reported_too():
 def test_wrong_arguments_are_refused(arguments):
     with pytest.raises(ScheduleError):
         Editors(*arguments)
+
+
+@pytest.mark.parametrize("anas", ["a big cup", "herbs"])
+def test_typing_over_the_whole_text_keeps_a_first_letter_that_the_old_text_had_too(anas):
+    editors = Editors("fixed", "hot tea")
+    for name, text in {"ana": anas, "ben": "milk"}.items():
+        editors.fields[name].value = text[0]
+        type_at(editors, name, 1, text[1:])
+    assert exchange(editors) == [f"milk{anas}"] * 2
+
+
+def test_backspace_in_a_text_of_two_letters_deletes_only_one():
+    assert edits("ana", "at", "a", 2) == [("delete", "ana", 1)]
+
+
+def test_send_delivers_edits_and_also_the_messages_of_a_widget(monkeypatch):
+    editors, sent = Editors("fixed", "tea"), []
+    monkeypatch.setattr(editors.comm, "send", lambda data, buffers: sent.append((data["content"], buffers)))
+    editors.focus()
+    editors.send({"n": 1}, [b"x"])
+    editors.send(content={"n": 2}, buffers=[b"y"])
+    assert sent == [({"do": "focus"}, None), ({"n": 1}, [b"x"]), ({"n": 2}, [b"y"])]
+    type_at(editors, "ana", 3, "m")
+    editors.send(name="ana", other="ben")
+    assert texts(editors) == ["team", "team"]

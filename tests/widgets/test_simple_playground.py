@@ -55,7 +55,7 @@ def test_start_again_brings_the_example_back():
 @pytest.mark.parametrize("schedule", ["add eva milk", "write ana milk", "ana dances", "ana -> ben\n" * (STEPS + 1)])
 def test_the_simple_form_rejects_a_schedule_that_nobody_could_correct(schedule):
     with pytest.raises(ScheduleError):
-        Playground("or_set", schedule, simple=True)
+        Playground("or_set", schedule, ["ana", "ben"], simple=True)
 
 
 def test_one_tap_too_many_can_be_undone():

@@ -280,9 +280,8 @@ def test_the_game_with_the_fixed_version_says_what_to_tap_until_the_phones_conve
 def test_a_rule_from_another_cell_is_called_so(monkeypatch):
     monkeypatch.setattr(raises, "__module__", "__main__")
     for cell, told in ("def raises(self, source): ...", False), ("def Raises(self, source): ...", True):
-        monkeypatch.setattr(
-            "crdtviz.widgets.workshop.w.get_ipython", lambda cell=cell: SimpleNamespace(user_ns={"In": [cell]})
-        )
+        shell = SimpleNamespace(parent_header={"content": {"code": cell}})
+        monkeypatch.setattr("ipywidgets.get_ipython", lambda shell=shell: shell)
         assert ("another cell" in said(raises)) == told
         assert "another cell" not in said(lambda self, source: raises(self, source))
 
@@ -293,9 +292,9 @@ def notebook(monkeypatch):
     seen = []
 
     def publish(data, transient=None, update=False):
-        seen.append((data["text/plain"], update))
+        seen.append((data.get("text/plain", ""), update))
 
-    page = SimpleNamespace(publish=publish, clear_output=lambda wait: seen.append("cleared"))
+    page = SimpleNamespace(publish=publish)
     monkeypatch.setattr("crdtviz.widgets.panel.w.get_ipython", lambda: SimpleNamespace(kernel=True, display_pub=page))
     return seen
 
@@ -303,8 +302,9 @@ def notebook(monkeypatch):
 def test_a_notebook_shows_the_tests_at_once_and_then_how_far_the_search_is(notebook, monkeypatch):
     monkeypatch.setattr("crdtviz.widgets.workshop.monotonic", iter(range(10**6)).__next__)
     assert Workshop("lww_element_set", both_ways, *PEOPLE).page
-    first, _, then, *more, last = notebook
-    assert says(first[0], "Running the tests") and says(then[0], "45 of 45 … searching") and last == "cleared"
+    first, then, *more = [(text, replaces) for text, replaces in notebook if text]
+    assert says(first[0], "Running the tests") and says(then[0], "45 of 45 … searching")
+    assert notebook[-1] == ("", True)
     assert says(more[-1][0], "4 steps … %") and all(replaces for _, replaces in more)
 
 

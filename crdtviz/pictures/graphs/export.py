@@ -5,8 +5,8 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from ...base.browser import loading
-from ...base.errors import pick
-from ...base.words import shown
+from ...base.errors import ScheduleError, pick
+from ...base.words import short, shown
 from ...runs.states import states
 from ...runs.trace import Trace
 from ...schedules.writing import sentence
@@ -54,6 +54,8 @@ def merge_graph(trace: Trace, *, nodes: str = "events") -> networkx.DiGraph:
     wrong: whether that is wrong.
     lane, column: the position in a timeline, as the number of the replica and k.
     """
+    if not isinstance(trace, Trace):
+        raise ScheduleError(f"merge_graph needs one Trace, not {short(trace)}; call it for each version")
     with loading("networkx", "import networkx", elsewhere=False):
         import networkx
 

@@ -7,8 +7,7 @@ from typing import NamedTuple
 
 from ...base.errors import ScheduleError, is_integer
 from ...base.words import short
-from ...runs.trace import Trace
-from ..timeline import one_schedule
+from ..timeline import Traces, one_schedule
 from .model import StateGraph
 
 Moment = tuple[int, str]  # a number of steps and a replica; in each version, it stands for the state of that replica
@@ -25,7 +24,7 @@ class Focus(NamedTuple):
         return sorted({graph.places[k][name] for k, name in self.moments})
 
 
-def figure_graphs(given: Trace | list[Trace], step: int | None) -> list[StateGraph]:
+def figure_graphs(given: Traces, step: int | None) -> list[StateGraph]:
     """Return the graphs for a figure. Raises ScheduleError unless `step` is None or a step of the schedule."""
     traces = one_schedule(given)
     last = len(traces[0])

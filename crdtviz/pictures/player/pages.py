@@ -21,6 +21,8 @@ from ...types.notation import Field
 from ..colours import field_colour
 
 HERE = Path(__file__).with_name("templates")
+# In an element with these classes, MathJax 3 and 2 leave text such as "$5 and $6" alone.
+NO_FORMULAS = "mathjax_ignore", "tex2jax_ignore"
 # What stays as it is in a style sheet: a string, an address without quotes, an escaped character.
 LITERAL = r"""'(?:\\.|[^'\\])*'|"(?:\\.|[^"\\])*"|url\([^"')]*\)|\\[0-9a-fA-F]{1,6}\s?|\\."""
 
@@ -106,6 +108,7 @@ def environment(*folders: Path) -> Environment:
 
 
 PAGES = environment(HERE)
+PAGES.globals["no_formulas"] = " ".join(NO_FORMULAS)
 PAGES.finalize = isolate
 PAGES.filters["marked_up"] = marked_up
 PAGES.filters["visible"] = visible
@@ -143,6 +146,9 @@ class CellOutput:
     def html(self) -> str:
         """Return it as HTML, with its style, for use in any page."""
         raise NotImplementedError
+
+    def __repr__(self) -> str:
+        return f"<{type(self).__name__}>"
 
     def _repr_mimebundle_(self, **_: object) -> dict[str, str]:
         return {"text/html": self.html(), "text/plain": str(self)}

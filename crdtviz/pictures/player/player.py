@@ -10,6 +10,7 @@ from markupsafe import Markup
 
 from ...base.errors import ScheduleError, pick
 from ...base.words import isolate, series, shown
+from ...runs.run import step_number
 from ...runs.states import states
 from ...runs.trace import Trace
 from ...runs.verdicts import Verdict, verdict
@@ -25,7 +26,7 @@ from .screens import attributes, screen, storage, transfer
 
 EXPLAINS = ("nothing", "convergence", "faults", "storage")
 BELOW = {"convergence": "A letter for each state: same letter, same state", "storage": "What each one stores"}
-USUAL = {"versions": ("broken", "attempt", "fixed"), "explain": "storage"}
+USUAL = {"replicas": None, "versions": ("broken", "attempt", "fixed"), "explain": "storage"}
 ALONE = {"broken": "broken version", "fixed": "fixed version"}  # the label of a version that has none next to it
 STYLE, GRAPH_STYLE = ("page", "phones", "steps"), ("graph", "plot")  # the second for graphs and code
 
@@ -55,7 +56,7 @@ class Player(CellOutput):
 
     family: a data type, such as "or_set"; FAMILIES lists them.
     schedule: a list of events, or text with one event per line or in JSON.
-    replicas: their names.
+    replicas: their names. By default, those that occur in the schedule.
     versions: "broken", "attempt", "fixed", a class of your own, or a function that stands for the rule; or a list of
         these; or {label: version}. By default, all three.
     ask: a question about the final state, as {"question": text, "options": [(answer, reply), …]}. The final state stays
@@ -169,6 +170,7 @@ class Player(CellOutput):
         lines = []
         for k in range(1, len(self.schedule) + 1):
             said = [f"{name} shows {news}." for name in self.lanes if (news := self.news(k, name))]
+            said += self._purge_results(k)
             for who, status, text, cause in self.verdicts(k):
                 because = f"{'Because ' if status == 'bad' else ''}{cause}." if cause else ""
                 said += [f"{who}: {text} {because}".strip()] if status != "good" or cause else []
@@ -177,6 +179,7 @@ class Player(CellOutput):
 
     def news(self, k: int, name: str) -> str:
         """Return what `name` shows after event k if that is new, right and the same in all versions; else ""."""
+        k = step_number(k, self.schedule)
         now, before = ([trace.drawn(at, name) for trace in self.traces] for at in (k, k - 1))
         same = all(view == now[0] != old for view, old in zip(now, before))
         if not same or name in self.traces[0].wrong(k):
@@ -185,8 +188,20 @@ class Player(CellOutput):
         beside = self.traces[0].beside(k, name)  # such as tombstones
         return f"{shown(visible)} and stores {shown(beside)}" if beside else shown(visible)
 
+    def _purge_results(self, k: int) -> list[str]:
+        """Say what happens to each tombstone if event k is a purge. If a version is wrong, its verdict says more."""
+        kind, name, *_ = self.schedule[k - 1]
+        purging = self.family.purging
+        if kind != "purge" or not purging or not self.faults:
+            return []
+        if any(not trace.is_known or trace.violations[k] or name in trace.wrong(k) for trace in self.traces):
+            return []
+        first, *others = [purging.results(trace.worlds[k - 1][name]) for trace in self.traces]
+        return first if all(other == first for other in others) else []
+
     def step(self, k: int) -> dict[str, Any]:
         """Return all that the page shows after k events."""
+        k = step_number(k, self.schedule)
         column = self.timeline.column(k)
         changed = any(trace.violations[k] or trace.screens[k] != trace.screens[k - 1] for trace in self.traces)
         title = column["event"]
@@ -200,6 +215,7 @@ class Player(CellOutput):
 
     def side_by_side(self, k: int, source: dict | None, at: dict | None) -> Iterator[dict[str, Any]]:
         """Yield the phones of each version after k events; neighbouring versions that look the same have one set."""
+        k = step_number(k, self.schedule)
         stored = [storage(trace, k) for trace in self.traces] if self.explain == "storage" else []
         looks = [
             {
@@ -222,6 +238,7 @@ class Player(CellOutput):
 
     def phone(self, version: int, k: int, name: str, source: dict | None, at: dict | None) -> dict[str, Any]:
         """Return a phone after k events: its rows, whether event k happened here, and from which side data came."""
+        k = step_number(k, self.schedule)
         lane, trace = self.lanes[name], self.traces[version]
         return {
             "lane": lane,
@@ -234,10 +251,12 @@ class Player(CellOutput):
 
     def stored(self, trace: Trace, k: int, name: str) -> list[tuple[str, str, bool]]:
         """Return the attributes of a replica after k events, as (name, value as text, whether event k changed it)."""
+        k = step_number(k, self.schedule)
         return list(attributes(trace, k, name))
 
     def verdict(self, trace: Trace, k: int) -> Verdict:
         """Return how a version did after k events, with as much explanation as this player gives."""
+        k = step_number(k, self.schedule)
         if (trace, k) not in self.judged:
             self.judged[trace, k] = verdict(trace, k, self.faults)
         return self.judged[trace, k]

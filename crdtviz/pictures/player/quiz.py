@@ -6,10 +6,12 @@ quiz.html contains all replies; quiz.css shows the chosen one.
 from __future__ import annotations
 
 import tomllib
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from functools import cache
 from pathlib import Path
 from typing import Any
+
+from markupsafe import soft_str
 
 from ...base.errors import ScheduleError, pick
 from ...base.words import short
@@ -28,17 +30,18 @@ def is_pair(option: Any) -> bool:
 
 
 def question(asked: str | dict[str, Any]) -> dict[str, Any]:
-    """Return a question of the lessons by its name; a question of your own is returned as it is.
+    """Return a question of the lessons by its name, or one of your own with its answers and replies as text.
 
     Raises ScheduleError for an unknown name, and unless a question has a text, and options with a reply each.
     """
     if isinstance(asked, str):
         return questions()[pick(asked, questions(), "question")]
     options = asked.get("options") if isinstance(asked, dict) else None
+    options = list(options) if isinstance(options, Iterable) else []
     if not (options and asked.get("question") and all(map(is_pair, options))):
         form = '{"question": text, "options": [(answer, reply), …]}'
         raise ScheduleError(f"a question has the form {form}, not {short(asked)}")
-    return asked
+    return asked | {"options": [(soft_str(answer), soft_str(reply)) for answer, reply in options]}
 
 
 class Quiz(CellOutput):

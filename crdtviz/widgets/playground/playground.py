@@ -23,7 +23,7 @@ from ...runs.possible import following, latest
 from ...runs.trace import Trace
 from ...schedules.events import Event, keyed
 from ...schedules.formats import is_json
-from ...schedules.reading import check_replicas, named_replicas
+from ...schedules.reading import check_replicas, named_replicas, parse_text
 from ...schedules.writing import quoted, show_event, show_schedule
 from ...search.found import Found
 from ...search.hunt import hunt
@@ -35,11 +35,12 @@ from ..break_it import check_own_class, play, run_versions
 from ..panel import Panel, close, paragraphs, touchable
 from ..phones import Phones
 from .draft import Draft
-from .edits import as_json, misread, rename, replicas_in, shifted, tidied, translate, with_arrows
+from .edits import as_json, misread, own_or_typed, rename, replicas_in, shifted, tidied, translate, with_arrows
 from .fits import data_type_of, fits, judged
 from .history import History
 from .incidents import about, choices
 
+PEOPLE = ("ana", "ben")
 ITEMS = ("milk", "eggs", "tea", "bread", "rice", "soap")
 THINGS = ("door", "car", "lamp", "wall", "coat", "cup")  # for data types in which an element has a colour
 SHOWN = "kind", "report", "names", "story"  # the fields of a draft that the controls show, in their order
@@ -58,6 +59,19 @@ def in_line(replicas: Sequence[str]) -> str:
     return ", ".join(map(quoted, replicas))
 
 
+def _default_replicas(schedule: str, family: Family) -> Sequence[str]:
+    """Return the replicas that a schedule names, but at least two, so that there can be merges."""
+    names = []
+    with suppress(ScheduleError):  # the playground shows the error
+        events = parse_text(own_or_typed(schedule, family), family.events)
+        names = list(check_replicas(named_replicas(events, family.events)))
+    if set(names) <= set(PEOPLE):
+        return PEOPLE
+    if len(names) == 1:
+        names.append(PEOPLE[0])
+    return names
+
+
 def without_find(found: Found) -> str:
     """Describe a search that has found no counterexample."""
     return f"✓ {found}" if found.outcome is Outcome.PASSED else str(found)
@@ -69,9 +83,10 @@ class Playground(FormerPlayground, Panel):
     family: the name of a data type, such as "or_set"; or a class of your own, which is shown next to the fixed version.
     schedule: the schedule to start with: text with one event per line or in JSON, or a list of events. By default, the
         shortest counterexample for the broken version or for your class.
-    replicas: their names.
+    replicas: their names. By default, those in the schedule; if it has fewer than two, ana and ben fill the gap.
     data_type: the name of the data type that your class implements. It is needed only if the methods of the class fit
-        several, or if you give a function that stands for the rule. `Playground(MySet, "or_set")` works as well.
+        several, or if you give a function that stands for the rule. `Playground(MySet, "or_set")` works as well,
+        in either order.
     law: only "shows": a playground compares every screen with the fixed version. `hunt` checks other properties.
     simple: True shows only the phones, *Undo*, *Start again* and the comparison of the versions, as in the lessons.
         There is no box in which to correct the schedule, so an invalid one raises ScheduleError.
@@ -86,8 +101,8 @@ class Playground(FormerPlayground, Panel):
     def __init__(
         self,
         family: str | Callable = "lww_element_set",
-        schedule: str | Sequence[Event] = "",
-        replicas: Sequence[str] = ("ana", "ben"),
+        schedule: str | Sequence[Event] | Callable = "",
+        replicas: Sequence[str] | None = None,
         data_type: str = "",
         law: str = "shows",
         *,
@@ -95,7 +110,12 @@ class Playground(FormerPlayground, Panel):
     ):
         if law != "shows":
             raise ScheduleError(f"a playground compares with the fixed version; for that law, use hunt(…, law={law!r})")
-        schedule, replicas = show_schedule(schedule), check_replicas(replicas)
+        if callable(schedule):
+            if callable(family):
+                raise ScheduleError("a playground shows one class or rule of your own; compare several in a Player")
+            data_type = family
+            family, schedule = schedule, ""
+        schedule = show_schedule(schedule)
         self.versions: list[str | type] = ["broken", "attempt", "fixed"]
         if callable(family):
             if schedule and not data_type and len(schedule.split()) == 1:  # no schedule has only one word
@@ -104,8 +124,12 @@ class Playground(FormerPlayground, Panel):
             if not isinstance(family, type):
                 family = find(data_type).version(family)
             self.versions = [family, "fixed"]
-            check_own_class(find(data_type), family, replicas)
         kind: Any = data_type or family
+        if replicas is None:
+            replicas = _default_replicas(schedule, find(kind))
+        replicas = check_replicas(replicas)
+        if isinstance(family, type):
+            check_own_class(find(kind), family, replicas)
         self.simple = simple
         self.start = tidied(schedule, find(kind))
         if simple:
