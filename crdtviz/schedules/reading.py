@@ -87,6 +87,8 @@ def as_reading(schedule: Any, grammar: Grammar) -> Reading:
         return parse_with_doubts(schedule, grammar)
     if isinstance(schedule, Reading):
         return schedule
+    if hasattr(schedule, "schedule"):  # such as the result of a hunt
+        raise ScheduleError(f"a {type(schedule).__name__} is not a schedule; pass its attribute .schedule")
     return Reading(schedule if isinstance(schedule, Parsed) else Parsed(schedule), [])
 
 

@@ -11,6 +11,7 @@ from ..base.errors import ScheduleError
 from ..base.words import series, short
 from ..pictures.player.quiz import questions
 from ..records.cases import RECORDS, SOLVES, fixtures
+from ..records.table import Cases
 from ..schedules.events import Event
 from ..schedules.formats import without_comment
 from ..schedules.reading import named_replicas, parse_text, read_schedule
@@ -18,6 +19,7 @@ from ..schedules.refusals import how_to_write
 from ..schedules.spelling import same_name
 from ..schedules.writing import show_schedule
 from ..types import Family, find
+from ..types.family import Versions
 from .playground.edits import own_or_typed, with_arrows
 
 # Two records have states instead of schedules. These are ours, for each of their cases that a wrong version fails.
@@ -70,20 +72,26 @@ def further_example(schedule: Any, family: Family) -> Example:
     return example(schedule, named_replicas(schedule, family.events), family)
 
 
-def published_examples(name: str | Family) -> Iterator[tuple[str, Example]]:
-    """Yield the examples for the first variant of a data type's published cases, with their labels."""
+def published_examples(name: str | Family, versions: Versions) -> Iterator[tuple[str, Example]]:
+    """Yield the examples for the first variant of a data type's published cases, with their labels.
+
+    If a case is a schedule, its label names the `versions` that fail it.
+    """
     if not isinstance(name, str) or name not in RECORDS:
         return
     family = find(name)
-    for case in fixtures(name):
-        if case.variant != 1:
-            continue
-        failing = [version for version, answer in case.actual.items() if answer != case.expected]
-        if name not in SOLVES:
-            schedule, replicas = case.args
+    cases = [case for case in fixtures(name) if case.variant == 1]
+    if name not in SOLVES:
+        table = Cases(name, versions)
+        for case, row in zip(cases, table.rows):
+            failing = [label for label, difference in zip(table.versions, row.cells) if difference]
             result = f" (✗ {', '.join(failing)})" if failing else ""
+            schedule, replicas = case.args
             yield f"{case.record}: {case.case}{result}", example(schedule, replicas, family)
-        elif failing:
+        return
+    for case in cases:
+        failing = [version for version, answer in case.actual.items() if answer != case.expected]
+        if failing:
             steps = OUR_SCHEDULES[case.case]
             replicas = sorted(named_replicas(steps, family.events))
             names = series([f"“{version}”" for version in failing])

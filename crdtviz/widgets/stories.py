@@ -13,7 +13,7 @@ from ..types import Family, find
 from . import reasons
 from .report import Report
 
-STORY = "an example in which the broken version fails"
+STORY = "an example in which the built-in broken version fails"
 SECONDS = 5
 WHOLE_CLASSES = {"counter"}  # the data types whose own lesson asks for a whole class
 

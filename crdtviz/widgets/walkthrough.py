@@ -74,7 +74,7 @@ class Walkthrough(Panel):
         self._examples = {FIRST: first}
         for label, steps in (examples or {}).items():
             self._examples[label] = further_example(steps, self._family)
-        self._examples.update(published_examples(family))
+        self._examples.update(published_examples(family, self._versions))
         self._examples[EDITED] = first
         self._busy = False  # whether a control is being changed by this class, and not by the user
         super().__init__(self._controls())

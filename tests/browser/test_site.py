@@ -142,6 +142,7 @@ def test_a_learner_does_a_lesson(window, served, request):
         learner.wait(PUT % (EXERCISE, json.dumps(RULE % rule)))
         learner.tap("▶", f"{EXERCISE} button")
         learner.see(answer)
+    learner.wait("!/Running the tests|Now searching/.test(document.body.innerText)")
 
     # the game
     learner.tap("▶", f"{GAME} button")

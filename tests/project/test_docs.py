@@ -69,7 +69,7 @@ def run(command: str, capsys: pytest.CaptureFixture) -> str:
 @pytest.mark.parametrize("page", WITH_EXAMPLES)
 def test_examples_do_what_the_page_says(page, reader, capsys):
     names = {}
-    for language, code in BLOCK.findall(read(page)):
+    for number, (language, code) in enumerate(BLOCK.findall(read(page))):
         if language == "console":
             for command, told in re.findall(r"^\$ (.*)\n((?:[^$].*\n)*)", code, re.MULTILINE):
                 assert run(command, capsys) == told.replace("\xa0", " ")
@@ -81,7 +81,9 @@ def test_examples_do_what_the_page_says(page, reader, capsys):
             assert not runner.run(test, clear_globs=False).failed, capsys.readouterr().out
             names = test.globs
         else:
-            exec(code, names)
+            cell = Path(f"cell_{number}.py").resolve()  # so that its source can be found, as in a notebook
+            cell.write_text(code, encoding="utf-8")
+            exec(compile(code, cell, "exec"), names)
 
 
 def test_every_public_name_has_an_example_in_the_docs_or_in_a_lesson():

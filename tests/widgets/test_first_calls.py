@@ -125,6 +125,7 @@ def test_load_takes_a_path(tmp_path, monkeypatch):
         (lambda: crdtviz.read_schedule(STEPS, ["ana", "ben"], "or_set"), ".events"),
         (lambda: crdtviz.read_schedule(STEPS, ["ana", "ben"], FAMILIES["or_set"]), ".events"),
         (lambda: crdtviz.program("or_set"), "class or function"),
+        (lambda: Player("or_set", crdtviz.hunt("or_set", "broken")), ".schedule"),
         (lambda: Playground(OrBroken, OrFixed), "one class"),
         (lambda: Quiz({"question": "How many?", "options": [1, 2]}), "answer, reply"),
         (lambda: Trace("or_set", "fixed", []), "no replica"),
@@ -151,3 +152,32 @@ def test_a_walkthrough_keeps_its_picture_if_the_teachers_rule_fails_on_other_ste
     assert walkthrough.player is player and "KeyError" in walkthrough.says.value
     walkthrough.shown["by shelf"].value = False
     assert "tea" in str(walkthrough)
+
+
+def test_a_correction_is_not_the_reply_to_a_right_answer():
+    asked = {"question": "Can it shrink?", "options": [("yes", "Correction: it grows."), ("no", "Correct!")]}
+    assert Quiz.right(asked) == ["no"]
+    assert "● yes" not in Quiz(asked).html()
+
+
+def generation(self, replica, element, counter):
+    return replica, element, len(self.buried)
+
+
+CONCURRENT_REMOVE = "add ana tea; ana -> ben; rem ben tea; add ana tea; ben -> ana"
+
+
+def test_the_examples_of_a_walkthrough_say_which_of_its_own_versions_fail():
+    walkthrough = Walkthrough("or_set", CONCURRENT_REMOVE, versions=[generation, "fixed"])
+    (marked,) = [label for label in walkthrough.example.options if "✗" in label]
+    walkthrough.example.value = marked
+    assert "generation" in marked and walkthrough.player.traces[0].fails()
+
+
+def test_the_cause_says_where_a_tag_was_removed_concurrently():
+    assert says(Trace("or_set", generation, CONCURRENT_REMOVE).why(-1)[4], "removed … ben")
+
+
+def test_the_last_step_of_a_merge_graph_does_not_hide_an_earlier_one():
+    ax = crdtviz.draw_merge_graph(Trace("or_set", generation, CONCURRENT_REMOVE))
+    assert {"3", "5"} <= {text.get_text().partition(":")[0] for text in ax.texts}

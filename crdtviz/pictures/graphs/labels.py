@@ -25,7 +25,9 @@ def add_labels(drawings: Sequence[Drawing]) -> None:
     for k in drawings[0].steps[1:]:
         labels: dict[tuple, list[Shape]] = {}
         for drawing in drawings:
-            look = *drawing.shapes[k], *drawing.token_rects(k), *evidence_of(drawing, k)
+            look: tuple = *drawing.shapes[k], *drawing.token_rects(k), *evidence_of(drawing, k)
+            if k == len(drawing.graph.trace):  # the same arrow can cover different steps
+                look += tuple(move.step for move in drawing.column.lasting)
             if look not in labels:
                 labels[look] = list(current_labels(drawing, k))
             drawing.shapes[k] += labels[look]
@@ -82,6 +84,8 @@ def current_labels(drawing: Drawing, k: int) -> Iterator[Shape]:
         space = free_space(drawing, [k])
         for link in links:
             yield from arrow_label(drawing, link, space)
+            if k == len(drawing.graph.trace):
+                yield from _covered_number(drawing, link, space)
     elif drawing.reached(k) and not at_fault and evidence_of(drawing, k):
         move = drawing.graph.moves_in(k)[0]
         words = forms(drawing, move, f"{k}:\xa0no change", "own")
@@ -102,6 +106,17 @@ def arrow_label(drawing: Drawing, link: Link, space: Space) -> Form:
     if evidence_of(drawing, move.step):
         label += space.place(forms(drawing, move, says, "own"), anchors)
     return label
+
+
+def _covered_number(drawing: Drawing, link: Link, space: Space) -> Form:
+    """Return the number of the earlier step whose arrow is covered by a current one, if there is room for it."""
+    now = link.move
+    fault_step = drawing.captions[now.step].step  # it has an arrow of its own
+    for move in drawing.column.lasting:
+        if (move.start, move.end) == (now.start, now.end) and move.step not in (now.step, fault_step):
+            number = Text(0, 0, str(move.step), "bold own", drawing.colours[move.replica])
+            return space.place_near([[number]], along(drawing.positions.lines[link.track]))
+    return []
 
 
 def free_space(drawing: Drawing, steps: list[int]) -> Space:

@@ -94,6 +94,11 @@ def marked_up(text: str) -> Markup:
     return text if isinstance(text, Markup) else Markup(re.sub("`([^`]+)`", r"<code>\1</code>", str(escape(text))))
 
 
+def says_correct(reply: str) -> bool:
+    """Return whether a reply is that to a right answer."""
+    return reply.startswith("Correct") and not reply.startswith("Correction")
+
+
 def grouped(boxes: Iterable[tuple]) -> Iterator[tuple[str, Iterator[Field]]]:
     """Group a row of `Family.picture`: the "cells" of a vector, the dots of each zone, and other boxes under ""."""
     fields = (Field(*box) for box in boxes)
@@ -110,6 +115,7 @@ def environment(*folders: Path) -> Environment:
 PAGES = environment(HERE)
 PAGES.globals["no_formulas"] = " ".join(NO_FORMULAS)
 PAGES.finalize = isolate
+PAGES.tests["correct"] = says_correct
 PAGES.filters["marked_up"] = marked_up
 PAGES.filters["visible"] = visible
 PAGES.filters["grouped"] = grouped

@@ -15,7 +15,7 @@ from markupsafe import soft_str
 
 from ...base.errors import ScheduleError, pick
 from ...base.words import short
-from .pages import PAGES, CellOutput, render
+from .pages import PAGES, CellOutput, render, says_correct
 
 
 @cache
@@ -65,7 +65,7 @@ class Quiz(CellOutput):
     @staticmethod
     def right(asked: dict[str, Any]) -> Sequence[str]:
         """Return the right answers to a question."""
-        return [option for option, reply in asked["options"] if reply.startswith("Correct")]
+        return [option for option, reply in asked["options"] if says_correct(reply)]
 
     def html(self) -> str:
         """Return the questions as HTML, with their style, for use in any page."""
