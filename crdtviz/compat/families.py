@@ -41,6 +41,12 @@ def _call_former_picture(picture: Callable, worlds: Sequence, name: str) -> Any:
 class FormerFamily:
     """A base class of Family."""
 
-    def breaches(self: Any, version: type, event: Event, before: dict, after: dict) -> Any:
+    def breaches(
+        self: Any,
+        version: type,
+        event: Event,
+        before: dict,
+        after: dict,
+    ) -> Any:
         """List how an event violated the invariant."""
         return self.violations(version, event, before, after)

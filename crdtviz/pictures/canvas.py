@@ -34,7 +34,7 @@ def canvas(ax: Axes | None, right: float, bottom: float, per_inch: int) -> tuple
     if not ax:
         figure = Figure((right / per_inch, bottom / per_inch), facecolor="white")
         ax = figure.add_axes((0, 0, 1, 1))
-        ax.title.set_color("black")
+        ax.title.set_color("black")  # the figure is white, also with a dark style
         # so a notebook displays both without pyplot, at the notebook's text size
         size = {"width": round(96 * right / per_inch)}
         vars(figure)["_repr_png_"] = vars(ax)["_repr_png_"] = lambda: (image(figure), size)
@@ -66,7 +66,9 @@ def image(figure: Figure, ending: str = ".png", *, dpi: int = 200) -> bytes:
     with rc_context(settings), warnings.catch_warnings(record=True) as caught:
         warnings.filterwarnings("always", NO_GLYPH)
         file = BytesIO()
-        figure.savefig(file, format=ending[1:], dpi=dpi, metadata=DATES[ending], bbox_inches=_larger_area(figure))
+        kind = ending.removeprefix(".")
+        area = _larger_area(figure)
+        figure.savefig(file, format=kind, dpi=dpi, metadata=DATES[ending], bbox_inches=area)
     pass_on(caught)
     return file.getvalue()
 

@@ -33,7 +33,7 @@ def timeline(traces: Traces, ax: Axes | None = None) -> Axes:
     >>> traces = [Trace("or_set", version, schedule, ["ana", "ben"]) for version in ("broken", "fixed")]
     >>> save(timeline(traces), "milk.svg")
 
-    traces: one trace, or a list of traces of the same schedule, one for each version; or a Player, for its traces.
+    traces: one trace, or a list of traces of the same schedule, one for each version; or a Player.
     ax: the matplotlib Axes to draw on, with text scaled to fit. By default, a new figure, which a notebook displays.
 
     Returns the Axes. Raises ScheduleError for more than 100 events or 8 replicas.
@@ -52,8 +52,8 @@ def draw_merge_graph(
     >>> trace = Trace("or_set", "fixed", [("add", "ana", "milk"), ("merge", "ana", "ben")], ["ana", "ben"])
     >>> save(draw_merge_graph(trace), "states.pdf")
 
-    trace: the run of one version, or a list of runs of the same schedule, which are drawn side by side on one grid;
-        or a Player, for its runs.
+    trace: the run of one version, or a list of runs of the same schedule, which are drawn side by side on one grid.
+        You can also pass a Player.
     ax: the matplotlib Axes to draw on, as in `timeline`.
     step: the number of the only step to draw, from 1. Each graph then has the states before and after it, the state
         that it merges, and the one to which it should have led. Raises ScheduleError if there is no such step.

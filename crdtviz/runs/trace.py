@@ -152,8 +152,9 @@ class Trace(FormerTrace, Run):
         at = step_number(at, self.schedule)
         k = step_number(k, self.schedule)
         if at not in self.repairs or len(self.repairs[at].schedule) > k:
-            self.repairs[at] = self.branch(at - 1, self.family.fixed)
-            self.effort += len(self.repairs[at].world) + len(self.repairs[at].sent)
+            branch = self.branch(at - 1, self.family.fixed)
+            self.effort += len(branch.world) + len(branch.sent)
+            self.repairs[at] = branch
         network = self.repairs[at]
         events = self.schedule[len(network.schedule) : k]
         for event in events:

@@ -140,7 +140,7 @@ class Reader:
             raise ScheduleError(f"{listed(strange)} is no known column or key; use names such as {known}")
         if missing and "timestamp" in roles and "timestamp" not in missing:
             role = missing[0]
-            if role in used:  # its column has stood in for that of an earlier role
+            if role in used:  # its cell was used for an earlier role, whose own cell is empty
                 role = roles[used.index(role)]
             raise tables.empty_cell(kind, role)
         doubt = ""

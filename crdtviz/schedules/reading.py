@@ -127,13 +127,17 @@ def named_replicas(schedule: Any, grammar: Grammar) -> list[str]:
     return list(uses)
 
 
-def replicas_or_named(replicas: Sequence[str] | None, schedule: Any, grammar: Grammar) -> Sequence[str]:
-    """Return the replicas or, in place of None, those that a schedule names. Raises ScheduleError if it names none."""
+def replicas_or_named(
+    replicas: Sequence[str] | None,
+    schedule: Any,
+    grammar: Grammar,
+) -> Sequence[str]:
+    """Return the given replicas, or else those that the schedule names. Raises ScheduleError if there are none."""
     if replicas is not None:
         return replicas
     if names := named_replicas(schedule, grammar):
         return names
-    check_events(as_reading(schedule, grammar).parsed, None, grammar)
+    check_events(as_reading(schedule, grammar).parsed, None, grammar)  # reports malformed events
     raise ScheduleError('the schedule names no replica; add an event, or list the replicas, for example ["a", "b"]')
 
 
@@ -181,7 +185,7 @@ def _time_or_other(last: Any, roles: Sequence[str]) -> str:
     """Say what an event with a time lacks, if it has one argument too few and ends with `last`."""
     no_time = "the time is missing: write it at the end, or in front of the line as a date or as 9:05"
     other = f"add the {series(roles[:-1], 'or')}"
-    if not isinstance(last, str):  # so it is no name
+    if not isinstance(last, str):  # a number cannot be a name, so it is the time
         return other
     if last[:1].isdigit():
         return f"if {short(last)} is the time, {other}; otherwise, {no_time}"

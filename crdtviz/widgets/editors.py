@@ -30,7 +30,7 @@ def edits(name: str, old: str, new: str, cursor: int) -> list[Event]:
     A widget does not report its cursor, and a t typed before "tea" looks like a t typed after its t. If both are
     possible, the letters go to `cursor`, where the previous edit ended. That keeps a word in one piece.
 
-    One letter in place of three or more replaces them all. In place of two, it can be what Backspace has left.
+    If three or more letters become one, the whole text was replaced. If two become one, that may be a Backspace.
     """
     if len(new) == 1 and len(old) > 2:
         return [*edits(name, old, "", cursor), ("insert", name, 0, new)]
@@ -114,7 +114,14 @@ class Editors(Panel):
         """Return the text of a replica after a step, by default the last one."""
         return "".join(self.run.view(step, name))
 
-    def send(self, name: Any = None, other: Any = None, *, content: Any = None, buffers: Any = None) -> None:
+    def send(
+        self,
+        name: Any = None,
+        other: Any = None,
+        *,
+        content: Any = None,
+        buffers: Any = None,
+    ) -> None:
         """Deliver the edits of one writer to the other. Without a name, send a message, as every widget does."""
         if not isinstance(name, str):
             super().send(content if name is None else name, other or buffers)

@@ -70,9 +70,9 @@ def _class_in_cell(made: type) -> str:
 
 
 def _definitions(name: str) -> Iterator[tuple[str, ast.ClassDef]]:
-    """Yield each class with a name in the cells that have run, with the name under which IPython keeps its cell."""
+    """Yield each definition of a class in the cells that have run, as (the cell's key in linecache, its node)."""
     for cell, entry in list(linecache.cache.items()):
-        if len(entry) == 1 or entry[1] is not None:  # a file, which is not read yet or has a date
+        if len(entry) == 1 or entry[1] is not None:  # only files are loaded lazily or have a modification time
             continue
         with suppress(SyntaxError):
             tree = ast.parse("".join(linecache.getlines(cell)))

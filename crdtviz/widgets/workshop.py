@@ -53,7 +53,7 @@ def meanwhile(said: Sequence[str], now: str) -> Iterator[Progress]:
     Yields a function that adds how far a hunt has come.
     """
     lines = [*said, now]
-    shown = Result()  # it begins as empty as it ends, because nbval ignores updates
+    shown = Result()  # nbval ignores updates, so the first content has to match the last: both are empty
     shown.publish(paragraphs(lines))
     last = monotonic()
 

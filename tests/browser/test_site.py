@@ -393,7 +393,6 @@ REPLAY = """(async () => {
       let found = [], failed = false;
       const code = [cell.source].flat().join(""), run = kernel.requestExecute({ code });
       run.onIOPub = ({ header, content }) => {
-        if (header.msg_type == "clear_output") found = [];
         if (/^(stream|display_data|execute_result|error)$/.test(header.msg_type)) found.push(text(content));
         failed ||= header.msg_type == "error";
       };

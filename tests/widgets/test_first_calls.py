@@ -47,7 +47,7 @@ def test_the_replicas_are_taken_from_the_schedule(schedule, replicas):
     assert tuple(Playground("or_set", schedule, simple=True).phones.names) == replicas
 
 
-def test_shrink_takes_them_from_the_schedule_too():
+def test_shrink_takes_the_replicas_from_the_schedule():
     assert crdtviz.shrink("or_set", "broken", f"{STEPS}; ben -> cy; add cy tea") == TRACE.schedule
 
 

@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 from itertools import chain
 
 from .captions import action, remark
-from .column import Fault, Link
+from .column import Fault, Link, within
 from .drawing import Drawing
 from .model import Move
 from .shapes import LEADING, Arrow, Rect, Shape, Text, extent, moved, shifted, shortened, text_width, wrap
@@ -25,9 +25,9 @@ def add_labels(drawings: Sequence[Drawing]) -> None:
     for k in drawings[0].steps[1:]:
         labels: dict[tuple, list[Shape]] = {}
         for drawing in drawings:
-            look: tuple = *drawing.shapes[k], *drawing.token_rects(k), *evidence_of(drawing, k)
-            if k == len(drawing.graph.trace):  # the same arrow can cover different steps
-                look += tuple(move.step for move in drawing.column.lasting)
+            shapes = drawing.shapes[k] + drawing.token_rects(k)
+            covered = _covered_moves(drawing, k).values()
+            look = *shapes, *evidence_of(drawing, k), *covered
             if look not in labels:
                 labels[look] = list(current_labels(drawing, k))
             drawing.shapes[k] += labels[look]
@@ -84,8 +84,9 @@ def current_labels(drawing: Drawing, k: int) -> Iterator[Shape]:
         space = free_space(drawing, [k])
         for link in links:
             yield from arrow_label(drawing, link, space)
-            if k == len(drawing.graph.trace):
-                yield from _covered_number(drawing, link, space)
+        for link, move in _covered_moves(drawing, k).items():
+            anchors = along(drawing.positions.lines[link.track])
+            yield from space.place_near([_number(drawing, move)], anchors)
     elif drawing.reached(k) and not at_fault and evidence_of(drawing, k):
         move = drawing.graph.moves_in(k)[0]
         words = forms(drawing, move, f"{k}:\xa0no change", "own")
@@ -101,22 +102,30 @@ def arrow_label(drawing: Drawing, link: Link, space: Space) -> Form:
     for text in (says, verb):
         if label := space.place_near(forms(drawing, move, text, "own"), anchors):
             return label
-    number = Text(0, 0, str(move.step), "bold own", drawing.colours[move.replica])
-    label = space.place([[number]], anchors)
+    label = space.place([_number(drawing, move)], anchors)
     if evidence_of(drawing, move.step):
         label += space.place(forms(drawing, move, says, "own"), anchors)
     return label
 
 
-def _covered_number(drawing: Drawing, link: Link, space: Space) -> Form:
-    """Return the number of the earlier step whose arrow is covered by a current one, if there is room for it."""
-    now = link.move
-    fault_step = drawing.captions[now.step].step  # it has an arrow of its own
-    for move in drawing.column.lasting:
-        if (move.start, move.end) == (now.start, now.end) and move.step not in (now.step, fault_step):
-            number = Text(0, 0, str(move.step), "bold own", drawing.colours[move.replica])
-            return space.place_near([[number]], along(drawing.positions.lines[link.track]))
-    return []
+def _number(drawing: Drawing, move: Move) -> Form:
+    """Return a label that has only the number of a step."""
+    colour = drawing.colours[move.replica]
+    return [Text(0, 0, str(move.step), "bold own", colour)]
+
+
+def _covered_moves(drawing: Drawing, k: int) -> dict[Link, Move]:
+    """If k is the last step, return the earlier move that each of its arrows covers."""
+    if k < len(drawing.graph.trace):
+        return {}
+    current = {link.track: link for link in drawing.links[k] if link.style == "now"}
+    fault_step = drawing.captions[k].step  # it has an arrow of its own
+    covered = {}
+    for move in within(drawing.column.lasting, drawing.column.states):
+        track = drawing.column.track(move, drawing.grid)
+        if track in current and move.step not in (k, fault_step):
+            covered[current[track]] = move
+    return covered
 
 
 def free_space(drawing: Drawing, steps: list[int]) -> Space:

@@ -15,6 +15,7 @@ from ..graphs.focus import figure_graphs
 from ..graphs.model import StateGraph
 from ..graphs.sheet import Sheet
 from ..graphs.svg import element, frames
+from ..timeline import Traces
 from .pages import PAGES, render
 
 # In pixels: the height that graphs, lanes and lines of code share on a laptop's screen; that of a lane, and of a line.
@@ -50,7 +51,7 @@ def graph_view(
 class GraphFigure:
     """The figure of `draw_merge_graph` as SVG, for notebooks in a browser that has not loaded matplotlib."""
 
-    def __init__(self, trace: Trace | list[Trace], *, step: int | None = None):
+    def __init__(self, trace: Traces, *, step: int | None = None):
         self.graphs, self.step = figure_graphs(trace, step), step
 
     def _repr_mimebundle_(self, **_: Any) -> dict[str, str]:
@@ -64,7 +65,7 @@ class GraphFigure:
 
 
 def draw_merge_graph(
-    trace: Trace | list[Trace],
+    trace: Traces,
     ax: Any = None,
     *,
     step: int | None = None,

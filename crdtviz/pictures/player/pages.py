@@ -95,7 +95,7 @@ def marked_up(text: str) -> Markup:
 
 
 def says_correct(reply: str) -> bool:
-    """Return whether a reply is that to a right answer."""
+    """Return whether a reply says that the answer is right."""
     return reply.startswith("Correct") and not reply.startswith("Correction")
 
 

@@ -194,9 +194,14 @@ class Player(CellOutput):
         purging = self.family.purging
         if kind != "purge" or not purging or not self.faults:
             return []
-        if any(not trace.is_known or trace.violations[k] or name in trace.wrong(k) for trace in self.traces):
-            return []
-        first, *others = [purging.results(trace.worlds[k - 1][name]) for trace in self.traces]
+        results = []
+        for trace in self.traces:
+            is_wrong = trace.violations[k] or name in trace.wrong(k)
+            if is_wrong or not trace.is_known:
+                return []
+            replica = trace.worlds[k - 1][name]
+            results.append(purging.results(replica))
+        first, *others = results
         return first if all(other == first for other in others) else []
 
     def step(self, k: int) -> dict[str, Any]:

@@ -40,7 +40,7 @@ from .fits import data_type_of, fits, judged
 from .history import History
 from .incidents import about, choices
 
-PEOPLE = ("ana", "ben")
+DEFAULT_REPLICAS = ("ana", "ben")
 ITEMS = ("milk", "eggs", "tea", "bread", "rice", "soap")
 THINGS = ("door", "car", "lamp", "wall", "coat", "cup")  # for data types in which an element has a colour
 SHOWN = "kind", "report", "names", "story"  # the fields of a draft that the controls show, in their order
@@ -65,10 +65,10 @@ def _default_replicas(schedule: str, family: Family) -> Sequence[str]:
     with suppress(ScheduleError):  # the playground shows the error
         events = parse_text(own_or_typed(schedule, family), family.events)
         names = list(check_replicas(named_replicas(events, family.events)))
-    if set(names) <= set(PEOPLE):
-        return PEOPLE
+    if set(names) <= set(DEFAULT_REPLICAS):
+        return DEFAULT_REPLICAS
     if len(names) == 1:
-        names.append(PEOPLE[0])
+        names.append(DEFAULT_REPLICAS[0])
     return names
 
 
@@ -83,7 +83,7 @@ class Playground(FormerPlayground, Panel):
     family: the name of a data type, such as "or_set"; or a class of your own, which is shown next to the fixed version.
     schedule: the schedule to start with: text with one event per line or in JSON, or a list of events. By default, the
         shortest counterexample for the broken version or for your class.
-    replicas: their names. By default, those in the schedule; if it has fewer than two, ana and ben fill the gap.
+    replicas: their names. By default, those in the schedule; ana or ben is added if there are fewer than two.
     data_type: the name of the data type that your class implements. It is needed only if the methods of the class fit
         several, or if you give a function that stands for the rule. `Playground(MySet, "or_set")` works as well,
         in either order.
