@@ -20,7 +20,7 @@ from ..shared.links import LESSONS, ROOT, on_binder, remote
 
 INDEX = """# Why replicated data goes wrong
 
-These pages work on a phone, without a network, and on paper. [Start here](00_start_here.ipynb): it takes 20 minutes.
+These pages work on a phone, without a network, and on paper. [Start here](00_start_here.ipynb): it takes 30 minutes.
 """
 
 
@@ -48,7 +48,7 @@ def for_touch(text: str) -> str:
     """Return the text of a lesson for the live notebooks: a ▶ at each cell, no Ctrl key, and what you write is kept."""
     text = text.replace("*Ctrl+Enter* or ▶", "**▶**")
     text = re.sub(r"([Cc])lick into (?:it|the cell) and press", press, text)
-    return text.replace("Save the notebook (*Ctrl+S*) to keep it.", "This browser keeps it, and what you write.")
+    return re.sub("To keep your work, save the notebook .*", "This browser keeps your work.", text)
 
 
 def to_pages(text: str) -> str:

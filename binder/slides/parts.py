@@ -72,11 +72,14 @@ def asked_in(name: str) -> Part:
 
 def in_place_of(part: Part, name: str) -> Part:
     """Return a place with another question about the same program, without the story that led to the first."""
-    if "schedule" in questions()[name]:
-        question = Piece("question", name, f"from crdtviz import Player\nPlayer(ask={name!r})")
+    asked = questions()[name]
+    if "schedule" in asked:
+        code = asked.get("cell", f"from crdtviz import Player\nPlayer(ask={name!r})")
+        question = Piece("question", name, code)
     else:
         question = Piece("quiz", name, f"from crdtviz import Quiz\nQuiz({name!r})")
-    pieces = [Piece("text", part.program()), question, *part.pieces[part.place + 1 :]]
+    story = asked.get("story", "")
+    pieces = [Piece("text", f"{part.program()}\n\n{story}"), question, *part.pieces[part.place + 1 :]]
     return part._replace(pieces=pieces, place=1)
 
 

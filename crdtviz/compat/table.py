@@ -15,7 +15,7 @@ FORMER = {
     "cli": "answers=records.cases.answers cli.commands cli.options cli.entry",
     "clocks": "told=runs.clocks.sentence_with_clock runs.clocks schedules.clocks",
     "colours": "pictures.colours",
-    "edits": "widgets.playground.edits",
+    "edits": "widgets.playground.edits runs.arrows",
     "exercises": "widgets.exercises",
     "figures": """
         folded=pictures.timeline_figure.wrapped pictures.figures pictures.graphs.export pictures.timeline_figure
@@ -104,6 +104,7 @@ FORMER = {
     "verdicts": "runs.verdicts",
     "widgets": "folded=widgets.source.folded",
     "widgets.failed_tests": "records.failed_tests",
+    "widgets.playground.edits": "runs.arrows",
     "words": "base.words schedules.writing",
     "workshop": "widgets.workshop",
 }

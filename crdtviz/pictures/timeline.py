@@ -24,6 +24,7 @@ LABEL = 14  # most characters that a page shows of an event's short form
 SIGNS = {"add": ("+", "{2}"), "rem": ("\u2212", "{2}"), "write": ("\u270e", "{2}"), "merge": ("", "merge")}
 SIGNS |= {
     "set": ("\u270e", "{2}: {3}"),
+    "ack": ("", "gets ack"),
     "observe": ("", "{1} reports"),
     "depart": ("", "leaves"),
 }

@@ -5,7 +5,7 @@ A `world` holds all replicas, a `network` steps it through events, and `possible
 of a mistake, which `verdicts` puts into words. `laws` has the properties that are tested, `storage` those that no
 screen shows, and `merge_laws` names the algebraic law that a run violates. `clocks` gives replicas a wrong time, and
 `states` finds replicas that store the same. `calls` records how a run called its rule, and `deliveries` names the
-operations that arrive in a step. `wording` writes a screen as text.
+operations that arrive in a step. `wording` writes a screen as text, and `arrows` a merge as `ana -> ben`.
 """
 
 from .trace import Trace

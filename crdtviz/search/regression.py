@@ -11,9 +11,10 @@ from pathlib import Path
 
 from ..base.tracebacks import YOURS
 from ..base.words import printable
+from ..runs.arrows import with_arrows
 from ..schedules.events import Event
-from ..schedules.writing import show_schedule
-from ..types import Family
+from ..schedules.writing import Worded, show_schedule
+from ..types import Family, find
 
 
 def name_of_version(version: Callable, family: Family) -> str:
@@ -70,11 +71,16 @@ def regression_test(
         imports.append(import_line("__main__" if "<" in name else place, called.split(".")[0]))
     if not family:
         imports.append("from my_module import FAMILY  # replace my_module by the module that defines your data type")
-    text = in_triple_quotes(show_schedule(schedule))
+    text = show_schedule(schedule)
+    kinds = [event[0] for event in schedule[:10]]
+    if family and any(isinstance(event, Worded) for event in schedule):  # an operation-based class has no merge
+        text = with_arrows(text, find(family))
+        kinds = ["receive" if kind == "merge" else kind for kind in kinds]
+    text = in_triple_quotes(text)
     options = f", clocks={json.dumps(clocks, ensure_ascii=False)}" if clocks else ""
     if limited:
         options += ", seconds=10"
-    title = "_".join([re.sub(r"\W+", "_", called).strip("_").lower(), *(event[0] for event in schedule[:10])])
+    title = "_".join([re.sub(r"\W+", "_", called).strip("_").lower(), *kinds])
     body = [
         *(f"# {printable(line)}" for text in [*story, note] for line in text.splitlines()),
         'schedule = """',

@@ -131,7 +131,7 @@ def misplaced(before: Any, after: Any) -> Iterator[tuple[Insert, str]]:
     """Find the new letters that a step has not placed as RGA would.
 
     For each, yield the decisive letter, at which `place` stopped or should have stopped, or else the parent that it did
-    not reach. A sentence that says so comes with it.
+    not reach. A sentence on the cause comes with it.
     """
     rga: Any = TextFixed(after.me, ())  # type: ignore[no-untyped-call]
     rga.letters = before.letters
@@ -140,16 +140,21 @@ def misplaced(before: Any, after: Any) -> Iterator[tuple[Insert, str]]:
         known = {*rga.letters, new}
         letters = [letter for letter in after.letters if letter in known]
         index, right_index = letters.index(new), rga.place(new)
-        call = f"place({names[new.id]})"
-        after_parent = rga.right_of(new.after)
-        if index < after_parent:
-            parent = rga.letters[after_parent - 1]
-            yield parent, f"{call} stops before its parent {names[parent.id]}"
-        elif index != right_index:
-            other = rga.letters[min(index, right_index)]
-            verb, rank = ("stops at", "higher") if index < right_index else ("skips", "lower")
-            child = f"a child of {names.get(other.after, 'the start')}"
-            yield other, f"{call} {verb} {names[other.id]}, {child}, despite its {rank} id"
+        if index != right_index:
+            after_parent = rga.right_of(new.after)
+            if index < after_parent:
+                other = rga.letters[after_parent - 1]
+                where = f"before its parent {names[other.id]}"
+            else:
+                other = rga.letters[min(index, right_index)]
+                side, rank = ("before", "higher") if index < right_index else ("after", "lower")
+                parent = names.get(other.after, "the start")
+                where = f"{side} {names[other.id]}, which is a child of {parent} and has a {rank} id"
+            letter = names[new.id]
+            if getattr(type(after), "place", None) is TextBroken.place:
+                yield other, f"place({letter}) uses the sender's index {new.sender_index}, which is out of date"
+            else:
+                yield other, f"place({letter}) puts {letter} {where}"
         rga.letters = letters
 
 

@@ -12,6 +12,7 @@ from ..base.words import series, short
 from ..pictures.player.quiz import questions
 from ..records.cases import RECORDS, SOLVES, fixtures
 from ..records.table import Cases
+from ..runs.arrows import with_arrows
 from ..schedules.events import Event
 from ..schedules.formats import without_comment
 from ..schedules.reading import named_replicas, parse_text, read_schedule
@@ -20,7 +21,7 @@ from ..schedules.spelling import same_name
 from ..schedules.writing import show_schedule
 from ..types import Family, find
 from ..types.family import Versions
-from .playground.edits import own_or_typed, with_arrows
+from .playground.edits import own_or_typed
 
 # Two records have states instead of schedules. These are ours, for each of their cases that a wrong version fails.
 OUR_SCHEDULES = {

@@ -6,7 +6,7 @@ was saved and opened again, and without a kernel.
 
 from markupsafe import Markup
 
-EXERCISES = {  # -> the heading of its part in a lesson
+EXERCISES = {  # -> how the heading of its part in a lesson begins
     "converge": "Try-it",
     "vectors": "Watch-the-vectors",
     "numbers": "What-did-the-writer-see?",

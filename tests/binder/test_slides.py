@@ -106,6 +106,10 @@ def test_a_plan_can_still_ask_a_question_that_the_lessons_have_replaced(name):
     assert build.content({"after": name})["heading"]
 
 
+def test_a_replaced_question_still_runs_the_class_that_it_is_about():
+    assert "without tombstones" in build.content({"vote": "who-can-get-in"})["player"]
+
+
 @pytest.mark.parametrize("name", ["how-many-inside", "what-ana-prints", "slow-clock"])
 def test_the_slide_after_a_question_explains_its_answer(name):
     (reply,) = [option["reply"] for option in options(questions()[name]) if option["right"]]

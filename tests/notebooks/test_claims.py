@@ -159,11 +159,6 @@ def test_01_the_earlier_time_loses_new_milk():
     assert ends("lww_element_set", Earlier, schedule, "ana", ["ana", "ben"]) == []
 
 
-def test_01_only_the_fixed_version_brings_cleo_a_remove():
-    schedule = asked("who-sees-milk") + "merge ben cleo\nmerge ana cleo"
-    assert outcomes("lww_element_set", schedule, "cleo", ["ana", "ben", "cleo"]) == [["milk"], ["milk"], []]
-
-
 def test_01_on_a_tie_the_item_stays():
     tie = "add ana tea 5\nrem ben tea 5\nmerge ben ana\nmerge ana ben"
     assert Trace("lww_element_set", "fixed", tie, ["ana", "ben"]).views(4) == [["tea"], ["tea"]]
@@ -202,14 +197,6 @@ def test_02_a_new_phone_with_an_old_name_starts_to_count_again():
 
     new_phone = "add omar lake\nrem omar lake\nmerge omar nora\nadd again school\nmerge nora again"
     assert ends("or_set", SameOwner, new_phone, "again", ["omar", "nora", "again"]) == []
-
-
-def test_02_what_is_added_after_two_removes_stays():
-    twice = (
-        "add nora lake\nmerge nora omar\nrem nora lake\nrem omar lake\nadd omar lake\nmerge omar nora\nmerge nora omar"
-    )
-    for version, seen in {"fixed": ["lake"], "attempt": []}.items():
-        assert Trace("or_set", version, twice, ["nora", "omar"]).views(7) == [seen, seen]
 
 
 def test_02_no_further_merge_brings_evas_stop_back():

@@ -15,6 +15,7 @@ from binder.shared.lessons import run
 from crdtviz import FAMILIES, Player, Trace, hunt, merge_graph
 from crdtviz.search.random_runs import random_schedules
 from crdtviz.types.text import Insert, TextFixed
+from tests.cases import slow
 from tests.notebooks.execute import NOTEBOOKS
 from tests.pictures.graphs.test_model import taken
 
@@ -40,7 +41,7 @@ def solution(cell):
 
 def judged(cell, answer):
     """Run the cell of an exercise with an answer in place of the starter code."""
-    (starter,) = re.findall(r"^(?:class|def) .*?\n\n\n", cell, flags=re.S | re.M)
+    starter, *_ = re.findall(r"^(?:class|def) .*?\n\n\n", cell, flags=re.S | re.M)
     return run(cell.replace(starter, answer))
 
 
@@ -78,7 +79,8 @@ def test_a_question_ends_as_its_replies_say(name, screens):
 def test_the_rules_in_the_text_are_those_that_run(cells, family):
     source = getsource(import_module(f"crdtviz.types.{family}"))
     runs = {ast.dump(node) for node in ast.walk(ast.parse(source))}
-    shown = re.findall(r"```python\n(def .*?)```", "\n".join(cells.values()), flags=re.S)
+    rule = FAMILIES[family].rule
+    shown = re.findall(rf"```python\n(def {rule}.*?)```", "\n".join(cells.values()), flags=re.S)
     assert len(shown) >= 2 and all(ast.dump(ast.parse(code).body[0]) in runs for code in shown)
 
 
@@ -365,3 +367,41 @@ def test_08_skipping_one_letter_puts_a_word_inside_another_one():
     *first_lines, last_line = TEXT["own-editors"].splitlines()
     exec("\n".join(first_lines), names)
     assert typed_and_sent(eval(last_line, names), "hot tea", "mint tea") == ["mint hot tea", "mhiontt  tea"]
+
+
+NEXT = "clock[sender] == applied[sender] + 1"
+OTHERS = "(clock[name] {} applied[name] for name in clock if name != sender)"
+
+
+@pytest.mark.parametrize(
+    ("condition", "right"),
+    [
+        (NEXT, False),
+        ("True", False),
+        ("all" + OTHERS.format("<="), False),
+        (f"{NEXT} and all" + OTHERS.format("=="), False),
+        (f"{NEXT} and all" + OTHERS.format("<"), False),
+        slow(f"{NEXT} and any" + OTHERS.format("<="), False),
+        slow(f"{NEXT} and all" + OTHERS.format("- 1 <="), False),
+        slow(f"{NEXT} and sum(clock.values()) <= sum(applied.values()) + 1", False),
+        slow(f"{NEXT} and all" + OTHERS.format("<="), True),
+        slow("sum(max(clock[name] - applied[name], 0) for name in clock) == 1", True),
+    ],
+)
+def test_07_only_a_condition_for_causal_delivery_solves_its_exercise(condition, right):
+    workshop = judged(COUNTER["delivery"], f"def ready(sender, clock, applied):\n    return {condition}\n")
+    assert workshop.solved == right
+
+
+@pytest.mark.parametrize(
+    ("anas_writes", "winner"),
+    [("set ana milk a 6", "a"), ("set ana milk x 5; set ana milk a 5", "a"), ("set ana milk a 5", "b")],
+)
+def test_07_the_map_compares_the_timestamp_then_the_number_and_then_the_name(anas_writes, winner):
+    trace = Trace("lww_map", "fixed", f"{anas_writes}; set ben milk b 5; ana -> ben")
+    assert trace.view(-1, "ben") == [f"milk: {winner}"]
+
+
+def test_08_a_delete_uses_up_a_timestamp():
+    trace = Trace("text", "fixed", "insert ana 0 x; delete ana 0; insert ana 0 c")
+    assert trace.worlds[-1]["ana"].visible()[0].id == (3, "ana")

@@ -70,7 +70,7 @@ def test_a_lane_holds_the_words_and_marks_of_the_player():
     story = "add a x\nmerge a b\nrem a x\nmerge a c\nack c a\npurge a\nmerge b a"
     trace = Trace("tombstone_gc", "broken", story, ["a", "b", "c"])
     drawn = [text.get_text().strip("\u2009") for text in timeline(trace).texts]
-    said = ["+ x", "merge", "− x", "merge", "ack", "purge", "!", "merge", "✗"]
+    said = ["+ x", "merge", "− x", "merge", "gets ack", "purge", "!", "merge", "✗"]
     assert [text for text in drawn if text in said] == said
 
 

@@ -130,3 +130,14 @@ def test_a_class_that_no_other_file_can_import_leaves_a_line_to_complete():
 def test_a_find_names_its_data_type(name):
     assert hunt(name, "broken", max_events=1).family == name
     assert name_of_type(FAMILIES[name.partition(":")[0]]) == name.partition(":")[0]
+
+
+@pytest.mark.parametrize("replicas", [["a", "b"], ["my phone", "tablet"]])
+def test_the_test_of_an_operation_based_class_speaks_of_no_merge(replicas):
+    source = hunt("text", "broken", replicas=replicas).as_test()
+    assert "merge" not in source
+    names = {}
+    exec(source, names)
+    (test,) = [function for name, function in names.items() if name.startswith("test_")]
+    with pytest.raises(AssertionError):
+        test()

@@ -246,7 +246,7 @@ def test_a_space_is_visible_in_a_verdict():
 
 def test_a_learner_is_told_where_place_stopped_and_sees_no_fixed_text():
     workshop = Workshop("text", SkipsOne.place)
-    assert says(workshop.words[-1], "stops at … child of")
+    assert says(workshop.words[-1], "before … child of")
     assert says(workshop.consequence, "both orders … earlier step")
     assert "should show" not in workshop.reason, "either order can be right"
     assert ">fixed<" not in workshop.page
@@ -301,7 +301,7 @@ WORDS = "insert a 0 x; insert b 0 P; insert b 1 Q"
 def test_a_cause_and_the_tree_show_where_place_stopped_and_whose_child_that_is():
     trace = Trace("text", SkipsOne, f"{WORDS}; merge b a; merge a b", ["a", "b"])
     assert trace.views(5) == [["PQx"], ["PxQ"]]
-    assert says(trace.why(5)[5], "place(x) stops at Q … child of P … higher id") and len(trace.why(5)) == 1
+    assert says(trace.why(5)[5], "place(x) … before Q … child of P … higher id") and len(trace.why(5)) == 1
     assert tree_of(trace, "b") == "P 1 B(Q 2 B!()), x 1 A()"
     assert tree_of(trace, "a") == "P 1 B(Q 2 B()), x 1 A()"
 
@@ -329,12 +329,19 @@ def test_place_is_not_blamed_if_an_earlier_screen_asks_for_another_order_than_th
 def test_a_rule_that_goes_too_far_is_told_which_letter_it_skips():
     appends = type("Appends", (Text,), {"place": lambda self, new: len(self.letters)})
     trace = Trace("text", appends, "insert a 0 x; insert a 1 y; insert a 1 z", ["a", "b"])
-    assert says(trace.why(3)[3], "place(z) skips y … child of x … lower id")
+    assert says(trace.why(3)[3], "place(z) … after y … child of x … lower id")
 
 
 def test_an_index_that_has_shifted_puts_a_letter_before_its_parent():
-    (trace,) = Player(ask="what-ana-prints").traces
+    (trace,) = Player(ask="what-ana-prints", versions={"yours": lambda self, new: new.sender_index}).traces
     assert says(trace.why(7)[7], "place(s) … before its parent t")
+
+
+@pytest.mark.parametrize("question", ["what-ana-prints", "two-letters-one-place"])
+def test_the_cause_in_the_broken_version_is_its_index(question):
+    (trace,) = Player(ask=question, versions=["broken"]).traces
+    (cause,) = trace.why(-1).values()
+    assert says(cause, "index … out of date")
 
 
 def test_the_tree_of_the_fixed_version_has_no_mark_also_after_a_reset():

@@ -47,6 +47,7 @@ def test_former_names_of_arguments_still_work():
         "data_type",
         "law",
         "simple",
+        "elements",
     ]
     with pytest.raises(TypeError, match="story.*schedule"):
         Playground("or_set", story="", schedule="")

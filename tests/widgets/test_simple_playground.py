@@ -6,10 +6,10 @@ import pytest
 
 from crdtviz import FAMILIES, Playground, ScheduleError
 from crdtviz.pictures.timeline import STEPS
+from crdtviz.runs.arrows import with_arrows, without_arrows
 from crdtviz.schedules.reading import parse_text
 from crdtviz.schedules.writing import show_schedule
 from crdtviz.widgets.panel import close
-from crdtviz.widgets.playground.edits import with_arrows, without_arrows
 from tests.cases import slow_except
 from tests.schedules.test_round_trip import WORDS
 from tests.widgets.test_playground import choose, press

@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from ...base.words import series
 from ...runs.trace import Trace
-from ...runs.verdicts import corrections, items, verdict
+from ...runs.verdicts import corrections, items, verdict, wrong_views
 from ...schedules.writing import predicate, sentence
 from ...types.notation import initials
 from ...types.operations import sends_operations
@@ -165,16 +165,32 @@ def captions(graph: StateGraph, faults: bool = True) -> list[Caption]:
 
 
 def step_caption(graph: StateGraph, k: int) -> Caption:
-    """Return the caption for a figure of only step k. It always describes that step, and marks no earlier fault."""
-    caption = captions(graph)[k]
-    step, cause = root_faults(graph.trace)[k]
-    if step == k:
+    """Return the caption for a figure of only step k. It describes that step, and marks no fault in another one.
+
+    The figure stands for the whole run, so the caption also says what goes wrong later.
+    """
+    trace = graph.trace
+    caption = captions(graph)[k]._replace(result=_next_symptom(trace, k))
+    if caption.step == k:
         return caption
-    said = [course(graph, k)]
-    if step:
-        said.append(f"The fault is in step {step}: {cause}.")
-    result = caption.result if graph.trace.wrong(k) else "No screen is wrong."
-    return Caption(caption.status, result, 0, " ".join(said).strip())
+    said = course(graph, k)
+    status = caption.status
+    faults = [(step, cause) for step, cause in root_faults(trace)[k:] if step]
+    if faults:
+        step, cause = faults[0]
+        said += f" The fault is in step {step}: {cause}."
+        status = "bad" if trace.wrong(k) else "soon"
+    return Caption(status, caption.result, 0, said.strip())
+
+
+def _next_symptom(trace: Trace, k: int) -> str:
+    """Say which screens are wrong after step k or, if none is, after the next step that makes one wrong."""
+    if trace.wrong(k):
+        return corrections(trace, k)
+    for later in range(k + 1, len(trace) + 1):
+        if views := wrong_views(trace, later):
+            return f"After step {later}, {views[0].clause()}."
+    return "No screen is wrong."
 
 
 def course(graph: StateGraph, k: int) -> str:

@@ -97,13 +97,24 @@ def calls_as_text(trace: Trace) -> list[Calls]:
     for k, calls in enumerate(rule_calls(trace)):
         source, at = trace.parties(k)
         for call in calls:
-            arguments = ", ".join(map(as_text, call.arguments))
-            text = f"{at}.merge({source})" if source and rule == "merge" else f"{rule}({arguments})"
+            text = f"{at}.merge({source})" if source and rule == "merge" else _call_as_text(trace, call.arguments)
             if only_stores:
                 found[k].append(ShownCall(k, f"{text} changes", changed_attributes(trace, k)))
             else:
                 found[k].append(ShownCall(k, f"{text} →", as_text(call.result)))
     return found
+
+
+def _call_as_text(trace: Trace, arguments: tuple) -> str:
+    """Write a call of the rule. Several sets are hard to tell apart, so their names take the room of the rule's."""
+    rule = trace.family.rule
+    texts = [as_text(value) for value in arguments]
+    sets = [value for value in arguments if isinstance(value, (set, frozenset))]
+    if len(sets) > 1:
+        _, *names = inspect.signature(getattr(trace.family.fixed, rule)).parameters
+        if len(names) == len(texts):
+            return ", ".join(f"{name}={text}" for name, text in zip(names, texts))
+    return f"{rule}({', '.join(texts)})"
 
 
 def changed_attributes(trace: Trace, k: int) -> str:

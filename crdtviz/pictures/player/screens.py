@@ -99,6 +99,8 @@ def transfer(trace: Trace, k: int, source: str, at: str) -> dict[str, list[str]]
             return change.item in there
         if merged and change.item in there:
             return False
+        if trace.family.purging:  # only a tombstone carries a removal, and the source may have purged it
+            return Tombstone(change.item) in trace.beside(sent, source)
         return element(change.item) in known
 
     made, wrong = differences(was, now), differences(right, now)

@@ -5,10 +5,11 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Any, NamedTuple
 
+from ...runs.arrows import without_arrows
 from ...schedules.events import Event
 from ...schedules.formats import split_words
 from ...types import Family, find
-from .edits import read, without_arrows
+from .edits import read
 
 
 class Draft(NamedTuple):

@@ -1,63 +1,29 @@
-"""Edit the text of a schedule: write arrows, rename replicas, or translate it to another data type. Comments stay."""
+"""Edit the text of a schedule: rename replicas, or translate it to another data type. Comments stay."""
 
 from __future__ import annotations
 
 import json
 import re
+import sys
 from collections.abc import Callable, Mapping, Sequence
-from contextlib import suppress
 from difflib import SequenceMatcher
 from typing import Any
 
 from ...base.errors import ScheduleError
 from ...base.words import isolate, series, short
+from ...compat.importer import restore_names
+from ...runs.arrows import without_arrows
 from ...schedules.events import EVENTS, REPLICA_ROLES, Event, with_common
 from ...schedules.formats import COMMENT, is_json, own_lines, parse_with_doubts, split_words, without_comment
 from ...schedules.reading import check_event, named_replicas, parse_text, read_schedule
 from ...schedules.refusals import refuse
-from ...schedules.writing import quoted, show_event
+from ...schedules.writing import show_event
 from ...types import FAMILIES, Family
 
 CHANGES = ("add", "rem", "write", "set")  # (kind, replica, item) and, in some data types, a value or a time
 SAME = {"add": "write", "write": "add"}  # where a data type lacks one, it may have the other
 AS_SET = {"add": (2, "yes"), "write": (1, "value")}  # where it has only `set`: the missing argument, and its place
 GRAMMAR = with_common({kind: roles for family in FAMILIES.values() for kind, roles in family.events.items()})
-
-MERGE, ARROW = "merge {} {}", "{} -> {}"  # two ways to write the same event
-
-
-def with_arrows(text: str, family: Family) -> str:
-    """Write each `merge ana ben` in a schedule as `ana -> ben`.
-
-    Arrows make `read_schedule` take all lines for sentences. If that would misread a name, the merges stay as they are.
-    """
-    arrows = respelled(text, MERGE, ARROW)
-    own = own_lines(text, family.events)
-    if not own or arrows == text:
-        return arrows
-    try:
-        return arrows if parse_text(arrows, family.events) == own.events else text
-    except ScheduleError:
-        return text
-
-
-def without_arrows(text: str) -> str:
-    """Undo `with_arrows`."""
-    return respelled(text, ARROW, MERGE)
-
-
-def respelled(text: str, old: str, new: str) -> str:
-    """Rewrite the lines that have exactly the form `old` in the form `new`. Each form has places for two names."""
-    lines = []
-    for line in text.split("\n"):
-        code = without_comment(line).rstrip()
-        with suppress(ScheduleError):  # a quote is missing
-            words = zip(old.split(), split_words(code, ""))
-            names = [quoted(word) for part, word in words if part == "{}"]
-            if len(names) == 2 and code == old.format(*names):
-                line = new.format(*names) + line[len(code) :]
-        lines.append(line)
-    return "\n".join(lines)
 
 
 def own_or_typed(text: str, family: Family) -> str:
@@ -256,3 +222,6 @@ def check_fit(event: Any, step: int, replicas: frozenset[str], family: Family) -
     if strangers := [name for name in named_replicas([event], family.events) if name not in replicas]:
         cause = f"Step {step} needs {short(strangers[0])}, which is not listed under “Who takes part”"
         raise Mismatch(cause, "add it there, or change the step")
+
+
+restore_names(sys.modules[__name__])

@@ -19,6 +19,7 @@ from ...base.words import isolate, steps
 from ...compat.playgrounds import FormerPlayground
 from ...pictures.player import Player
 from ...pictures.timeline import STEPS, check_picture
+from ...runs.arrows import with_arrows
 from ...runs.possible import following, latest
 from ...runs.trace import Trace
 from ...schedules.events import Event, keyed
@@ -35,7 +36,7 @@ from ..break_it import check_own_class, play, run_versions
 from ..panel import Panel, close, paragraphs, touchable
 from ..phones import Phones
 from .draft import Draft
-from .edits import as_json, misread, own_or_typed, rename, replicas_in, shifted, tidied, translate, with_arrows
+from .edits import as_json, misread, own_or_typed, rename, replicas_in, shifted, tidied, translate
 from .fits import data_type_of, fits, judged
 from .history import History
 from .incidents import about, choices
@@ -90,6 +91,7 @@ class Playground(FormerPlayground, Panel):
     law: only "shows": a playground compares every screen with the fixed version. `hunt` checks other properties.
     simple: True shows only the phones, *Undo*, *Start again* and the comparison of the versions, as in the lessons.
         There is no box in which to correct the schedule, so an invalid one raises ScheduleError.
+    elements: the new items that the phones offer, one after the other. By default, those of a shopping list.
 
     For example, `Playground("or_set", "add ana milk", ["ana", "ben"])` starts with one event.
 
@@ -107,6 +109,7 @@ class Playground(FormerPlayground, Panel):
         law: str = "shows",
         *,
         simple: bool = False,
+        elements: Sequence[str] = (),
     ):
         if law != "shows":
             raise ScheduleError(f"a playground compares with the fixed version; for that law, use hunt(…, law={law!r})")
@@ -131,6 +134,7 @@ class Playground(FormerPlayground, Panel):
         if isinstance(family, type):
             check_own_class(find(kind), family, replicas)
         self.simple = simple
+        self._elements = check_replicas(elements, "elements") if elements else ()
         self.start = tidied(schedule, find(kind))
         if simple:
             check_picture(Trace(kind, "fixed", self.start or [], replicas).schedule, replicas)
@@ -300,11 +304,14 @@ class Playground(FormerPlayground, Panel):
         right = f" The phones that you tap show {phones}." if result.wrong and not own else ""
         return f"✗ {trouble}." if trouble else f"{result}{right}"
 
+    def _items_to_offer(self) -> Sequence[str]:
+        return self._elements or things(self.draft.family)
+
     def show_phones(self, player: Player, version: int) -> None:
         """Show a version on the phones. Their events use all items so far and a new one, and the next time."""
         family, schedule = player.family, player.schedule
         items = [*filter(None, map(family.item, schedule)), *self.draft.offered]
-        new = (item for item in endless(things(family)) if item not in items)
+        new = (item for item in endless(self._items_to_offer()) if item not in items)
         items = [*dict.fromkeys(items), *islice(new, 1 if items else 2)]
         model = player.traces[0].model
         able = [*following(model, family, items, [latest(schedule, family) + 1])]
@@ -320,7 +327,7 @@ class Playground(FormerPlayground, Panel):
     def search(self) -> Found:
         """Search for the shortest counterexample."""
         version, replicas = self.versions[0], self.draft.listed()[:2]
-        elements = things(self.draft.family)[:3]
+        elements = self._items_to_offer()[:3]
         seconds = 2 * break_it.SECONDS
         search = partial(hunt, self.draft.kind, version, "shows", replicas, elements, seconds=seconds)
         return guarded(search, quiet=True).value

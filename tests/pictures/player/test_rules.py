@@ -34,8 +34,8 @@ def said(calls):
         (
             5,
             [
-                "4! acknowledgers({door, laptop}, {door}, {}) → {door}",
-                "8! acknowledgers({door}, {door, laptop}, {laptop}) → {door, laptop}",
+                "4! devices={door, laptop}, reporters={door}, departed={} → {door}",
+                "8! devices={door}, reporters={door, laptop}, departed={laptop} → {door, laptop}",
             ],
         ),
     ],
@@ -105,7 +105,9 @@ def test_a_static_rule_and_one_that_returns_a_generator_have_their_calls_shown_w
             return (name for name in devices)
 
     page = Player("tombstone_gc", "add a x\nrem a x\npurge a", ["a", "b"], Static, code=True).html()
-    assert says(page, "acknowledgers({a, b}, {a}, {}) → … generator") and " at 0x" not in page
+    assert (
+        says(page, "devices={a, b}, reporters={a}, departed={} → … generator") and " at 0x" not in page
+    )
 
 
 def test_code_and_calls_stay_text():

@@ -1,0 +1,79 @@
+"""What the lessons and their pictures say about the wrong versions agrees with the records and with the runs."""
+
+import re
+
+import pytest
+
+from binder.shared.lessons import run
+from crdtviz import Cases, Trace
+from crdtviz.pictures.graphs.captions import step_caption
+from crdtviz.pictures.graphs.model import StateGraph
+from crdtviz.pictures.player.screens import transfer
+from crdtviz.types.causal_context import DeltaAttempt, DeltaFixed, DeltaSet
+from tests import says
+from tests.notebooks.test_graphs import player_of, step_of_figure
+from tests.notebooks.test_lessons import LESSONS, WITH_VERSIONS, cell_of, prose
+
+
+@pytest.mark.parametrize("path", LESSONS[3:], ids=lambda path: path.stem)
+def test_lessons_04_and_05_name_exactly_the_cases_that_a_version_fails(path):
+    for row in Cases(path.stem[3:]).rows:
+        assert (f"*{row.name}*" in prose(path)) == any(row.cells)
+
+
+@pytest.mark.parametrize("variant", range(1, 6))
+def test_04_in_the_record_the_attempt_gets_only_the_context_wrong(variant):
+    rows = Cases("causal_context", "attempt", variant=variant).rows
+    (difference,) = [str(row.cells[0]) for row in rows if row.cells[0]]
+    assert set(re.findall(r"(\w+):", difference)) == {"vector", "cloud", "expected"}
+
+
+def test_04_deltas_that_arrive_in_order_stay_in_the_cloud_of_the_attempt():
+    ana, ben = DeltaFixed("ana"), DeltaAttempt("ben")
+    for note in ("pills", "food", "water"):
+        ben.delta(ana.add(note))
+    assert ben.view() == ana.view()
+    assert ben.vector == {} and ben.cloud == {("ana", 1), ("ana", 2), ("ana", 3)}
+
+
+def test_04_numbering_from_vector_and_cloud_avoids_the_loss_but_not_the_growth():
+    class WholeContext(DeltaAttempt):
+        def add(self, element):
+            numbers = [number for name, number in self.cloud if name == self.me]
+            dot = self.me, max([self.vector.get(self.me, 0), *numbers]) + 1
+            return self.delta(DeltaSet(self.me, dots=[(element, *dot)], cloud=[dot]))
+
+    trace = Trace("causal_context", WholeContext, player_of(LESSONS[3]).schedule)
+    assert not trace.fails() and len(trace.worlds[-1]["ben"].cloud) == 2
+
+
+@pytest.mark.parametrize(("version", "left"), [("broken", 1), ("attempt", 1), ("fixed", 0)])
+def test_05_an_outsider_blocks_both_wrong_versions(version, left):
+    trace = Trace("tombstone_gc", version, "observe printer door; add door tom; rem door tom; purge door", ["door"])
+    assert len(trace.worlds[-1]["door"].tombstones) == left
+
+
+@pytest.mark.parametrize("message", ["a -> b", "a -> b from step 4"])
+def test_05_a_purged_tombstone_is_not_said_to_be_ignored(message):
+    trace = Trace("tombstone_gc", "broken", f"add a x; a -> b; rem a x; purge a; add a y; {message}")
+    assert trace.wrong(6) == ["b"]
+    assert transfer(trace, 6, "a", "b")["lost"] == []
+
+
+@pytest.mark.parametrize("path", WITH_VERSIONS, ids=lambda path: path.stem)
+def test_a_summary_ticks_only_the_fixed_version_and_says_what_goes_wrong(path):
+    step = step_of_figure(path)
+    for trace in player_of(path).traces:
+        caption = step_caption(StateGraph(trace), step)
+        assert (caption.status == "good") == (trace.name == "fixed")
+        assert ("should show" in caption.result) == trace.fails()
+        if trace.name != "fixed" and caption.step != step:
+            assert says(caption.fault, "fault … step")
+
+
+@pytest.mark.parametrize("path", LESSONS[1:], ids=lambda path: path.stem)
+def test_a_playground_offers_the_items_of_its_lesson(path):
+    code = cell_of(path, "Playground")
+    phones = run(code).phones
+    items = set(filter(None, map(phones.family.item, phones.events.values())))
+    assert items and all(item in code for item in items)
