@@ -12,7 +12,8 @@ from crdtviz import FAMILIES, BreakIt, Family, Player, Playground, Trace, Worksh
 from tests.earlier.surface import arguments, public_members
 
 HERE = Path(__file__).parent
-RELEASES = ["70c81d4", "c6a3b45", "09b4ad3", "5060066", "0.4.0"]  # since the second, new arguments are keyword-only
+# Since the second release, new arguments are keyword-only.
+RELEASES = ["70c81d4", "c6a3b45", "09b4ad3", "5060066", "0.4.0", "0.5.0"]
 
 
 def lines(file):

@@ -120,12 +120,12 @@ def test_the_workflow_in_the_readme_ends_with_nbval():
     assert job["steps"][-1] == {"run": "make nbval"}
 
 
-def test_the_picture_of_the_readme_shows_each_step_of_todays_comparison():
+def test_the_picture_of_the_readme_shows_each_step_of_todays_comparison_and_an_edit():
     assert f'<img src="{pictures.FILE.relative_to(REPOSITORY)}"' in README.read_text(encoding="utf-8")
     player = pictures.comparison()
     with Image.open(pictures.FILE) as picture:
         assert picture.info["comment"] == pictures.fingerprint(player), "run: make pictures"
-        assert picture.n_frames == len(player.schedule)
+        assert picture.n_frames == len(player.schedule) + len(pictures.WHAT_IF) + 1
 
 
 def anchor(heading: str) -> str:

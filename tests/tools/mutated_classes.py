@@ -33,7 +33,7 @@ TABLE = """
 | `mv_register` | {} | {} | {} | {} |
 | `causal_context` | {} | {} | {} | {} |
 | `tombstone_gc` | {} | {} | {} | {} |
-| all | {} | {} | {} % | {} % |
+| all | {} | {} | {} ({} %) | {} ({} %) |
 
 """
 UNTUNED = "73862e8"  # release 0.4.0, which is older than these classes
@@ -124,7 +124,9 @@ def main() -> None:
         subprocess.run(["tar", "x"], input=release, cwd=untuned, check=True)
         rows = [counts(family, Path(untuned)) for family in CLASSES]
     total, wrong, before, now = map(sum, zip(*rows))
-    rows.append([total, wrong, round(100 * before / wrong, 1), round(100 * now / wrong, 1)])
+    share_before = round(100 * before / wrong, 1)
+    share_now = round(100 * now / wrong, 1)
+    rows.append([total, wrong, before, share_before, now, share_now])
     table = TABLE.format(*(f"**{figure}**" for row in rows for figure in row))
     write_figures("bench ARGS=mutants", table)
     print(table)
