@@ -6,6 +6,7 @@ of a mistake, which `verdicts` puts into words. `laws` has the properties that a
 screen shows, and `merge_laws` names the algebraic law that a run violates. `clocks` gives replicas a wrong time, and
 `states` finds replicas that store the same. `calls` records how a run called its rule, and `deliveries` names the
 operations that arrive in a step. `wording` writes a screen as text, and `arrows` a merge as `ana -> ben`.
+`prints` collects what a user's code prints.
 """
 
 from .trace import Trace

@@ -80,7 +80,8 @@ def regression_test(
     options = f", clocks={json.dumps(clocks, ensure_ascii=False)}" if clocks else ""
     if limited:
         options += ", seconds=10"
-    title = "_".join([re.sub(r"\W+", "_", called).strip("_").lower(), *kinds])
+    subject = re.sub(r"\W+", "_", called).strip("_").lower()
+    title = "_".join([subject, *kinds])
     body = [
         *(f"# {printable(line)}" for text in [*story, note] for line in text.splitlines()),
         'schedule = """',

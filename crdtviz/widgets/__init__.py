@@ -4,7 +4,8 @@
 `workshop` tests a learner's rule, and `hints` chooses a hint from `hints.toml`. `exercises` checks smaller answers,
 `break_it` and `vectors` are games, `editors` are text fields to type into, `playground/` builds and edits schedules,
 and `source` shows code. They share `panel`, `phones` and `solved`. `report` is the page with the result of an exercise;
-`reasons`, `counterexamples` and `stories` provide its parts. `symptoms` examines a wrong rule.
+`reasons`, `counterexamples` and `stories` provide its parts. `symptoms` examines a wrong rule, and `watchdog` notices
+an endless loop in it.
 """
 
 import sys

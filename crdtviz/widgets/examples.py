@@ -69,7 +69,8 @@ def further_example(schedule: Any, family: Family) -> Example:
     """Return the example for a schedule, or for the name of a question of the lessons that has one."""
     if isinstance(schedule, str) and "schedule" in questions().get(schedule, {}):
         asked = questions()[schedule]
-        return example(asked["schedule"], asked["replicas"], family)
+        steps = with_arrows(asked["schedule"], family)
+        return example(steps, asked["replicas"], family)
     return example(schedule, named_replicas(schedule, family.events), family)
 
 

@@ -68,6 +68,7 @@ def test_the_lessons_other_examples_show_the_faults_of_the_wrong_versions(path):
     for label, version in (("The opening story", "broken"), ("Where the attempt fails", "attempt")):
         walkthrough.example.value = label
         assert walkthrough.says.value == "" and version in at_fault(walkthrough.player.traces)
+        assert "merge" not in walkthrough.steps.value, "learners know merges only as arrows"
 
 
 @pytest.mark.parametrize("path", LESSONS, ids=lambda path: path.stem)

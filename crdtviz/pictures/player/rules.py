@@ -113,7 +113,7 @@ def _call_as_text(trace: Trace, arguments: tuple) -> str:
     if len(sets) > 1:
         _, *names = inspect.signature(getattr(trace.family.fixed, rule)).parameters
         if len(names) == len(texts):
-            return ", ".join(f"{name}={text}" for name, text in zip(names, texts))
+            return ", ".join(f"{name}:\xa0{text}" for name, text in zip(names, texts))
     return f"{rule}({', '.join(texts)})"
 
 

@@ -34,8 +34,8 @@ def said(calls):
         (
             5,
             [
-                "4! devices={door, laptop}, reporters={door}, departed={} → {door}",
-                "8! devices={door}, reporters={door, laptop}, departed={laptop} → {door, laptop}",
+                "4! devices:\xa0{door, laptop}, reporters:\xa0{door}, departed:\xa0{} → {door}",
+                "8! devices:\xa0{door}, reporters:\xa0{door, laptop}, departed:\xa0{laptop} → {door, laptop}",
             ],
         ),
     ],
@@ -105,9 +105,7 @@ def test_a_static_rule_and_one_that_returns_a_generator_have_their_calls_shown_w
             return (name for name in devices)
 
     page = Player("tombstone_gc", "add a x\nrem a x\npurge a", ["a", "b"], Static, code=True).html()
-    assert (
-        says(page, "devices={a, b}, reporters={a}, departed={} → … generator") and " at 0x" not in page
-    )
+    assert says(page, "devices:\xa0{a, b}, reporters:\xa0{a}, departed:\xa0{} → … generator") and " at 0x" not in page
 
 
 def test_code_and_calls_stay_text():
