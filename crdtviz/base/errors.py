@@ -9,6 +9,7 @@ from numbers import Integral
 from types import FrameType
 from typing import Any
 
+from .messages import combined, message_of
 from .tracebacks import OURS
 from .words import listed, short
 
@@ -16,10 +17,19 @@ CHARACTERS = 200  # most characters in a name
 LARGEST = 2**63 - 1  # other languages and JSON readers cannot hold more
 
 
+class Place(str):
+    """The place of an event as messages name it, such as "event 2 (line 5)". It also has the step as a value."""
+
+    step: int  # counted from 1
+    sentence: str  # what happens in the event, or ""
+
+
 class ScheduleError(ValueError):
     """Invalid input. The message names the place (events count from 1), what is wrong, and what would be right."""
 
     lines: Sequence[str] = ()  # of its message, if it reports several bad events
+    place: str = ""  # of its first problem; for an event, a Place
+    reason: str = ""  # that problem without its place, if it has one
 
     @property
     def problems(self) -> Sequence[str]:
@@ -29,6 +39,15 @@ class ScheduleError(ValueError):
     def _render_traceback_(self) -> list[str]:
         """Show only the message in a notebook: the stack trace does not help a learner."""
         return [f"{type(self).__name__}: {self}"]
+
+
+def located(where: str, problem: str | ScheduleError) -> ScheduleError:
+    """Return the error for a problem, with its place if that is known. An error is changed, and keeps its class."""
+    error = ScheduleError(problem) if isinstance(problem, str) else problem
+    error.place = where
+    error.reason = message_of(error)
+    error.args = (combined(where, error.reason, separator=": "),)
+    return error
 
 
 class ScheduleWarning(UserWarning):
@@ -50,12 +69,13 @@ def check_name(value: Any, what: str, where: str) -> str:
     Raises ScheduleError with `where` (such as "event 3") and `what` (such as "element") otherwise.
     """
     if not isinstance(value, str) or not value:
-        raise ScheduleError(f"{where}: {what} must be a non-empty string, not {short(value)}")
+        raise located(where, f"{what} must be a non-empty string, not {short(value)}")
     try:
         value.encode()
     except UnicodeEncodeError:
-        raise ScheduleError(f"{where}: {what} contains half a character (a lone surrogate); type it again") from None
-    bounded(value, CHARACTERS, "characters", f"{where}, {what}")
+        raise located(where, f"{what} contains half a character (a lone surrogate); type it again") from None
+    if len(value) > CHARACTERS:
+        raise located(where, f"{what} has {len(value):,} characters, but the limit is {CHARACTERS}")
     return value
 
 
@@ -67,9 +87,9 @@ def is_integer(value: Any) -> bool:
 def check_integer(value: Any, what: str, where: str, least: int) -> int:
     """Return `value` as an int. Raises ScheduleError if it is no integer (a bool, a float), or is less than `least`."""
     if not is_integer(value) or value < least:
-        raise ScheduleError(f"{where}: {what} must be an integer of at least {least}, not {short(value)}")
+        raise located(where, f"{what} must be an integer of at least {least}, not {short(value)}")
     if value > LARGEST:
-        raise ScheduleError(f"{where}: {what} is too large; the largest is {LARGEST}")
+        raise located(where, f"{what} is too large; the largest is {LARGEST}")
     return int(value)
 
 
@@ -90,7 +110,7 @@ def check_list(value: Any, most: int, items: str, what: str) -> Sequence:
 def bounded(value: Sized, most: int, items: str, where: str) -> None:
     """Raise ScheduleError if `value` has more than `most` items; `items` names them."""
     if len(value) > most:
-        raise ScheduleError(f"{where}: {len(value):,} {items}, but the limit is {most:,}")
+        raise located(where, f"{len(value):,} {items}, but the limit is {most:,}")
 
 
 def pick(value: Any, known: Iterable, what: str, more: str = "") -> Any:

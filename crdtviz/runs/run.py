@@ -8,9 +8,9 @@ from contextlib import ExitStack
 from functools import partial
 from typing import Any, NamedTuple, Self
 
-from ..base.errors import ScheduleError, pick
+from ..base.errors import ScheduleError, located, pick
 from ..base.guard import Case, record_origin
-from ..schedules.events import Event
+from ..schedules.events import Event, event_place
 from ..schedules.writing import plot, sentence
 from ..types import Family
 from ..types.replica import World
@@ -134,7 +134,7 @@ class Run:
             self.start()
             for k, event in enumerate(self.network.planned, 1):
                 if reason := refusal(event, self.model, self.family):
-                    raise ScheduleError(f"event {k} ({sentence(event)}): {reason}")
+                    raise located(event_place(k, sentence=sentence(event)), reason)
                 self.play(event)
         return self
 

@@ -13,11 +13,11 @@ from functools import cached_property, partial
 from math import inf
 from typing import Any
 
-from ..base.errors import ScheduleError, pick
+from ..base.errors import located, pick
 from ..base.guard import in_time
 from ..base.words import amount, series
 from ..compat.traces import FormerTrace
-from ..schedules.events import Event, with_common
+from ..schedules.events import Event, event_place, with_common
 from ..schedules.reading import read_schedule, replicas_or_named
 from ..schedules.writing import sentence, worded
 from ..types import Family, find
@@ -76,7 +76,7 @@ class Trace(FormerTrace, Run):
         family = with_clocks(family.for_version(version), clocks, replicas)
         for k, (kind, *_) in enumerate(schedule, 1):
             if kind not in with_common(family.events):
-                raise ScheduleError(f"event {k}: an operation-based class has no {kind}; use updates and merges")
+                raise located(event_place(k), f"an operation-based class has no {kind}; use updates and merges")
         super().__init__(family, version, replicas, schedule, copies=True)
         self.seconds = inf if seconds is None else seconds
         self.repairs: dict[int, Network] = {}  # runs with the fixed rule, by the first event that uses it

@@ -50,6 +50,10 @@ class Step(NamedTuple):
         """The kind of its event."""
         return self.event[0]
 
+    def written_as(self, text: str) -> Step:
+        """Return the step with the text that it was read from, unless it has a smaller part of that already."""
+        return self._replace(text=self.text or text)
+
     def guessed(self) -> Step:
         """Return the step with its first argument as a guess, unless it was read as it stands."""
         trust = [Trust.GUESS, *self.trust[1:]] if self.trust else []
@@ -59,9 +63,15 @@ class Step(NamedTuple):
 class Doubt(NamedTuple):
     """A message that says how a line was read, and why that may be wrong."""
 
-    message: str
+    place: str
+    reason: str
     line: int
     replica: str = ""  # if the user lists this replica, there is no doubt
+
+    @property
+    def message(self) -> str:
+        """The place and the reason."""
+        return f"{self.place}: {self.reason}"
 
 
 class Mention(NamedTuple):
@@ -88,16 +98,16 @@ def doubts(
                 reported.add(mention.name)
                 remedy = remedy_for(mention)
                 replica = mention.name if mention.role in REPLICA_ROLES else ""
-                found.append(Doubt(f"{reading(step)}, but {short(mention.name)} {why}; {remedy}", step.line, replica))
+                found.append(doubt_about(step, f"{short(mention.name)} {why}; {remedy}", replica))
         if step.doubt:
-            found.append(Doubt(f"{reading(step)}, but {step.doubt}", step.line))
+            found.append(doubt_about(step, step.doubt))
     found += unused_columns(steps)
     for step in skipped:
         replicas = [mention.name for mention in mentions_of(step, grammar) if mention.role in REPLICA_ROLES]
         if all(name in names.replicas for name in replicas):
             remedy = "if it is a step, write it like the others, and otherwise put # before it"
             what = f"{short(step.text)} was skipped as a heading or a remark"
-            found.append(Doubt(f"line {step.line}: {what}; {remedy}", step.line))
+            found.append(Doubt(f"line {step.line}", f"{what}; {remedy}", step.line))
     return [*dict.fromkeys(found)]
 
 
@@ -121,11 +131,12 @@ def mentions_of(step: Step, grammar: Grammar) -> Iterator[Mention]:
             yield Mention(name, role, trust, step)
 
 
-def reading(step: Step) -> str:
-    """Say where a step stands and how it was read."""
+def doubt_about(step: Step, why: str, replica: str = "") -> Doubt:
+    """Say how a step was read, and why that may be wrong."""
     kind, *arguments = step.event
     event = " -> ".join(map(str, arguments)) if kind == "merge" else " ".join(map(str, step.event))
-    return f"{step.where}: {short(step.text) if step.text else 'this'} was read as {short(event)}"
+    written = short(step.text) if step.text else "this"
+    return Doubt(step.where, f"{written} was read as {short(event)}, but {why}", step.line, replica)
 
 
 def unused_columns(steps: Sequence[Step]) -> Iterator[Doubt]:
@@ -140,7 +151,7 @@ def unused_columns(steps: Sequence[Step]) -> Iterator[Doubt]:
         remedy = "remove or correct the steps whose meaning it changes, and then remove it"
         step = having[values.index(value)]
         ignored = f"it also has {short(name)}: {value}, which is ignored in all steps"
-        yield Doubt(f"{reading(step)}, but {ignored}; {remedy}", step.line)
+        yield doubt_about(step, f"{ignored}; {remedy}")
 
 
 class Names:

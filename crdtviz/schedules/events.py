@@ -8,6 +8,8 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
 
+from ..base.errors import Place
+
 EVENTS = 1000  # most events in a schedule
 
 Event = tuple
@@ -31,9 +33,13 @@ def keyed(roles: Iterable[str]) -> bool:
     return {"element", "value"} <= {*roles}
 
 
-def event_place(number: int, line: int) -> str:
-    """Return the place of an event in a text, for messages."""
-    return f"event {number} (line {line})"
+def event_place(number: int, line: int = 0, *, sentence: str = "") -> Place:
+    """Return the place of an event, for messages: its number, and its line or what happens in it."""
+    detail = f"line {line}" if line else sentence
+    place = Place(f"event {number} ({detail})" if detail else f"event {number}")
+    place.step = number
+    place.sentence = sentence
+    return place
 
 
 def grammar(text: str) -> Grammar:

@@ -14,7 +14,7 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from typing import Any, BinaryIO, NamedTuple
 
-from ..base.errors import ScheduleError, bounded, check_integer
+from ..base.errors import ScheduleError, bounded, check_integer, located
 from ..base.words import short
 from .amounts import is_insert, single_steps
 from .cells import literal_insert
@@ -22,7 +22,7 @@ from .doubts import Doubt, Step, doubts
 from .events import COUNT_ROLES, EVENTS, Grammar, event_place, keyed, with_common
 from .forms import LINKS, SYNONYMS, WHOSE
 from .phrases import Reader
-from .refusals import explained, refuse
+from .refusals import check_separated, not_understood, refuse
 from .tables import SEPARATORS, columns, empty_cell, header, labelled
 from .tokens import IN_FRONT, INVISIBLE, plain_text, undecorated
 from .writing import SAYS
@@ -132,7 +132,7 @@ def name_called_at(own: Parsed, text: str, grammar: Grammar) -> list[Doubt]:
         roles = grammar.get(event[0], ())
         if roles[2:] and roles[-1] == "timestamp" and without_comment(lines[line - 1]).split()[-2] == "at":
             what = f'"at" was read as the {roles[-2]}, and {short(event[1])} as the replica'
-            found.append(Doubt(f'{event_place(number, line)}: {what}; write all parts, or put "…" around "at"', line))
+            found.append(Doubt(event_place(number, line), f'{what}; write all parts, or put "…" around "at"', line))
     return found
 
 
@@ -230,7 +230,7 @@ def records(data: Any, reader: Reader) -> Parsed:
         try:
             events += record_events(item, reader, len(events))
         except ScheduleError as error:
-            events.append(located(f"event {len(events) + 1}", error))
+            events.append(located(event_place(len(events) + 1), error))
     return Parsed(events, replicas, (), clocks)
 
 
@@ -246,7 +246,7 @@ def record_events(item: Any, reader: Reader, before: int) -> list:
     event = reader.event(step.event)
     if not event:
         return [step.event if isinstance(item, dict) and step.kind else item]
-    reader.used.append(step._replace(event=event, where=f"event {before + 1}"))
+    reader.used.append(step._replace(event=event, where=event_place(before + 1)))
     return single_steps(event, reader.grammar, before, step.amount)
 
 
@@ -286,7 +286,8 @@ def foreign_lines(
             for step in steps:
                 before = len(events) + len(found)
                 found += single_steps(step.event, reader.grammar, before, step.amount)
-                reader.used.append(step._replace(where=where, line=number, text=code))
+                placed = step._replace(where=event_place(before + 1, number), line=number)
+                reader.used.append(placed.written_as(code))
             if not steps and not code.endswith(":"):
                 found = [malformed(code, row, reader)]
         except ScheduleError as error:
@@ -326,6 +327,7 @@ def malformed(code: str, row: Row, reader: Reader) -> list:
     words = written
     if not written[0]:
         _check_cells(code, reader)
+        check_separated(code, reader)
         written = code.split()
         words = reader.closest(code) or written
     roles = reader.grammar.get(words[0], ())
@@ -335,8 +337,10 @@ def malformed(code: str, row: Row, reader: Reader) -> list:
     lacks_time = missing == 1 and roles[-1] == "timestamp"
     if lacks_time or (missing > 0 and written[0] == words[0]):
         return words
+    if roles[-1:] == ("timestamp",) and missing == -1 and words[-2] == "at":
+        words = [*words[:-2], words[-1]]
     with_counts(words, roles, "")  # reports a wrong number
-    raise ScheduleError(explained(code, reader))
+    raise not_understood(code, reader)
 
 
 def _check_cells(code: str, reader: Reader) -> None:
@@ -373,11 +377,6 @@ def split_words(text: str, where: str, separators: str = " \t\r\n") -> list[str]
         return list(lexer)
     except ValueError as error:
         raise located(where, f'{error}; put "…" around a name that contains a quote or a space') from None
-
-
-def located(where: str, problem: object) -> ScheduleError:
-    """Return the error for a problem, with its place if that is known."""
-    return ScheduleError(f"{where}: {problem}" if where else str(problem))
 
 
 def with_counts(words: list[str], roles: tuple[str, ...], where: str) -> list:

@@ -73,7 +73,7 @@ TWO_REPLICAS = {
     "{0} VERB [to] {1} …": "",
     "{0} VERB to {1}! what it has received": "",
 }
-WHO_SENDS = "it does not say who sends to whom; write an arrow, as in phone -> tablet"
+WHO_SENDS = "it does not say who sends to whom; write an arrow, as in {0} -> {1}"
 NO_DIRECTION = "it is not clear who sends to whom; write {0} -> {1}, or {0} <-> {1} for both directions"  # an error
 MERGE = {
     "VERB {0} {1}": "",

@@ -9,20 +9,26 @@ from itertools import pairwise
 from typing import Any
 
 from ..base.errors import ScheduleError, is_integer
-from ..base.words import listed
+from ..base.words import listed, short
 from . import tables
 from .amounts import COUNTING, is_delete, single_steps
 from .dates import Calendar
 from .doubts import Step
-from .events import COUNT_ROLES, REPLICA_ROLES, Grammar, keyed, with_common
+from .events import COUNT_ROLES, EVENTS, REPLICA_ROLES, Grammar, keyed, with_common
 from .forms import LINKS, NO_DIRECTION, NO_NAMES, SYNONYMS, VERBS, Form, Name, Sentence, Trust, forms_of, stems
-from .tokens import ARROWS, CALL, Token, as_sentence, tokens_of, undecorated
+from .tokens import ARROWS, CALL, Token, as_sentence, joined, tokens_of, undecorated
+from .writing import sample_event
 
 BEFORE_A_TIME = [words.split() for words in ("at time", "at t =", "at", "time", "@", "t =", "ts =", "time =")]
-OUR_REMARK = re.compile(  # in our own output for an operation-based class, and for a purge
+OUR_REMARK = re.compile(  # in our own output for an operation-based class, a purge and a delta
     r"('s operations(?: from step \d+)?) \((?:step \d|none)[^()]*\)| \(\w+ returned nothing, so nothing was sent\)"
     r"|(?<=tries to purge\.) (?:The tombstone of|There is no tombstone).*"
+    r"|('s change \d+) \([+−] [^()]*\)(?:, but not changes? (?:[\d, ]|and)+)?(?=\.)"
 )
+# What else our own output has after a step: what replicas show, and explanations, which can contain semicolons.
+OUR_VIEW = re.compile(r"(?:.*: )?(?:\S+ shows|.+ and \S+ show|Should be:) .+")
+OUR_VERDICT = re.compile(r".*: (?:The screens are right|Correct for this data type|Still wrong)")
+OUR_EXPLANATION = re.compile(rf"Because |The tombstone of |There is no tombstone|{OUR_VERDICT.pattern}")
 LONGEST = 500  # most tokens in a sentence; a name such as x=1 has several
 POSITION = re.compile(r"\d{1,8}")  # a longer number is a time
 NEXT_TO_AN_ARROW = Form("merge", ("source",), ("{0}!",))
@@ -32,9 +38,7 @@ MERGE_CALL = re.compile(rf"\s*(?:{'|'.join(SYNONYMS['merge'].split())})\s*\(", r
 def example(grammar: Grammar) -> str:
     """Return a line with the first event of a grammar: `add phone milk`."""
     kind, roles = next(iter(grammar.items()))
-    names = {"element": "milk", "value": "text", "letter": "x", "destination": "tablet"}
-    names |= {"timestamp": "5", "number": "1", "sent": "1", "position": "0"}
-    return " ".join([kind, *(names.get(role.split()[-1], "phone") for role in roles)])
+    return " ".join(map(str, sample_event(kind, roles, {})))
 
 
 class Reader:
@@ -171,7 +175,7 @@ class Reader:
 
     def steps(self, line: str) -> list[Step]:
         """Return the events of a line as `events` does, each with what is known about how it was written."""
-        line = OUR_REMARK.sub(r"\1", line)
+        line = OUR_REMARK.sub(r"\1\2", line)
         if steps := self.statement(line):
             return steps
         ends = [token.start for token in tokens_of(line) if token.keyword == ";"]
@@ -180,7 +184,8 @@ class Reader:
             found = self.statement(part)
             if part and not found:
                 return []
-            steps += found
+            steps += [step.written_as(part) for step in found]
+            check_count(steps)
         return steps
 
     def statement(self, line: str) -> list[Step]:
@@ -202,9 +207,9 @@ class Reader:
         text = as_sentence(text)
         tokens = tokens_of(text)
         if tokens and self.kind(tokens[0].text):
-            steps = self.row(text, tokens, time) or self.sentences(tokens, time)
+            steps = self.row(text, tokens, time) or self.sentences(text, tokens, time)
         else:
-            steps = self.sentences(tokens, time) or self.row(text, tokens, time)
+            steps = self.sentences(text, tokens, time) or self.row(text, tokens, time)
         return [as_call(step) for step in steps] if is_call else steps
 
     def row(self, text: str, tokens: Sequence[Token], time: str) -> list[Step]:
@@ -223,18 +228,36 @@ class Reader:
                 return steps
         return []
 
-    def sentences(self, tokens: Sequence[Token], time: str) -> list[Step]:
-        """Read tokens as one sentence, or else as several. Our own output may continue with what a replica shows."""
+    def sentences(self, text: str, tokens: Sequence[Token], time: str) -> list[Step]:
+        """Read the tokens of a text as one sentence, or else as several.
+
+        Our own output continues with what a replica shows, or with a verdict. From there on, a part that is no step is
+        skipped: with a doubt, unless it is such output.
+        """
         if steps := self.sentence(tokens, time):
             return steps
-        outcome = False
-        for part in split(tokens, (".", ";")):
+        in_result = False
+        for part, is_explanation in clauses(tokens):
+            written = text[part[0].start : part[-1].end]
             found = self.sentence(part, "" if steps else time)
-            outcome |= bool(steps) and any(token.keyword in ("show", "shows") for token in part)
-            if part and not found and not outcome:
+            has_view = any(token.keyword in ("show", "shows") for token in part)
+            if steps and (has_view or OUR_VERDICT.match(written)):
+                in_result = True
+            if found:
+                steps += [step.written_as(written) for step in found]
+                check_count(steps)
+            elif not in_result:
                 return []
-            steps += found
+            elif not is_explanation and not self._is_view(part):
+                skipped = f"{short(written)} after it is not understood, and was skipped; correct or remove that"
+                doubts = filter(None, [steps[-1].doubt, skipped])
+                steps[-1] = steps[-1]._replace(doubt="; also, ".join(doubts))
         return steps
+
+    def _is_view(self, tokens: Sequence[Token]) -> bool:
+        """Return whether some tokens say only what a replica shows or should show."""
+        has_event = any(token.keyword in ARROWS or self.kind(token.keyword) for token in tokens[:-1])
+        return not has_event and bool(OUR_VIEW.fullmatch(joined(tokens[:LONGEST])))
 
     def sentence(self, tokens: Sequence[Token], time: str) -> list[Step]:
         """Read one sentence. A time at its end replaces the `time` that stood in front of it."""
@@ -311,13 +334,14 @@ class Reader:
             if (found := Sentence(part, ()).match(NEXT_TO_AN_ARROW)) is None:
                 return []
             names.append(found[0])
-        pairs = []
+        steps = []
         for arrow, (left, right) in zip(arrows, pairwise(names)):
+            text = f"{left.text} {arrow} {right.text}" if len(arrows) > 1 else ""
             if arrow.endswith(">"):
-                pairs.append((left, right))
+                steps.append(as_merge(left, right, text))
             if arrow.startswith("<"):
-                pairs.append((right, left))
-        return [Step(["merge", one.text, other.text], (one.trust, other.trust)) for one, other in pairs]
+                steps.append(as_merge(right, left, text))
+        return steps
 
     def closest(self, line: str) -> list[str] | None:
         """Return the words of a line that names a kind of event, but not all that it needs; or None."""
@@ -328,6 +352,12 @@ class Reader:
         return None
 
 
+def check_count(steps: Sequence[Step]) -> None:
+    """Raise ScheduleError as soon as one line has too many steps, because reading the rest would take long."""
+    if len(steps) > EVENTS:
+        raise ScheduleError(f"this line has too many events; the limit for a schedule is {EVENTS:,}")
+
+
 def as_step(event: list, names: Sequence[Name], form: Form, tokens: Sequence[Token]) -> Step:
     """Return an event as a step. Its names are trusted more if it has the words and order of our own format."""
     trusts = [name.trust for name in names]
@@ -336,7 +366,12 @@ def as_step(event: list, names: Sequence[Name], form: Form, tokens: Sequence[Tok
         replica = Trust.CLEAR if "destination" in form.roles else Trust.ACTOR
         least = [replica if role in REPLICA_ROLES else Trust.LITERAL for role in form.roles]
         return Step(event, [*map(max, trusts, least)])
-    return Step(event, trusts, form.doubt)
+    return Step(event, trusts, form.doubt.format(*event[1:]))
+
+
+def as_merge(source: Name, destination: Name, text: str) -> Step:
+    """Return the step that an arrow stands for."""
+    return Step(["merge", source.text, destination.text], (source.trust, destination.trust), text=text)
 
 
 def as_call(step: Step) -> Step:
@@ -352,6 +387,16 @@ def split(tokens: Sequence[Token], marks: Sequence[str] | Mapping[str, str]) -> 
     places = [place for place, token in enumerate(tokens) if token.sort == "mark" and token.keyword in marks]
     for before, after in pairwise([-1, *places, len(tokens)]):
         yield tokens[before + 1 : after]
+
+
+def clauses(tokens: Sequence[Token]) -> Iterator[tuple[Sequence[Token], bool]]:
+    """Yield the parts between full stops and semicolons, each with whether it belongs to one of our explanations."""
+    for sentence in split(tokens, ["."]):
+        is_explanation = False
+        for part in filter(None, split(sentence, [";"])):
+            if OUR_EXPLANATION.match(joined(part)):
+                is_explanation = True
+            yield part, is_explanation
 
 
 def nested(text: str) -> tuple[list[list], str] | None:

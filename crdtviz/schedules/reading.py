@@ -6,12 +6,12 @@ import json
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from ..base.errors import ScheduleError, check_integer, check_list, check_name, warn
+from ..base.errors import ScheduleError, check_integer, check_list, check_name, located, warn
 from ..base.messages import Message, kinds, message_of
 from ..base.words import amount, listed, series, short
 from .events import COUNT_ROLES, EVENTS, REPLICA_ROLES, Event, Grammar, event_place, with_common
 from .formats import Parsed, Reading, parse_with_doubts, unreadable
-from .refusals import refuse
+from .refusals import NotUnderstood, how_to_write, present_names, refuse, sample_step
 from .spelling import check_names
 
 NAMES = 50  # most replicas in a schedule
@@ -58,14 +58,27 @@ def read_schedule(schedule: Any, replicas: Any, grammar: Grammar) -> tuple[list[
     return checked, names
 
 
-def check_events(parsed: Parsed, replicas: Replicas, grammar: Grammar) -> list[Event]:
-    """Return events as tuples; raises one ScheduleError for all bad ones."""
+def check_events(
+    parsed: Parsed,
+    replicas: Replicas,
+    grammar: Grammar,
+    *,
+    earlier: Sequence[Event] = (),
+) -> list[Event]:
+    """Return events as tuples; raises one ScheduleError for all bad ones.
+
+    earlier: the events before an edit. Examples in messages use their names if the schedule has too few.
+    """
+    events = check_list(parsed.events, EVENTS, "events", "the schedule")
+    names = {}
+    if parsed.lines:  # only a text gets examples
+        names = present_names([*events, *earlier], grammar, sorted(replicas or ()))
     checked = []
     problems: dict[object, ScheduleError] = {}
-    for number, event in enumerate(check_list(parsed.events, EVENTS, "events", "the schedule"), 1):
-        where = event_place(number, parsed.lines[number - 1]) if parsed.lines else ""
+    for number, event in enumerate(events, 1):
+        where = event_place(number, parsed.lines[number - 1] if parsed.lines else 0)
         try:
-            checked.append(check_event(event, number, replicas, grammar, where))
+            checked.append(check_event(event, number, replicas, grammar, where, names=names))
         except ScheduleError as error:
             cause = frozenset(kinds(message_of(error)))  # if it has one, a single correction fixes all such events
             problems.setdefault(cause or number, error)
@@ -147,38 +160,55 @@ def check_event(
     replicas: Replicas,
     grammar: Grammar,
     where: str = "",
+    *,
+    names: Mapping[str, str] | None = None,
 ) -> Event:
-    """Return event `number` as a tuple if the grammar and the replicas allow it; raises ScheduleError otherwise."""
-    where = where or f"event {number}"
+    """Return event `number` as a tuple if the grammar and the replicas allow it; raises ScheduleError otherwise.
+
+    names: for an event that was written as text, the `present_names`. Messages then give examples with them.
+    """
+    where = where or event_place(number)
+    if isinstance(event, NotUnderstood) and names:
+        raise event.with_names(grammar, names)
     if isinstance(event, ScheduleError):  # a line that could not be read
-        raise ScheduleError(str(event))
+        raise located(event.place, event.reason)
     if not isinstance(event, (list, tuple)) or not event:
-        raise ScheduleError(f"{where}: an event is a list such as {as_list(grammar)}, not {short(event)}")
+        raise located(where, f"an event is a list such as {as_list(grammar)}, not {short(event)}")
     kind, *arguments = event
     known = with_common(grammar)
     roles = known.get(kind) if isinstance(kind, str) else None
     if roles is None:
-        raise ScheduleError(f"{where}: unknown event {short(kind)}; use one of {listed(known)}")
+        remedy = how_to_write(grammar, names=names) if names else f"use one of {listed(known)}"
+        raise located(where, f"unknown event {short(kind)}; {remedy}")
     if len(arguments) != len(roles):
-        what = f"{kind} takes {amount(len(roles), 'argument')} ({' '.join((kind, *roles))}), not {len(arguments)}"
-        if len(arguments) > len(roles):
-            what += '; put "…" around a name with a space'
-        elif len(arguments) == len(roles) - 1 and roles[-1] == "timestamp" and arguments:
-            what += f"; {_time_or_other(arguments[-1], roles)}"
-        raise ScheduleError(f"{where}: {what}")
+        raise located(where, _wrong_length(event, roles, names))
     for place, (role, value) in enumerate(zip(roles, arguments)):
         if role in COUNT_ROLES:
             arguments[place] = check_integer(value, role, where, COUNT_ROLES[role])
         else:
             check_name(value, role, where)
         if role in REPLICA_ROLES and replicas is not None and value not in replicas:
-            text = f"{where}: unknown replica {short(value)}; use one of {listed(sorted(replicas))}"
-            raise ScheduleError(Message(text, f"unknown replica {value}"))
+            text = f"unknown replica {short(value)}; use one of {listed(sorted(replicas))}"
+            raise located(where, Message(text, f"unknown replica {value}"))
         if role == "step sent" and value >= number:
-            raise ScheduleError(f"{where}: step {value} has not happened yet; name an earlier step, or 0 for the start")
+            raise located(where, f"step {value} has not happened yet; name an earlier step, or 0 for the start")
         if role == "outsider" and replicas and value in replicas:
-            raise ScheduleError(f"{where}: {short(value)} is a member; an observer needs a name of its own")
+            raise located(where, f"{short(value)} is a member; an observer needs a name of its own")
     return kind, *arguments
+
+
+def _wrong_length(event: Sequence, roles: Sequence[str], names: Mapping[str, str] | None) -> str:
+    """Say that an event has too few or too many arguments."""
+    kind, *arguments = event
+    if names and roles:
+        what = f"{kind} needs the {series(roles)}, as in {sample_step(kind, roles, names)}"
+    else:
+        what = f"{kind} takes {amount(len(roles), 'argument')} ({' '.join((kind, *roles))}), not {len(arguments)}"
+    if len(arguments) > len(roles):
+        return f'{what}; put "…" around a name with a space'
+    if len(arguments) == len(roles) - 1 and roles[-1] == "timestamp" and arguments:
+        return f"{what}; {_time_or_other(arguments[-1], roles)}"
+    return what
 
 
 def _time_or_other(last: Any, roles: Sequence[str]) -> str:

@@ -6,7 +6,7 @@ import unicodedata
 from collections.abc import Mapping, Sequence
 from itertools import combinations
 
-from ..base.errors import CHARACTERS, ScheduleError
+from ..base.errors import CHARACTERS, located
 from ..base.words import common_start, short
 from .events import event_place
 
@@ -66,7 +66,7 @@ def check_names(
     """
 
     def where(at: int) -> str:
-        return event_place(at + 1, lines[at]) if lines else f"event {at + 1}"
+        return event_place(at + 1, lines[at] if lines else 0)
 
     told = {at: [part for part in event if isinstance(part, str)] for at, event in enumerate(events)}
     merging = {name for words in told.values() if words[:1] == ["merge"] for name in words[1:]}
@@ -74,8 +74,9 @@ def check_names(
     if merging and changes and all(told[at][2] in merging and told[at][1] not in merging for at in changes):
         kind, item, replica = told[changes[0]][:3]
         remedy = f"the replica comes first, as in {kind} {short(replica)} {short(item)}"
-        raise ScheduleError(f"{where(changes[0])}: {short(replica)} takes part in merges, so it is no item; {remedy}")
+        raise located(where(changes[0]), f"{short(replica)} takes part in merges, so it is no item; {remedy}")
     if pair := doubtful({name: len(uses[name]) for name in uses}, idle):
         what = f"{short(pair[0])} and {short(pair[1])} may be the same replica"
         remedy = "use one spelling, or list all replicas yourself, as in --replicas a,b (in Python, replicas=)"
-        raise ScheduleError(f"{where(max(uses[name][0] for name in pair))}: {what}; {remedy}")
+        later = max(uses[name][0] for name in pair)
+        raise located(where(later), f"{what}; {remedy}")

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import re
 import unicodedata
+from collections.abc import Sequence
 from itertools import pairwise
 from typing import Literal, NamedTuple
 
@@ -126,7 +127,7 @@ def tokens_of(text: str) -> list[Token]:
     return tokens
 
 
-def joined(tokens: list[Token]) -> str:
+def joined(tokens: Sequence[Token]) -> str:
     """Return the text of some tokens, with a space between those that do not touch."""
     text = tokens[0].text
     for before, token in pairwise(tokens):

@@ -1,6 +1,7 @@
 """The parts of a lesson that need a kernel.
 
-`walkthrough` puts controls above the comparison of the three versions, and `examples` has the schedules that it offers.
+`walkthrough` puts controls above the comparison of the three versions. `examples` has the schedules that it offers,
+`typed_steps` reads and writes its line of steps, and `next_steps` fills its menu.
 `workshop` tests a learner's rule, and `hints` chooses a hint from `hints.toml`. `exercises` checks smaller answers,
 `break_it` and `vectors` are games, `editors` are text fields to type into, `playground/` builds and edits schedules,
 and `source` shows code. They share `panel`, `phones` and `solved`. `report` is the page with the result of an exercise;

@@ -123,14 +123,20 @@ class BreakIt(Panel):
         self.says, self.page = w.HTML().add_class("verdict"), w.HTML()
         self.phones = Phones(replicas, self.append, data_type)
         beside = w.VBox([self.says, w.HBox([self.back, self.again]).add_class("bar")]).add_class("beside")
-        super().__init__([w.HBox([self.phones, beside]).add_class("floor"), self.page])
+        self._mark = w.HTML(layout={"display": "none"})
+        super().__init__([w.HBox([self.phones, beside]).add_class("floor"), self.page, self._mark])
         touchable(self)
         self.go([])
 
     def _ipython_display_(self) -> None:
         """Show the game, and keep the mark if it was won before."""
         super()._ipython_display_()
-        if self.below and (mark := solved(self.exercise, now=False)):
+        self._show_mark(won=False)
+
+    def _show_mark(self, won: bool) -> None:
+        """Mark a game that is or was won: in a widget, which works after a reload, and in a result, which is saved."""
+        if self.below and (mark := solved(self.exercise, now=won)):
+            self._mark.value = mark
             self.below.publish(AGAIN + mark)
 
     def append(self, event: Event) -> None:
@@ -163,8 +169,8 @@ class BreakIt(Panel):
         self.says.value = paragraphs(said)
         won = over or (self.converge and self.converged(trace))
         self.says._dom_classes = ("verdict", "won") if won else ("verdict",)
-        if self.below and won:
-            self.below.publish(AGAIN + solved(self.exercise))
+        if won:
+            self._show_mark(won=True)
         if over:
             focus(self.again)  # all buttons on the phones are disabled now
             self.says.value = paragraphs([*said, self.fewest()])  # added later, because it takes a search

@@ -12,12 +12,14 @@ from markupsafe import Markup
 
 from ..pictures.player.pages import NO_FORMULAS, SCOPE, marked_up, shrink
 
+PARAGRAPHS = {"✓": "<p role=status><b>{}</b></p>", "✗": "<p role=status class=crdtviz-problem>{}</p>"}
+
 
 def paragraphs(lines: Sequence[str]) -> str:
-    """Return texts as HTML paragraphs; those with a ✓ are bold, and line breaks stay."""
+    """Return texts as HTML paragraphs; those with a ✓ are bold, those with a ✗ have a class, and line breaks stay."""
     page = Markup("")
     for line in lines:
-        form = "<p role=status><b>{}</b></p>" if line.startswith("✓") else "<p role=status>{}</p>"
+        form = PARAGRAPHS.get(line[:1], "<p role=status>{}</p>")
         page += Markup(form).format(marked_up(line).replace("\n", Markup("<br>")))
     return page
 
@@ -32,24 +34,21 @@ def cell_request() -> dict[str, Any]:
 
 
 class Result:
-    """A result of the running cell, as HTML, that can change later. Outside of a notebook, it does nothing."""
+    """A result of the running cell, as HTML, that can change later. Outside of a notebook, it does nothing.
 
-    def __init__(self, page: str = "", *, text: str | None = None):
+    A change is saved with the notebook, but it does not reach Voilà or a page that was reloaded. So what has to change
+    after the cell has ended belongs in a widget.
+    """
+
+    def __init__(self, page: str = ""):
         self.shell, self.name = w.get_ipython(), uuid4().hex  # the name is not saved with the notebook
-        self.publish(page, update=False, text=text)
+        self.publish(page, update=False)
 
-    def publish(
-        self,
-        page: str,
-        update: bool = True,
-        *,
-        text: str | None = None,
-    ) -> None:
-        """Show `page` in the place of what was there. Its `text` form is by default the page without its tags."""
+    def publish(self, page: str, update: bool = True) -> None:
+        """Show `page` in the place of what was there."""
         if hasattr(self.shell, "kernel"):
-            if text is None:
-                text = Markup(re.sub("<style>.*?</style>", "", page)).striptags()
-            bundle = {"text/html": page, "text/plain": text} if page or text else {}
+            text = Markup(re.sub("<style>.*?</style>", "", page)).striptags()
+            bundle = {"text/html": page, "text/plain": text} if page else {}
             self.shell.display_pub.publish(bundle, transient={"display_id": self.name}, update=update)
 
     def clear(self) -> None:
@@ -78,10 +77,10 @@ WITHOUT_KERNEL = """
   font: 600 16px/1.4 var(--jp-ui-font-family, system-ui, sans-serif);
   align-self: stretch;
 }
-.crdtviz-panel.jupyter-widgets-disconnected > * {
+.crdtviz-panel.jupyter-widgets-disconnected > :not(.crdtviz-live) {
   opacity: 0.5;
 }
-.crdtviz-panel.jupyter-widgets-disconnected button {
+.crdtviz-panel.jupyter-widgets-disconnected .jupyter-button {
   pointer-events: none;
 }
 """
@@ -117,6 +116,10 @@ class Panel(w.VBox):
             panels = self.made.setdefault(now, [])
             self.former = next(iter(self.kept.get(cell, [])[len(panels) :]), None)
             panels.append(self)
+
+    def __repr__(self) -> str:
+        """Return what an export or a terminal shows in place of the widgets."""
+        return f"{type(self).__name__} works only in a running notebook."
 
     def _ipython_display_(self) -> None:
         """Show the panel in a notebook, with a result below it that stays when the notebook is saved."""

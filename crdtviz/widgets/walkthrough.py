@@ -5,48 +5,64 @@ from __future__ import annotations
 import re
 from collections.abc import Callable, Mapping, Sequence
 from functools import partial
+from html import escape
 from typing import Any
 
 import ipywidgets as w
 from markupsafe import Markup
 
-from ..base.errors import ScheduleError
+from ..base.errors import Place, ScheduleError
 from ..base.guard import Case, users_call
 from ..base.words import capitalized, isolate, series
 from ..pictures.player import Player
 from ..pictures.timeline import check_picture
+from ..runs.clocks import wrong_clock
 from ..runs.trace import Trace
+from ..schedules.events import Event
+from ..schedules.reading import as_reading, check_replicas, read_schedule, replicas_or_named
+from ..schedules.refusals import how_to_write, present_names
+from ..schedules.writing import show_step
 from ..types import Family, find
 from ..types.family import Version, Versions, labelled_versions
 from .break_it import run_versions
-from .examples import Example, as_lines, example, further_example, published_examples, read_steps
-from .panel import STYLE, Panel, Result, paragraphs
-from .playground.edits import misread, shifted
+from .counterexamples import kept_counterexample
+from .examples import Example, example, further_example, published_examples
+from .next_steps import next_steps
+from .panel import STYLE, Panel, paragraphs
+from .playground.edits import shifted
 from .report import TEMPLATES
+from .typed_steps import read_steps, split_steps, write_steps
 
 FIRST, EDITED = "The lesson's example", "Your own steps"  # in the list of examples
+COUNTEREXAMPLE = "The counterexample from your exercise"
+PROMPT, REMOVE = "add a step …", "remove the last step"  # in the menu of next steps
 YOURS = "yours"  # the label of the learner's column
 WIDGET_VIEW = "application/vnd.jupyter.widget-view+json"
-# Matches "event 2 (line 2)" after the ✗ or ⚠ of a message. A walkthrough says "Step 2" instead.
-PLACE = re.compile(r"(?<=^. )[Ee]vent (\d+)(?: \(line \d+\))?", re.MULTILINE)
+EMPTY_BAR = '<div class="crdtviz-bar" data-trusted></div>'  # controls.js puts the button for full screen there
+REFUSED = "crdtviz-refused"  # the class of a message that says why the picture does not fit the controls
+# Each answer of the kernel replaces this element. If that takes long, controls.js writes a message into it.
+RECEIPT = Markup('<p role=status data-answer={} data-steps="{}"></p>')
 
 
 class Walkthrough(Panel):
     """Step through the broken, the attempted and the fixed version side by side, with their code and merge graphs.
 
     A notebook shows a Player with a button for full screen, and both work without a kernel. While a kernel runs, there
-    are controls above them: a list of examples, the steps as text to edit, and a checkbox for each version.
+    are controls above them: a list of examples, the steps as text to edit, a menu of next steps, and a checkbox for
+    each version. Changes are drawn in a widget, so a saved notebook keeps the first picture.
 
     >>> Walkthrough("or_set", "add ana milk; add ben eggs; rem ana milk; ana -> ben", ["ana", "ben"], yours="tag")
 
     family, schedule, replicas, versions, explain: as for a Player.
     examples: more schedules to choose from, as {label: schedule}. The name of a question of the lessons stands for its
-        schedule. The published cases of the data type follow them.
+        schedule and its clocks. The published cases of the data type follow them.
     yours: a rule or a class for one more column, which is unticked at first. Give its name as text to look it up in the
-        notebook for each new picture; it then need not be defined yet.
+        notebook for each new picture; it then need not be defined yet. While it is ticked, the counterexample that a
+        Workshop has found for it is among the examples.
+    elements: names for the new elements or values that the menu offers, one at a time. After them come x, y and z.
 
-    `player` is the Player that is shown, and `example`, `steps` and `shown` (by version) are the controls. The picture
-    is an output of its own, so display a walkthrough directly, and not inside another widget.
+    `player` is the Player that is shown, and `example`, `steps`, `then` and `shown` (by version) are the controls. The
+    first picture is an output of its own, so display a walkthrough directly, and not inside another widget.
     """
 
     def __init__(
@@ -59,17 +75,21 @@ class Walkthrough(Panel):
         examples: Mapping[str, Any] | None = None,
         yours: str | Callable | None = None,
         explain: str | None = None,
+        elements: Sequence[str] = (),
     ):
         self._family = find(family)
         self._yours = yours
+        self._elements = check_replicas(elements, "elements") if elements else ()
         self._new_player = partial(Player, family, explain=explain, graph=True, code=True)
         labelled = labelled_versions(versions)
         self._versions = dict(labelled)
         if len(self._versions) < len(labelled) or YOURS in self._versions:
             raise ScheduleError(f'versions: give each a label of its own other than "{YOURS}", as {{label: version}}')
-        self.player = self._new_player(schedule, replicas, self._versions)
-        replicas = self.player.traces[0].replicas
-        check_picture(self.player.schedule, replicas)
+        reading = as_reading(schedule, self._family.events) if isinstance(schedule, str) else schedule
+        replicas = replicas_or_named(replicas, reading, self._family.events)
+        events, replicas = read_schedule(reading, replicas, self._family.events)
+        check_picture(events, replicas)
+        self.player = self._new_player(events, replicas, self._versions)
         first = example(schedule, replicas, self._family)
         self._examples = {FIRST: first}
         for label, steps in (examples or {}).items():
@@ -77,8 +97,11 @@ class Walkthrough(Panel):
         self._examples.update(published_examples(family, self._versions))
         self._examples[EDITED] = first
         self._busy = False  # whether a control is being changed by this class, and not by the user
-        super().__init__(self._controls())
-        self.add_class("crdtviz-controls")
+        self._run: Trace | None = Trace(family, "fixed", events, replicas)  # None while the steps are invalid
+        self._live = w.HTML().add_class("crdtviz-live")  # empty until the first change
+        controls = w.VBox(self._controls()).add_class("crdtviz-controls")
+        super().__init__([controls, self._live])
+        self.add_class("crdtviz-editor")
         if self.former and self.former[0] == first:
             _, former_examples = self.former
             self._examples[EDITED] = former_examples[EDITED]
@@ -97,6 +120,8 @@ class Walkthrough(Panel):
         self.example.observe(partial(self._perform, self._load), "value")
         self.steps = w.Text(self._chosen.steps, description="Steps", continuous_update=False)
         self.steps.observe(partial(self._perform, self._edit), "value")
+        self.then = w.Dropdown(options=self._menu(), description="Then").add_class("crdtviz-then")
+        self.then.observe(partial(self._perform, self._use_menu), "value")
         labels = list(self.player.versions)
         if self._yours is not None:
             labels.append(YOURS)
@@ -105,8 +130,19 @@ class Walkthrough(Panel):
             self.shown[label] = _checkbox(label)
             self.shown[label].observe(partial(self._perform, self._draw), "value")
         self.says = w.HTML(paragraphs(["Edit the steps, and press Enter. An arrow leads from sender to receiver."]))
+        self._answers = 0
+        self._receipt = w.HTML(RECEIPT.format(0, self.steps.value)).add_class("crdtviz-receipt")
         choices = w.HBox([self.example, *self.shown.values()])
-        return [choices, self.steps, self.says]
+        return [choices, w.HBox([self.steps, self.then]), self._receipt, self.says]
+
+    def _menu(self) -> list[tuple[str, str | Event]]:
+        """Return the entries of the menu of next steps, as (label, value)."""
+        entries: list[tuple[str, str | Event]] = [(PROMPT, PROMPT)]
+        if self.steps.value.strip():
+            entries.append((REMOVE, REMOVE))
+        if self._run is not None:
+            entries += [(isolate(text), event) for text, event in next_steps(self._run, self._elements)]
+        return entries
 
     def _ipython_display_(self) -> None:
         """Show the controls and the picture. The controls get no text form, so nbval compares only the picture."""
@@ -116,65 +152,135 @@ class Walkthrough(Panel):
             return
         view = {"model_id": self.model_id, "version_major": 2, "version_minor": 0}
         shell.display_pub.publish({WIDGET_VIEW: view})
-        self.below = Result(_page(self.player), text=str(self))
+        shell.display_pub.publish({"text/html": _page(self.player), "text/plain": str(self)})
 
     def _perform(self, action: Callable[[], list[str]], _: object) -> None:
-        """Run a user's action, and show its remarks. If it fails, the text and the picture stay as they are."""
+        """Run a user's action, and show its remarks. If it draws no picture, the old one is dimmed."""
         if self._busy:
             return
         self._busy = True
+        before = self.player
+        remarks = ["✗ These steps could not be drawn. Change them, or choose an example."]  # after any other error
         try:
             remarks = action()
         except ScheduleError as error:
-            remarks = [f"✗ {capitalized(error.problems[0])}."]
+            remarks = [f"✗ {_as_sentence(error.place, error.reason or error.problems[0])}"]
         finally:
+            self._update_controls(remarks, refused=self.player is before)
             self._busy = False
-        lines = [PLACE.sub(r"Step \1", isolate(remark)) for remark in remarks if remark]
-        self.says.value = paragraphs(lines)
+
+    def _update_controls(self, remarks: list[str], refused: bool) -> None:
+        if refused:
+            self.says.add_class(REFUSED)
+        else:
+            self.says.remove_class(REFUSED)
+        self.says.value = paragraphs([isolate(remark) for remark in remarks if remark])
+        _set_options(self.then, self._menu(), PROMPT)
+        self._answers += 1
+        self._receipt.value = RECEIPT.format(self._answers, self.steps.value)
 
     def _load(self) -> list[str]:
         """Show the chosen example before its first step."""
-        self.steps.value = self._chosen.steps
         return self._draw(end=False)
 
     def _edit(self) -> list[str]:
         """Keep what was typed as an example of its own, and show how it ends."""
-        self._examples[EDITED] = Example(self.steps.value, self._chosen.replicas)
+        self._examples[EDITED] = Example(self.steps.value, self._chosen.replicas, clocks=self._chosen.clocks)
         self.example.value = EDITED
         before = self.player.schedule
         remarks = self._draw()
         return [*remarks, shifted(before, self.player.schedule, self._family)]
 
+    def _use_menu(self) -> list[str]:
+        """Append the chosen step to the text, or remove its last step. The others keep their wording if they can."""
+        parts = split_steps(self.steps.value)
+        remark = ""
+        if self._run is None:  # then the menu has no step to append
+            self.steps.value = "; ".join(parts[:-1])
+        elif self.then.value == REMOVE:
+            self._write(self._run.schedule[:-1], parts[:-1])
+        else:
+            event = self.then.value
+            step = show_step(event, self._family.events[event[0]])
+            self._write([*self._run.schedule, event], [*parts, step])
+            remark = f"Added as step {len(self._run) + 1}: {step}"
+        return [remark, *self._edit()]
+
+    def _write(self, events: Sequence[Event], wording: Sequence[str]) -> None:
+        self.steps.value = write_steps(events, self._family, "; ".join(wording))
+
     def _draw(self, end: bool = True) -> list[str]:
         """Replace the picture, and return remarks on it. Raises ScheduleError if there is nothing to draw."""
-        steps, known, remark = self._chosen
-        events, replicas = read_steps(steps, known, self._family)
-        check_picture(events, replicas)
-        remarks = [remark, misread(as_lines(steps, self._family), replicas, self._family)]
-        if replicas != tuple(known):
-            remarks.append(f"Now taking part: {series(replicas)}.")
+        self._offer_counterexample()
+        self.steps.value = self._chosen.steps
+        case, remarks = self._read()
         ticked = [label for label, box in self.shown.items() if box.value]
         if not ticked:
             raise ScheduleError("no version is ticked; tick at least one")
         versions = {label: self._versions[label] for label in ticked if label != YOURS}
-        case = Case(events, replicas)
         if YOURS not in ticked:
             if problem := self._draw_versions(case, versions, end):
                 raise ScheduleError(f"{problem}; change the steps, or untick that version")
         elif problem := self._draw_with_yours(case, versions, end):
             self.shown[YOURS].value = False  # or else every change would wait for an endless loop
             remarks = self._draw(end) if len(ticked) > 1 else []
-            remarks.append(f"✗ {problem} Then tick “{YOURS}” again.")
+            return [*remarks, f"✗ {problem} Then tick “{YOURS}” again."]
         elif not self.player.traces[-1].fails():
-            remarks.append("Your code shows the right screens here, but other steps may still break it.")
+            remarks.append(f"Your code shows the right screens here, but {self._reservation()}.")
+        for name, clock in self.player.family.clocks.items():
+            remarks.append(f"In these steps, {wrong_clock(name, *clock)}.")
         return remarks
 
-    def _draw_with_yours(self, case: Case, versions: dict[str, Version], end: bool) -> str:
-        """Replace the picture by one with the learner's column. If that fails, return the problem and its remedy."""
+    def _read(self) -> tuple[Case, list[str]]:
+        """Return the steps of the chosen example, and remarks on them. Raises ScheduleError if they cannot be run."""
+        chosen = self._chosen
+        self._run = None
+        events, replicas, doubts = read_steps(chosen.steps, chosen.replicas, self._family, self.player.schedule)
+        self._run = Trace(self._family, "fixed", events, replicas)  # an impossible step is no fault of a version
+        if not events:
+            names = present_names(self.player.schedule, self._family.events, replicas)
+            remedy = how_to_write(self._family.events, names=names)
+            raise ScheduleError(f"there are no steps; choose one under “Then”, or {remedy}")
+        remarks = [chosen.remark]
+        remarks += [f"⚠ {_as_sentence(doubt.place, doubt.reason)}" for doubt in doubts]
+        if replicas != tuple(chosen.replicas):
+            remarks.append(f"Now taking part: {series(replicas)}.")
+        return Case(events, replicas), remarks
+
+    def _your_code(self) -> Callable | None:
+        """Return the learner's rule or class, if it is defined."""
         yours = self._yours
         if isinstance(yours, str):
             yours = getattr(w.get_ipython(), "user_ns", {}).get(yours)
-        if not callable(yours):
+        return yours if callable(yours) else None
+
+    def _counterexample(self) -> Case | None:
+        """Return the counterexample from the learner's exercise, if there is one and their column is ticked."""
+        yours = self._your_code()
+        if yours is None or not self.shown[YOURS].value:
+            return None
+        return kept_counterexample(self._family, yours)
+
+    def _offer_counterexample(self) -> None:
+        """Add that counterexample to the examples, or remove the former one unless it is chosen."""
+        if case := self._counterexample():
+            self._examples[COUNTEREXAMPLE] = example(case.schedule, case.replicas, self._family)
+        elif self.example.value != COUNTEREXAMPLE:
+            self._examples.pop(COUNTEREXAMPLE, None)
+        _set_options(self.example, list(self._examples), self.example.value)
+
+    def _reservation(self) -> str:
+        """Say why right screens do not prove that the learner's code is right."""
+        if not self._counterexample():
+            return "other steps may still break it"
+        if self.example.value == COUNTEREXAMPLE:
+            return "its exercise reports another problem with these steps"
+        return f"it is wrong: under “Example”, choose “{COUNTEREXAMPLE}”"
+
+    def _draw_with_yours(self, case: Case, versions: dict[str, Version], end: bool) -> str:
+        """Replace the picture by one with the learner's column. If that fails, return the problem and its remedy."""
+        yours = self._your_code()
+        if yours is None:
             return f"There is no function or class `{self._yours}` yet. Run the cell that defines it."
         if problem := self._draw_versions(case, versions | {YOURS: yours}, end):
             return f"{problem}. Correct your code, and run its cell."
@@ -182,11 +288,11 @@ class Walkthrough(Panel):
 
     def _draw_versions(self, case: Case, versions: dict[str, Version], end: bool) -> str:
         """Replace the picture. If a rule or class from the notebook fails, return the problem instead."""
-        Trace(self._family, "fixed", *case)  # an impossible step is not the fault of that code
         draw = partial(users_call, self._picture, case, versions, end)
         result, problem = run_versions(draw, list(versions.values()))
         if not problem:
-            self._show(*result.value)
+            self.player, page = result.value
+            self._live.value = EMPTY_BAR + page
         return problem
 
     def _picture(
@@ -194,20 +300,33 @@ class Walkthrough(Panel):
         case: Case,
         versions: dict[str, Version],
         end: bool,
-    ) -> tuple[Player, str, str]:
-        """Return a player, its page and its text. Making any of them can run the learner's code."""
-        player = self._new_player(case.schedule, case.replicas, versions, end=end)
-        return player, _page(player), str(player)
+    ) -> tuple[Player, str]:
+        """Return a player and its page. Making either can run the learner's code."""
+        clocks = {name: clock for name, clock in self._chosen.clocks.items() if name in case.replicas}
+        player = self._new_player(case.schedule, case.replicas, versions, end=end, clocks=clocks)
+        return player, player.html()
 
-    def _show(self, player: Player, page: str, text: str) -> None:
-        self.player = player
-        if self.below:
-            self.below.publish(page, text=text)
+
+def _as_sentence(place: str, reason: str) -> str:
+    """Return a problem as a sentence. A walkthrough counts steps, where other messages count events and lines."""
+    if isinstance(place, Place):
+        detail = f" ({place.sentence})" if place.sentence else ""
+        return f"Step {place.step}{detail}: {reason}."
+    return capitalized(f"{place}: {reason}." if place else f"{reason}.")
+
+
+def _set_options(menu: w.Dropdown, options: Sequence, value: str) -> None:
+    """Replace the entries of a menu and choose one, in a single message to the browser."""
+    with menu.hold_sync():
+        menu.options = options
+        menu.value = value
 
 
 def _checkbox(label: str) -> w.Checkbox:
     """Return the checkbox for a version. MathJax always reads its label, so what could begin a formula is escaped."""
     escaped = re.sub(r"[$\\]", r"\\\g<0>", label)
+    if not hasattr(w.Checkbox, "description_allow_html"):  # ipywidgets 7 reads every label as HTML
+        escaped = escape(escaped)
     return w.Checkbox(label != YOURS, description=escaped, indent=False)
 
 

@@ -33,7 +33,7 @@ from ..search.stopping import LOOP, STUCK, Tally
 from ..types import Family, find, without_network
 from ..types.operations import Logged
 from . import reasons
-from .counterexamples import player_of, report_stop
+from .counterexamples import keep_counterexample, player_of, report_stop
 from .hints import LOOP_HINTS, hints
 from .panel import Result, cell_request, paragraphs
 from .report import CONSEQUENCE, TRIED, Report
@@ -141,6 +141,7 @@ class Workshop:
             else:
                 with self._watchdog.watching():
                     self.judge(self.version(rule), replicas, elements, seconds)
+                keep_counterexample(find(self.family), rule, self._case)
         except Stuck as interrupt:
             self._report_loop(interrupt)
         except KeyboardInterrupt as interrupt:

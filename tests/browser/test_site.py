@@ -449,6 +449,9 @@ def test_a_learner_asks_what_if(window, address):
     steps.fill("write mia Zoo; mia -> noah; write noah Lake; noah -> mia")
     steps.press("Enter")
     learner.see("mia should show only Lake")
+    page.get_by_role("combobox", name="Then").select_option("pia merges noah's copy")
+    learner.see("noah -> pia")
+    assert page.locator(".jp-Cell:has(.crdtviz-walkthrough) .crdtviz:visible").count() == 1
 
     # the edit is still on offer after the cell has run again
     learner.tap("▶", f"{EXERCISE} button")

@@ -1,24 +1,29 @@
 """An instructor walks a class through the three versions, in JupyterLab on a projector."""
 
+import re
 from contextlib import closing
 
 import pytest
 from playwright.sync_api import expect
 
+from crdtviz import Trace
+from crdtviz.schedules.writing import sentence
 from tests.browser.conftest import require
 from tests.browser.firefox import FIREFOX, Firefox
 from tests.browser.test_player import document
 from tests.browser.visitors import Visitor
 from tests.notebooks.test_graphs import on_main_path, player_of
 from tests.notebooks.test_lessons import LESSONS, WITH_VERSIONS, cell_of
+from tests.notebooks.test_nbval import nbval
 
 SCREENS = [(1366, 768), (911, 512), (1920, 1080)]  # the second is the first at a zoom of 150 %
 # Whether so many columns are side by side and whole, and the picture is neither too large nor much too small.
 FILLS = """count => {
   const area = document.fullscreenElement;
   if (!area) return false;
-  const graphs = [...area.querySelectorAll('.step:has(:checked) .graph')].map(one => one.getBoundingClientRect());
-  const {right, bottom} = area.querySelector('.run').getBoundingClientRect();
+  const player = [...area.querySelectorAll('.crdtviz')].find(one => one.offsetHeight);
+  const graphs = [...player.querySelectorAll('.step:has(:checked) .graph')].map(one => one.getBoundingClientRect());
+  const {right, bottom} = player.querySelector('.run').getBoundingClientRect();
   const scrolls = [area, ...area.querySelectorAll('.jp-OutputArea-output, .step:has(:checked) .plot')].some(
     one => one.scrollWidth > one.clientWidth + 1 || one.scrollHeight > one.clientHeight + 1
   );
@@ -50,6 +55,39 @@ def leave(page):
     expect(page.raw.locator(":fullscreen, .crdtviz-screen")).to_have_count(0)
 
 
+def shows_its_steps(page, text):
+    """Check that the only picture of lesson 03 has these steps, as has the field above it, if there is one."""
+    picture = comparison(page).locator(".crdtviz:visible")
+    titles = [sentence(event) for event in Trace("mv_register", "fixed", text).schedule]
+    expect(picture.locator(".step ~ .step .head span")).to_have_text(titles)
+    expect(picture).to_have_count(1)
+    expect(picture).to_have_css("opacity", "1")
+    for field in comparison(page).get_by_role("textbox").all():
+        expect(field).to_have_value(text)
+
+
+def edit(page, text, key="Enter"):
+    comparison(page).get_by_role("textbox").fill(text)
+    page.raw.keyboard.press(key)
+    shows_its_steps(page, text)
+
+
+def is_refused(page, text):
+    area = comparison(page)
+    area.get_by_role("textbox").fill(text)
+    page.raw.keyboard.press("Enter")
+    colour = area.get_by_text("✗ Step 2:").evaluate("message => getComputedStyle(message).color")
+    red, green, blue, *_ = map(float, re.findall(r"[\d.]+", colour))
+    assert red > 2 * max(green, blue)
+    expect(area.locator(".crdtviz:visible")).not_to_have_css("opacity", "1")
+    expect(area.get_by_role("textbox")).to_have_value(text)
+
+
+def says_that_the_kernel_was_restarted(page):
+    note = "panel => getComputedStyle(panel, '::before').content.includes('run the cell again')"
+    page.raw.wait_for_function(note, arg=comparison(page).locator(".crdtviz-panel").element_handle())
+
+
 def stored(path):
     (output,) = on_main_path(path, "Walkthrough(").outputs
     return f"<!DOCTYPE html><meta charset=utf-8>{output.data['text/html']}"
@@ -63,7 +101,7 @@ def test_full_screen_shows_all_columns_also_with_a_fourth_and_after_an_edit(tab,
     area = comparison(tab)
     exercise = next(cell.source for cell in tab.lab.read(path.stem).cells if "import Workshop" in cell.source)
     tab.raw.evaluate(EXECUTE, exercise.partition("\nWorkshop(")[0])
-    field, steps = area.get_by_role("textbox"), area.locator("[name=step]")
+    field, steps = area.get_by_role("textbox"), area.locator(".crdtviz:visible [name=step]")
     text, count = field.input_value(), steps.count()
     for width, height in SCREENS:
         tab.raw.set_viewport_size({"width": width, "height": height})
@@ -82,19 +120,19 @@ def test_full_screen_shows_all_columns_also_with_a_fourth_and_after_an_edit(tab,
         fills(tab, 4)
         leave(tab)
         area.get_by_role("checkbox", name="yours").uncheck()
-        area.get_by_role("combobox").select_option(index=0)
+        area.get_by_role("combobox", name="Example").select_option(index=0)
         expect(steps).to_have_count(count)
     tab.lab.shutdown_kernels(tab.opened)
 
 
 @pytest.mark.slow
-def test_from_the_top_of_a_lesson_to_a_published_case_and_a_restart(page, lab):
+def test_through_a_teachers_day_the_picture_fits_the_steps(page, lab):
     name = lab.add("class.ipynb", lab.read(LESSONS[2].stem))
     page.open(LESSONS[0].stem, width=1366, height=768)  # it stays open, and has the same headings
     page.raw.evaluate("async path => { await jupyterapp.commands.execute('docmanager:open', {path}) }", name)
     page.wait_open(name, "light")
     area, keyboard = comparison(page), page.raw.keyboard
-    field, steps = area.get_by_role("textbox"), area.locator("[name=step]")
+    field, steps = area.get_by_role("textbox"), area.locator(".crdtviz:visible [name=step]")
     page.notebook.get_by_role("link", name="compare the three versions").click()
     expect(area).to_be_in_viewport()
 
@@ -110,34 +148,89 @@ def test_from_the_top_of_a_lesson_to_a_published_case_and_a_restart(page, lab):
 
     run_it(page)
     assert page.findings(".jp-OutputArea:has(.crdtviz-walkthrough, .cases)") == []
+    original = field.input_value()
+    shows_its_steps(page, original)
+    is_refused(page, "write mia Park; noah sings")
+
+    # a rehearsal, with the phones
+    area.get_by_role("radio", name="Phones").check()
+    edit(page, "write mia Zoo; mia -> pia", "Control+Enter")
+    edit(page, original, "Control+Enter")
+    page.raw.context.grant_permissions(["clipboard-write"])
+    page.raw.evaluate("text => navigator.clipboard.writeText(text)", "write mia Park\r\n\r\nmia -> noah\r\n")
+    for key in ("Control+a", "Control+v", "Enter"):
+        field.press(key)
+    shows_its_steps(page, "write mia Park; mia -> noah")
+    menu = area.get_by_role("combobox", name="Then")
+    for times in (1, 2):
+        menu.select_option("pia merges noah's copy")
+        shows_its_steps(page, "write mia Park; mia -> noah" + "; noah -> pia" * times)
+    menu.select_option("remove the last step")
+    rehearsed = "write mia Park; mia -> noah; noah -> pia"
+    shows_its_steps(page, rehearsed)
+    expect(area.get_by_role("radio", name="Phones")).to_be_checked()
+    game = page.cell("Vectors(")
+    game.locator(".cm-content").press("Control+Enter")
+    expect(game.get_by_title("mia writes Lake")).to_be_visible()
+
+    # after a reload, the widgets of the same kernel are back
+    page.command("docmanager:save")
+    page.open(name, width=1366, height=768)
+    area.scroll_into_view_if_needed()
+    shows_its_steps(page, rehearsed)
+    edit(page, "write noah Lake; noah -> mia")
+    for tap in ("mia writes Lake", "noah writes Zoo", "mia merges noah's copy", "mia writes Pool"):
+        game.get_by_title(tap).click()
+    expect(page.notebook.locator(".crdtviz-solved-vectors")).to_be_attached()
+
+    page.switch(name, width=1366, height=768)  # closes the tab, and opens it again
+    area.scroll_into_view_if_needed()
+    shows_its_steps(page, "write noah Lake; noah -> mia")
     area.get_by_role("button", name="Full screen").click()
+    edit(page, original)
+    fills(page, 3)
     area.get_by_role("checkbox", name="yours").click()
     expect(area).to_contain_text("Run the cell that defines it")
     page.raw.evaluate(EXECUTE, cell_of(LESSONS[2], "Workshop").partition("\nWorkshop(")[0])
     area.get_by_role("checkbox", name="yours").check()
     fills(page, 4)
-    field.fill("write mia Park; noah dances")
-    field.press("Enter")
-    expect(area).to_contain_text("Step 2:")
-    expect(field).to_have_value("write mia Park; noah dances")
+    is_refused(page, "write mia Park; noah dances")
     fills(page, 4)
 
-    area.get_by_role("combobox").focus()
-    area.get_by_role("combobox").select_option(area.get_by_text("stale incoming").get_attribute("value"))
+    examples = area.get_by_role("combobox", name="Example")
+    examples.focus()
+    examples.select_option(area.get_by_text("stale incoming").get_attribute("value"))
     expect(steps.first).to_be_checked()
     for _ in range(steps.count()):
         keyboard.press("ArrowRight")
     expect(area.locator(".rule.bad .version:visible")).to_have_text(["attempt"])
     leave(page)
 
-    page.command("docmanager:save")
+    published = field.input_value()
     page.raw.evaluate("jupyterapp.shell.currentWidget.sessionContext.restartKernel()")
+    says_that_the_kernel_was_restarted(page)
+    shows_its_steps(page, published)
     expect(area.locator(".graph:visible")).to_have_count(4)
-    lab.shutdown_kernels({name})
+
+    page.wait_idle()
+    area.locator(".what:visible").click()
+    keyboard.press("Control+Enter")
+    expect(field).to_have_value(original)
+    edit(page, rehearsed)
+    page.command("docmanager:save")
+    page.command("kernelmenu:shutdown")
+    shows_its_steps(page, rehearsed)
+    field.fill(original)
+    field.press("Enter")
+    expect(area.get_by_text("Waiting for the kernel")).to_be_visible()
+    expect(area.locator(".crdtviz:visible")).not_to_have_css("opacity", "1")
+
     page.open(name)
-    expect(comparison(page).locator(".graph:visible")).to_have_count(4)
+    shows_its_steps(page, original)
     expect(page.notebook.get_by_text("Loading widget").locator("visible=true")).to_have_count(0)
     run_it(page)
+    replayed = nbval(lab.root / name)
+    assert replayed.returncode == 0, replayed.stdout[-2000:]
 
 
 @pytest.mark.slow

@@ -248,7 +248,7 @@ def test_a_terminal_shows_how_far_a_hunt_is_until_the_answer_comes(cli, monkeypa
         ("hunt or_set fixed --json --as-test", "--json … --as-test"),
         ("run or_set fixed missing.txt", "missing.txt"),
         ("run or_set fixed .", "directory: ."),
-        ("run lww_element_set fixed sets.txt", "event 1 … 3 … add replica element timestamp … 2"),
+        ("run lww_element_set fixed sets.txt", "event 1 … add … replica … element … timestamp"),
         ("run lww_element_set fixed list.txt --replicas a", 'event 2 … "b" … "a"'),
         ("run lww_element_set fixed list.txt --replicas a,a", 'replicas … "a" … twice'),
         ("run lww_element_set fixed list.txt --replicas ,", "replicas: name 1"),

@@ -67,11 +67,11 @@ class Learner:
 
     def add_step(self, cell: str, step: str) -> None:
         """Run a walkthrough, add a step, and print the text of the picture that the cell then shows."""
-        with capture_output() as shown:
-            walkthrough = execute(self.cells[cell])
-            display(walkthrough)
-            walkthrough.steps.value += f"; {step}"
-        print(shown.outputs[-1].data["text/plain"])
+        walkthrough = execute(self.cells[cell])
+        walkthrough.steps.value += f"; {step}"
+        _, picture = walkthrough.children
+        assert walkthrough.player.html() in picture.value
+        print(walkthrough)
 
     def _solution(self, cell: str) -> str:
         position = list(self.cells).index(cell)

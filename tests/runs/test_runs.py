@@ -316,8 +316,8 @@ def test_one_event_may_spoil_two_elements():
     [
         ("or_set", "add a x\nmerge a a", "event 2 (a merges a's copy): source and destination are the same"),
         ("or_set", "add a x\nmerge a z", "event 2 … unknown replica"),
-        ("or_set", "add a", "event 1 … add takes 2 arguments (add replica element), not 1"),
-        ("or_set", "view a", 'event 1 … "view a" … "add  … "rem  … "merge '),
+        ("or_set", "add a", "event 1 … replica … element … add a milk"),
+        ("or_set", "view a", 'event 1 … "view a" … "add  … "rem  … ->'),
         ("lww_element_set", "add a x soon", "event 1 (line 1): timestamp must be an integer"),
         ("causal_context", "add a x\ndelta a b 2", "event 2 (b gets a's change 2): a has not made that many"),
         ("tombstone_gc", "add a x\nadd b x", "event 2 (b adds x): x was added before"),

@@ -357,7 +357,7 @@ def test_a_number_in_a_list_is_no_time():
         ("add phone milk\nmerge phone tablet\nrem tabet milk", 'line 3 … "tablet" … "tabet"'),
         ("add phone milk\nmerge phome tablet", 'line 2 … "phone" … "phome"'),
         ('[["add", "phone", "milk"], ["merge", "phone ", "tablet"]]', 'event 2 … "phone" … "phone "'),
-        ("Move a note to Android.", 'line 1 … "Move a note … "add  … "rem  … "merge '),
+        ("Move a note to Android.", 'line 1 … "Move a note … "add  … "rem  … ->'),
         ("add phone milk\nsync phone with tablet", "line 2 … phone -> tablet … phone <-> tablet"),
         ("add phone oat milk", 'line 1 … "…" around … space'),
         ('phone: add "oat milk', 'line 1 … "…"'),

@@ -98,7 +98,7 @@ def test_what_the_forms_of_other_data_types_read(family, text, events):
         ("ana: add", 'not understood … "add phone milk"'),
         ("ana adds oat milk", 'oat milk" … not understood … "…" around … space'),
         ("Add to the", 'not understood … "add phone milk"'),
-        ("Merge the ana", 'not understood … "merge phone tablet"'),
+        ("Merge the ana", 'not understood … "phone -> tablet"'),
         ("it adds to", "not understood"),
         ("ana adds =", "not understood"),
         ('ana adds "x"y', "not understood"),
@@ -135,7 +135,7 @@ def test_what_the_forms_of_other_data_types_read(family, text, events):
         ("merge(=, a)", "not"),
         ("merge(a, bb", "not"),
         ("op,device,food,drink\nadd,ana,tea,x", '"drink", "food" … no known column … element'),
-        ("op,device,time\nadd,ana,5", "takes 2 arguments … not 1"),
+        ("op,device,time\nadd,ana,5", "needs … replica … element"),
     ],
 )
 def test_what_no_form_reads_is_named_with_its_cause(text, said):
@@ -146,13 +146,13 @@ def test_what_no_form_reads_is_named_with_its_cause(text, said):
 @pytest.mark.parametrize(
     ("family", "text", "said"),
     [
-        ("lww_map", "set ana title to 5", "not 3 … time is missing"),
-        ("lww_map", "ana sets title to x", "not 3 … time is missing"),
+        ("lww_map", "set ana title to 5", "needs … time is missing"),
+        ("lww_map", "ana sets title to x", "needs … time is missing"),
         ("lww_map", "ana sets title to to at 5", "not"),
         ("lww_map", "ana sets to to x at 5", "not"),
         ("lww_map", "ana: set a->b 5", "not"),
         ("lww_map", "ana sets my to x at 5", "not"),
-        ("lww_element_set", "ana adds tea", "not 2 … time is missing"),
+        ("lww_element_set", "ana adds tea", "needs … time is missing"),
         ("lww_element_set", "ana adds tea 5 at 6", "not understood"),
         ("lww_element_set", "@5 ana adds tea. ana removes tea.", "not understood"),
         ("lww_element_set", "add ana oat milk 5", 'oat milk 5" … "…" around … space'),

@@ -1,15 +1,19 @@
 """A refusal names every bad line with its cause, and what is read in a surprising way gets a warning."""
 
+import pickle
 import re
 from html import unescape
+from itertools import product
 from time import process_time
 
 import pytest
 
-from crdtviz import FAMILIES, Playground, Trace, show_schedule
+from crdtviz import FAMILIES, Player, Playground, ScheduleError, Trace
 from crdtviz.cli.entry import main
-from crdtviz.schedules.reading import parse_text
+from crdtviz.schedules.reading import named_replicas, parse_text
+from crdtviz.schedules.writing import show_step
 from tests import says
+from tests.runs.test_runs import at_random
 from tests.schedules.test_doubts import read
 
 THREE = "a adds x\na adds y to the list\na -> b\nb goes offline\n# a remark\nadd b\n"
@@ -100,9 +104,11 @@ def test_a_long_text_of_bad_lines_gets_a_short_answer_soon():
     assert len(lines) < 60 and str(1001 - len(lines)) in lines[-1] and process_time() - began < 20
 
 
-def examples(message):
-    """The lines that a refusal shows as examples."""
-    return re.findall(r'"(\w+ phone[^"]*)"', message)
+def examples(message, family):
+    """The events that a refusal shows as examples."""
+    listed = re.search(r'as in (".*"), with', message)[1]
+    lines = re.findall(r'"([^"]*)"', listed)
+    return parse_text("\n".join(lines), FAMILIES[family].events)
 
 
 @pytest.mark.parametrize(
@@ -130,17 +136,65 @@ def examples(message):
 )
 def test_a_refusal_quotes_the_line_and_shows_each_event_of_the_data_type(family, line, first):
     message = refusal(f"merge a b\n{line}", family)
-    shown = examples(message)
-    assert f'"{line}"' in message and shown[0].startswith(first)
-    assert {example.split()[0] for example in shown} == {*FAMILIES[family].events, "reset", "deliver"}
+    shown = examples(message, family)
+    assert f'"{line}"' in message and shown[0][0] == first
+    assert {event[0] for event in shown} == {*FAMILIES[family].events, "reset", "deliver"}
     assert "no step" not in message and not any(name in message for name in FAMILIES if "_" in name)
 
 
 @pytest.mark.parametrize("family", FAMILIES)
-def test_the_examples_in_a_refusal_can_be_read(family):
-    for example in examples(refusal("hello world", family)):
-        [_, event] = parse_text(f"merge a b\n{example}", FAMILIES[family].events)
-        assert show_schedule([event]) == example
+def test_the_examples_in_a_refusal_have_the_replicas_of_the_schedule_and_arrows(family):
+    message = refusal("hello world\nnora -> omar", family)
+    assert {*named_replicas(examples(message, family), FAMILIES[family].events)} == {"nora", "omar"}
+    assert '"nora -> omar"' in message and '"nora -> omar from step 2"' in message
+
+
+@pytest.mark.parametrize("family", FAMILIES)
+@pytest.mark.parametrize("gap", [" ", ", ", " and then "])
+def test_a_missing_semicolon_is_named(family, gap):
+    grammar = FAMILIES[family].events
+    steps = [show_step(event, grammar[event[0]]) for event in examples(refusal("hello world", family), family)]
+    for first, second in product(steps, steps):
+        message = refusal(first + gap + second, family)
+        assert "semicolon" in message and '"…"' not in message, (first, second)
+
+
+@pytest.mark.parametrize("gap", ["; ", ". "])
+@pytest.mark.parametrize(
+    ("before", "skipped"),
+    [
+        (["ana shows milk"], "ana rmeovs milk"),
+        ([], "ana adds tv show"),
+        ([], "ana rmeovs show tickets"),
+        ([], "ana shows milk, ana removes milk"),
+        (["ana shows milk", "Should be: nothing", "ben dances"], "ben ads tea"),
+    ],
+)
+def test_no_step_is_skipped_without_a_message(gap, before, skipped):
+    events, [message] = read(gap.join(["ana adds milk", *before, skipped, "ana -> ben"]))
+    assert len(events) == 2 and says(message, f'"{skipped}" … skipped')
+
+
+@pytest.mark.parametrize(
+    ("family", "line", "start"),
+    [
+        ("counter", "increment a; increment b; increment b", 'event 1 (line 1): "increment a" '),
+        ("or_set", "a adds x. a -> b. b removes y.", 'event 3 (line 1): "b removes y" '),
+        ("or_set", "1. a adds x; 2. a removes y", 'event 2 (line 1): "2. a removes y" '),
+        ("or_set", "a -> b -> nobody", 'event 2 (line 1): "b -> nobody" '),
+    ],
+)
+def test_a_warning_quotes_and_counts_only_its_own_step(family, line, start):
+    _, [message] = read(line, family)
+    assert message.startswith(start)
+
+
+@pytest.mark.parametrize("bad", ["a dances", "add a", "add eva x", "delta a b 2", "delta a b x", f"add a {'x' * 201}"])
+def test_an_error_has_its_step_as_a_value(bad):
+    with pytest.raises(ScheduleError) as raised:
+        Trace("causal_context", "fixed", f"# first\nadd a x\n{bad}", ["a", "b"])
+    error = pickle.loads(pickle.dumps(raised.value))  # as from another process
+    assert error.place.step == 2 and str(error) == f"{error.place}: {error.reason}"
 
 
 def test_in_a_line_with_several_steps_the_bad_one_is_quoted():
@@ -218,3 +272,17 @@ def test_deleted_data_comes_back_as_the_manual_says(tmp_path, capsys):
     purged = "a adds x\na -> b\nb removes x\nb purges\na -> b"
     assert Trace("tombstone_gc", "broken", purged, ["a", "b"]).view(5, "b") == ["x"]
     assert Trace("tombstone_gc", "fixed", purged, ["a", "b"]).view(5, "b") == []
+
+
+@pytest.mark.parametrize("family", FAMILIES)
+def test_a_printed_run_is_read_back_with_its_verdicts(family):
+    names = ["ana", "ben", "cleo"]
+    for seed in range(3):
+        schedule = [list(event) for event in at_random(family, 10, seed, names)]
+        events, messages = read(str(Player(family, schedule, names)), family, names)
+        assert events == schedule and not any("skipped" in message for message in messages)
+
+
+@pytest.mark.parametrize(("family", "line"), [("lww_element_set", "rem b x at -1"), ("lww_map", "a sets k to v at -1")])
+def test_a_negative_time_is_named_as_the_cause(family, line):
+    assert says(refusal(line, family), 'timestamp … at least 0 … "-1"')

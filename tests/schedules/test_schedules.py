@@ -154,7 +154,7 @@ def test_replicas_are_named_once_each(replicas, said):
 @pytest.mark.parametrize(
     "text, said",
     [
-        ("add a x", "event 1 … 3 … add replica element timestamp … 2"),
+        ("add a x", "event 1 … add … replica … element … timestamp"),
         ("merge a b\n# so\n\nadd a x soon", 'event 2 (line 4) … timestamp … integer … 0 … "soon"'),
         ("add a x -1", 'timestamp … "-1"'),
         ("add a x 1.5", 'timestamp … "1.5"'),
@@ -287,7 +287,7 @@ def test_named_replicas_come_in_order_of_first_appearance():
     [
         (1000, lambda n: ([("merge", "a", "b")] * n, ["a", "b"]), "schedule … 1,001 events … 1,000"),
         (50, lambda n: ([], [str(number) for number in range(n)]), "replicas … 51 … 50"),
-        (200, lambda n: ([("add", "a", "x" * n, 1)], ["a"]), "event 1, element … 201 … 200"),
+        (200, lambda n: ([("add", "a", "x" * n, 1)], ["a"]), "event 1 … element … 201 … 200"),
         (500_000, lambda n: ("#" * n, ["a"]), "schedule … 500,001 … 500,000"),
     ],
 )

@@ -55,7 +55,7 @@ def frames(area: Locator) -> Iterator[tuple[Image.Image, int]]:
         field.press_sequentially(part)
         yield photograph(area), TYPING
     field.press("Enter")
-    expect(area.locator("[name=step]")).to_have_count(len(steps) + 1)
+    expect(area.locator(".crdtviz:visible [name=step]")).to_have_count(len(steps) + 1)
     yield photograph(area), RESULT
 
 

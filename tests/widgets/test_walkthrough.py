@@ -1,17 +1,28 @@
 """The controls of a walkthrough: examples, edited steps, and the learner's column."""
 
+from dataclasses import replace
 from html import unescape
+from time import process_time
+from types import SimpleNamespace
 
 import pytest
 
-from crdtviz import FAMILIES, Player, Playground, Walkthrough
+from crdtviz import FAMILIES, Player, Playground, ScheduleError, Walkthrough, Workshop
 from crdtviz.records.cases import RECORDS, SOLVES, fixtures
-from crdtviz.widgets.walkthrough import EDITED, FIRST
+from crdtviz.widgets.walkthrough import COUNTEREXAMPLE, EDITED, FIRST, PROMPT, REFUSED, REMOVE
 from tests import says
 from tests.cases import slow_except
 from tests.runs.test_runs import at_random
 
 PARTY = "mv_register", "write mia Park; write noah Beach; mia -> noah; write noah Garden", ["mia", "noah"]
+
+
+def is_dimmed(walkthrough):
+    return REFUSED in walkthrough.says._dom_classes
+
+
+def offered(walkthrough):
+    return [value for _, value in walkthrough.then.options if value not in (PROMPT, REMOVE)]
 
 
 def test_it_begins_as_the_player_of_the_three_versions():
@@ -63,6 +74,12 @@ def test_the_line_of_steps_means_the_schedule(family, schedule):
         ("write mia Park; noah <b>dances</b>; mia sings", "Step 2 … <b>dances</b> … write"),
         ("write Noah Park", '"Noah" … "noah"'),
         ("write mia Park; mia -> noha", '"noha" … "noah"'),
+        ("crash mia", "Step 1 … write mia Park … mia -> noah … reset mia … mia -> noah from step 2"),
+        ("sync all", "mia -> noah … write mia Park"),
+        ("write mia Zoo; mia -> noah lost", "Step 2 … lost … no step … write mia Zoo"),
+        ("write mia Zoo; deliver mia noah", "Step 2 … mia -> noah from step"),
+        ("write mia Zoo, mia -> noah", "Step 1 … semicolon"),
+        ("write mia Zoo; mia shows Zoo; mia wrts Lake", "Step 2"),
         ("", "no steps … write"),
         ("write mia Park; " * 200, "200"),
     ],
@@ -75,6 +92,9 @@ def test_invalid_steps_keep_the_text_and_the_picture(steps, message):
     said = walkthrough.says.value
     assert walkthrough.player is first and walkthrough.steps.value == steps
     assert says(unescape(said), message) and said.count("✗") == 1 and "<b>" not in said
+    assert is_dimmed(walkthrough) and "phone" not in said and "line" not in said
+    walkthrough.steps.value = "write mia Zoo"
+    assert not is_dimmed(walkthrough)
 
 
 def test_edited_steps_are_kept_while_another_example_is_shown():
@@ -91,7 +111,7 @@ def test_without_a_version_the_last_picture_stays():
     walkthrough = Walkthrough(*PARTY)
     for box in walkthrough.shown.values():
         box.value = False
-    assert walkthrough.player.versions == ["fixed"] and "tick" in walkthrough.says.value
+    assert walkthrough.player.versions == ["fixed"] and "tick" in walkthrough.says.value and is_dimmed(walkthrough)
 
 
 def crashes(self):
@@ -130,3 +150,121 @@ def test_an_impossible_step_is_not_blamed_on_the_rule():
 def test_a_playground_can_take_the_place_of_a_walkthrough_in_its_cell(monkeypatch):
     monkeypatch.setattr(Playground, "former", Walkthrough(*PARTY).keeps)
     assert Playground("or_set", "add ana milk").text == "add ana milk"
+
+
+@pytest.mark.parametrize("alone", [False, True])
+def test_after_a_rule_has_failed_only_an_old_picture_is_dimmed(alone):
+    walkthrough = Walkthrough(*PARTY, versions=["fixed"], yours=crashes)
+    walkthrough.shown["fixed"].value = not alone
+    walkthrough.shown["yours"].value = True
+    assert is_dimmed(walkthrough) == alone
+
+
+def test_an_unexpected_error_dims_the_picture_too(monkeypatch):
+    walkthrough = Walkthrough(*PARTY)
+    monkeypatch.setattr(Player, "html", lambda self: 1 / 0)
+    with pytest.raises(ZeroDivisionError):
+        walkthrough.steps.value = "write mia Zoo"
+    assert is_dimmed(walkthrough) and "✗" in walkthrough.says.value
+
+
+@pytest.mark.parametrize("family", slow_except(list(FAMILIES), "counter"))
+def test_each_step_in_the_menu_can_be_appended_and_removed(family):
+    names = ["ana", "old phone", "o'neil"]
+    walkthrough = Walkthrough(family, list(at_random(family, 5, 1, names)), names, versions=["fixed"])
+    schedule = walkthrough.player.schedule
+    assert 5 < len(offered(walkthrough)) <= 25
+    for event in offered(walkthrough):
+        walkthrough.then.value = event
+        assert walkthrough.player.schedule == [*schedule, event] and walkthrough.then.value == PROMPT
+        assert "⚠" not in walkthrough.says.value
+        walkthrough.then.value = REMOVE
+        assert walkthrough.player.schedule == schedule
+
+
+@pytest.mark.parametrize("family", ["causal_context", "tombstone_gc"])
+def test_a_full_menu_has_every_kind_of_step_and_the_lessons_names(family):
+    walkthrough = Walkthrough(family, "add a tea; a -> b -> c -> d -> e", elements=["tea", "jam"])
+    events = offered(walkthrough)
+    assert {event[0] for event in events} == {*FAMILIES[family].events, "deliver", "reset"}
+    assert len(events) <= 25 and ("add", "a", "jam") in events
+
+
+@pytest.mark.parametrize(
+    ("typed", "choice", "result"),
+    [
+        ("mia writes Zoo;", ("merge", "mia", "noah"), "mia writes Zoo; mia -> noah"),
+        ("mia writes Zoo  # first", ("deliver", "mia", "noah", 1), "mia writes Zoo  # first; mia -> noah from step 1"),
+        ('[["write", "mia", "Zoo"]]', ("reset", "mia"), "write mia Zoo; reset mia"),
+        ("", ("write", "noah", "x"), "write noah x"),
+        ("mia writes Zoo; mia writes 'a; b'", REMOVE, "mia writes Zoo"),
+        ("write mia Zoo; mia <-> noah", REMOVE, "write mia Zoo; mia -> noah"),
+        ("mia writes Zoo; noah dances", REMOVE, "mia writes Zoo"),
+    ],
+)
+def test_the_menu_changes_one_step_of_what_was_typed(typed, choice, result):
+    walkthrough = Walkthrough(*PARTY)
+    walkthrough.steps.value = typed
+    walkthrough.then.value = choice
+    assert walkthrough.steps.value == result and not is_dimmed(walkthrough)
+
+
+@pytest.mark.parametrize("steps", ["noah dances", "mia -> mia"])
+def test_nothing_can_follow_invalid_steps(steps):
+    walkthrough = Walkthrough(*PARTY)
+    walkthrough.steps.value = steps
+    assert offered(walkthrough) == []
+
+
+def test_the_counterexample_of_the_learners_present_rule_is_offered(monkeypatch):
+    notebook = {"tag": lambda self, replica, element, counter: (replica, element)}
+    monkeypatch.setattr("ipywidgets.get_ipython", lambda: SimpleNamespace(user_ns=notebook))
+    walkthrough = Walkthrough("or_set", "add ana milk; ana -> ben", yours="tag")
+    Workshop("or_set", notebook["tag"], ["nora", "omar"])
+    walkthrough.shown["broken"].value = False
+    assert COUNTEREXAMPLE not in walkthrough.example.options
+    walkthrough.shown["yours"].value = True
+    assert COUNTEREXAMPLE in walkthrough.says.value and walkthrough.example.value == FIRST
+    walkthrough.example.value = COUNTEREXAMPLE
+    assert walkthrough.player.traces[-1].wrong(-1) and "nora" in walkthrough.steps.value
+
+    notebook["tag"] = lambda self, replica, element, counter: (replica, counter)
+    walkthrough.shown["broken"].value = True
+    assert walkthrough.example.value == COUNTEREXAMPLE and not walkthrough.player.traces[-1].fails()
+    walkthrough.example.value = FIRST
+    assert COUNTEREXAMPLE not in walkthrough.example.options and COUNTEREXAMPLE not in walkthrough.says.value
+
+
+def test_a_question_keeps_its_clocks_also_when_it_is_edited():
+    walkthrough = Walkthrough("lww_element_set", "add ana tea 1", versions=["fixed"], examples={"x": "slow-clock"})
+    walkthrough.example.value = "x"
+    assert walkthrough.player.traces[0].screens == Player(ask="slow-clock").traces[0].screens
+    walkthrough.steps.value += "; ana -> ben"
+    assert "ben" in walkthrough.player.traces[0].wrong(-1) and says(walkthrough.says.value, "ana … clock … 5 behind")
+    walkthrough.steps.value = "add eva tea 1"
+    assert not is_dimmed(walkthrough) and "clock" not in walkthrough.says.value
+
+
+@pytest.mark.parametrize("count", [1000, 25_000, 300_000])
+def test_too_many_steps_are_refused_at_once(count):
+    walkthrough = Walkthrough(*PARTY)
+    steps = "write mia Park; mia -> noah; " * (count // 2)
+    began = process_time()
+    walkthrough.steps.value = steps
+    with pytest.raises(ScheduleError, match="limit"):
+        Walkthrough("mv_register", steps)
+    assert "limit" in walkthrough.says.value and process_time() - began < 5
+
+
+def test_the_menu_offers_both_ends_of_a_long_text():
+    walkthrough = Walkthrough("text", 'a inserts "keyboard" at 0; a -> b', versions=["fixed"])
+    assert {("insert", "b", 0), ("insert", "b", 8)} <= {event[:3] for event in offered(walkthrough)}
+
+
+def test_an_event_with_a_role_of_its_own_can_be_typed_but_is_not_offered():
+    register = FAMILIES["mv_register"]
+    family = replace(register, events=register.events | {"write": ("replica", "colour")})
+    walkthrough = Walkthrough(family, "write a red; a -> b")
+    walkthrough.steps.value += "; write b blue"
+    assert walkthrough.player.traces[-1].view(-1, "b") == ["blue"]
+    assert {event[0] for event in offered(walkthrough)} == {"merge", "deliver", "reset"}

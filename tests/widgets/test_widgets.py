@@ -319,6 +319,11 @@ def test_a_game_that_was_won_leaves_a_mark_that_a_saved_notebook_keeps(notebook)
     assert len(marks) == 1 and solved("converge") in marks[0]
 
 
+def test_an_export_has_one_short_sentence_in_place_of_a_game():
+    text = BreakIt("or_set", "fixed", *PEOPLE)._repr_mimebundle_()["text/plain"]
+    assert says(text, "running notebook") and "children" not in text
+
+
 def test_a_mark_fits_the_heading_in_present_and_in_saved_lessons():
     assert "#Try-it" in solved("converge") and "#Now-you" in solved("converge")
 

@@ -16,7 +16,7 @@ from ...runs.arrows import without_arrows
 from ...schedules.events import EVENTS, REPLICA_ROLES, Event, with_common
 from ...schedules.formats import COMMENT, is_json, own_lines, parse_with_doubts, split_words, without_comment
 from ...schedules.reading import check_event, named_replicas, parse_text, read_schedule
-from ...schedules.refusals import refuse
+from ...schedules.refusals import present_names, refuse
 from ...schedules.writing import show_event
 from ...types import FAMILIES, Family
 
@@ -200,10 +200,11 @@ def read(text: str, replicas: Sequence[str], family: Family) -> tuple[list[Event
     problems = []
     known = frozenset(replicas)
     listed = events[:EVENTS] if isinstance(events, list) else []  # `read_schedule` reports anything else
+    names = {} if is_json(text) else present_names(listed, family.events, replicas)
     for step, event in enumerate(listed, 1):
         try:
             check_fit(event, step, known, family)
-            check_event(event, step, known, family.events)
+            check_event(event, step, known, family.events, names=names)
         except ScheduleError as error:
             problems.append(error)
             known |= {*named_replicas([event], family.events)}  # a missing name is reported once

@@ -1,9 +1,8 @@
-const picture = document.currentScript?.parentElement;
-
 // Fill the screen with an area, and keep it fitted until the reader returns.
 const present = async area => {
   await area.requestFullscreen();
-  const all = selector => [...area.querySelectorAll(selector)];
+  const player = () => area.querySelector(".crdtviz"); // a changed picture comes before the stored one, and hides it
+  const all = selector => [...(player()?.querySelectorAll(selector) ?? [])];
 
   const isSideBySide = () => new Set(all(".step:last-child .rule").map(column => column.offsetTop)).size < 2;
   const fits = () => isSideBySide() && area.scrollHeight <= area.clientHeight && area.scrollWidth <= area.clientWidth;
@@ -13,11 +12,10 @@ const present = async area => {
   const fit = () => enlarge(area, most(), least(), fits);
   // Each zoom that is tried takes time, so after a change, begin with the one that the new height suggests.
   const fitAgain = () => {
-    const player = area.querySelector(".crdtviz");
-    if (!player) return;
+    if (!player()) return;
     if (!isSideBySide()) return fit();
     const zoom = parseFloat(area.style.zoom);
-    const factor = (0.97 * innerHeight) / player.getBoundingClientRect().bottom;
+    const factor = (0.97 * innerHeight) / player().getBoundingClientRect().bottom;
     const guess = Math.min(zoom * factor, most());
     if (!fits()) enlarge(area, guess, least(), fits);
     else if (guess > 1.05 * zoom) enlarge(area, guess, zoom, fits);
@@ -44,6 +42,7 @@ const present = async area => {
   listen("keydown", press);
   listen("change", event => {
     if (event.target.matches("[name=view], .more input")) fitAgain();
+    if (event.target.matches(".crdtviz-then select")) area.focus(); // a key of a clicker must not add another step
   });
   listen("fullscreenchange", () => {
     if (document.fullscreenElement == area) return;
@@ -59,16 +58,18 @@ const present = async area => {
   fit();
 };
 
-if (picture && document.fullscreenEnabled && CSS.supports("zoom: 1") && CSS.supports("selector(:has(a))")) {
+// Put the button for full screen into the bar above a picture.
+const addButton = bar => {
+  if (!document.fullscreenEnabled || !CSS.supports("zoom: 1") || !CSS.supports("selector(:has(a))")) return;
   const button = document.createElement("button");
   button.innerHTML = "<span>Full screen</span><span>Exit (Esc)</span>";
   button.dataset.lmSuppressShortcuts = "";
   button.onclick = () => {
     // The outputs of the cell include the controls, and stay when the picture is replaced.
-    const area = picture.closest(".jp-OutputArea") ?? picture;
+    const area = bar.closest(".jp-OutputArea") ?? bar.parentElement;
     if (document.fullscreenElement == area) document.exitFullscreen();
     else present(area);
   };
-  picture.querySelector(".crdtviz-bar button")?.remove(); // a page that the browser saved has a dead one
-  picture.querySelector(".crdtviz-bar").append(button);
-}
+  bar.querySelector("button")?.remove(); // a page that the browser saved has a dead one
+  bar.append(button);
+};

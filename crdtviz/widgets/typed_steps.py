@@ -1,0 +1,89 @@
+"""Read and write the steps of a walkthrough: one line of text, with semicolons between them."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Sequence
+from contextlib import suppress
+from typing import NamedTuple
+
+from ..base.errors import ScheduleError, bounded
+from ..base.words import short
+from ..pictures.timeline import STEPS, check_picture
+from ..schedules.doubts import Doubt
+from ..schedules.events import EVENTS, Event
+from ..schedules.formats import TEXT, Reading, parse_with_doubts, without_comment
+from ..schedules.reading import check_events, named_replicas, read_schedule
+from ..schedules.spelling import same_name
+from ..schedules.writing import show_schedule, show_step
+from ..types import Family
+from .playground.edits import own_or_typed
+
+QUOTED_OR_SEMICOLON = re.compile(r"""("(?:\\.|[^"\\])*"|(?<!\w)'[^']*')|;\s*""")
+
+
+class Typed(NamedTuple):
+    """The events on a line, who takes part, and what may have been misread."""
+
+    events: list[Event]
+    replicas: tuple[str, ...]
+    doubts: list[Doubt]
+
+
+def split_steps(steps: str) -> list[str]:
+    """Return the parts of a line between its semicolons. Raises ScheduleError if it is much too long to be read."""
+    bounded(steps, TEXT, "characters", "the steps")
+    lines = QUOTED_OR_SEMICOLON.sub(lambda found: found[1] or "\n", steps)
+    parts = [part for part in lines.split("\n") if part.strip()]
+    if len(parts) > EVENTS:  # with fewer, there may be enough comments among them
+        bounded(parts, STEPS, "steps", "the picture")
+    return parts
+
+
+def _parse(steps: str, family: Family) -> Reading:
+    lines = "\n".join(split_steps(steps))
+    return parse_with_doubts(own_or_typed(lines, family), family.events)
+
+
+def read_steps(
+    steps: str,
+    known: Sequence[str],
+    family: Family,
+    earlier: Sequence[Event],
+) -> Typed:
+    """Read a line. Raises ScheduleError if its steps are invalid, or too many for a picture.
+
+    New names are added to the `known` replicas, or replace them if the steps name none of these. Examples in messages
+    can have the names of the `earlier` steps.
+    """
+    reading = _parse(steps, family)
+    events = check_events(reading.parsed, None, family.events, earlier=earlier)
+    named = named_replicas(events, family.events)
+    new = [name for name in named if name not in known]
+    for name in new:
+        if similar := [other for other in known if same_name(name, other, idle=False)]:
+            remedy = "correct the spelling, or give a new replica a clearly different name"
+            raise ScheduleError(f"{short(name)} looks like {short(similar[0])}; {remedy}")
+    if new and new == named:
+        known = []
+    events, replicas = read_schedule(events, [*known, *new], family.events)
+    check_picture(events, replicas)
+    doubts = [doubt for doubt in reading.doubts if doubt.replica not in replicas]
+    return Typed(events, replicas, doubts)
+
+
+def write_steps(events: Sequence[Event], family: Family, wording: str = "") -> str:
+    """Write events on one line. That is the given `wording` if it means exactly these events."""
+    with_arrows = "; ".join(show_step(event, family.events[event[0]]) for event in events)
+    for steps in (wording, with_arrows):
+        with suppress(ScheduleError):
+            parsed = _parse(steps, family).parsed
+            if check_events(parsed, None, family.events) == list(events):
+                return steps
+    return "; ".join(show_schedule(events).splitlines())
+
+
+def one_line(text: str) -> str:
+    """Return the lines of a schedule without their comments, and with semicolons between them."""
+    lines = [without_comment(line).strip() for line in text.splitlines()]
+    return "; ".join(filter(None, lines))
