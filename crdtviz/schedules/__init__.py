@@ -5,7 +5,7 @@ turns it into text or sentences. The rest parses what people and programs write:
 line or record, `tokens` its words, `dates` a time. `forms` and `tables` list the sentences and columns that are
 understood. `amounts` turns a word or an amount into single steps, and `cells` reads the letters in a table. `doubts`
 notices what may have been misread, and `spelling` misspelled names. `refusals` says what to write in place of a line
-that cannot be read. `clocks` reads the text of `--clocks`.
+that cannot be read, with examples from `samples`. `clocks` reads the text of `--clocks`.
 """
 
 from ..base.errors import ScheduleError

@@ -51,7 +51,7 @@ class Step(NamedTuple):
         return self.event[0]
 
     def written_as(self, text: str) -> Step:
-        """Return the step with the text that it was read from, unless it has a smaller part of that already."""
+        """Return the step with the text that it was read from, unless its text is already set."""
         return self._replace(text=self.text or text)
 
     def guessed(self) -> Step:

@@ -16,8 +16,8 @@ from .dates import Calendar
 from .doubts import Step
 from .events import COUNT_ROLES, EVENTS, REPLICA_ROLES, Grammar, keyed, with_common
 from .forms import LINKS, NO_DIRECTION, NO_NAMES, SYNONYMS, VERBS, Form, Name, Sentence, Trust, forms_of, stems
+from .samples import sample_event
 from .tokens import ARROWS, CALL, Token, as_sentence, joined, tokens_of, undecorated
-from .writing import sample_event
 
 BEFORE_A_TIME = [words.split() for words in ("at time", "at t =", "at", "time", "@", "t =", "ts =", "time =")]
 OUR_REMARK = re.compile(  # in our own output for an operation-based class, a purge and a delta
@@ -228,11 +228,16 @@ class Reader:
                 return steps
         return []
 
-    def sentences(self, text: str, tokens: Sequence[Token], time: str) -> list[Step]:
+    def sentences(
+        self,
+        text: str,
+        tokens: Sequence[Token],
+        time: str,
+    ) -> list[Step]:
         """Read the tokens of a text as one sentence, or else as several.
 
-        Our own output continues with what a replica shows, or with a verdict. From there on, a part that is no step is
-        skipped: with a doubt, unless it is such output.
+        Our own output continues with what a replica shows, or with a verdict. From there on, only steps are read.
+        Any other part gets a doubt, unless it looks like that output.
         """
         if steps := self.sentence(tokens, time):
             return steps
@@ -256,8 +261,10 @@ class Reader:
 
     def _is_view(self, tokens: Sequence[Token]) -> bool:
         """Return whether some tokens say only what a replica shows or should show."""
-        has_event = any(token.keyword in ARROWS or self.kind(token.keyword) for token in tokens[:-1])
-        return not has_event and bool(OUR_VIEW.fullmatch(joined(tokens[:LONGEST])))
+        for token in tokens[:-1]:
+            if token.keyword in ARROWS or self.kind(token.keyword):
+                return False
+        return bool(OUR_VIEW.fullmatch(joined(tokens[:LONGEST])))
 
     def sentence(self, tokens: Sequence[Token], time: str) -> list[Step]:
         """Read one sentence. A time at its end replaces the `time` that stood in front of it."""
@@ -371,7 +378,9 @@ def as_step(event: list, names: Sequence[Name], form: Form, tokens: Sequence[Tok
 
 def as_merge(source: Name, destination: Name, text: str) -> Step:
     """Return the step that an arrow stands for."""
-    return Step(["merge", source.text, destination.text], (source.trust, destination.trust), text=text)
+    event = ["merge", source.text, destination.text]
+    trust = source.trust, destination.trust
+    return Step(event, trust, text=text)
 
 
 def as_call(step: Step) -> Step:

@@ -11,7 +11,8 @@ from ..base.messages import Message, kinds, message_of
 from ..base.words import amount, listed, series, short
 from .events import COUNT_ROLES, EVENTS, REPLICA_ROLES, Event, Grammar, event_place, with_common
 from .formats import Parsed, Reading, parse_with_doubts, unreadable
-from .refusals import NotUnderstood, how_to_write, present_names, refuse, sample_step
+from .refusals import NotUnderstood, how_to_write, refuse
+from .samples import NamesByRole, present_names, sample_step
 from .spelling import check_names
 
 NAMES = 50  # most replicas in a schedule
@@ -70,7 +71,7 @@ def check_events(
     earlier: the events before an edit. Examples in messages use their names if the schedule has too few.
     """
     events = check_list(parsed.events, EVENTS, "events", "the schedule")
-    names = {}
+    names: NamesByRole = {}
     if parsed.lines:  # only a text gets examples
         names = present_names([*events, *earlier], grammar, sorted(replicas or ()))
     checked = []
@@ -161,7 +162,7 @@ def check_event(
     grammar: Grammar,
     where: str = "",
     *,
-    names: Mapping[str, str] | None = None,
+    names: NamesByRole | None = None,
 ) -> Event:
     """Return event `number` as a tuple if the grammar and the replicas allow it; raises ScheduleError otherwise.
 
@@ -197,7 +198,7 @@ def check_event(
     return kind, *arguments
 
 
-def _wrong_length(event: Sequence, roles: Sequence[str], names: Mapping[str, str] | None) -> str:
+def _wrong_length(event: Sequence, roles: Sequence[str], names: NamesByRole | None) -> str:
     """Say that an event has too few or too many arguments."""
     kind, *arguments = event
     if names and roles:

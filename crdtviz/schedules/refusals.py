@@ -6,36 +6,35 @@ No message proposes what a line may have meant: without some of its words, it wo
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Sequence
 from contextlib import suppress
 
 from ..base.errors import ScheduleError, located
 from ..base.words import amount, short
-from .events import REPLICA_ROLES, Grammar, with_common
+from .events import Grammar, with_common
 from .phrases import Reader
+from .samples import NamesByRole, sample_step
 from .tokens import ARROWS, Token, as_sentence, tokens_of, undecorated
-from .writing import SAMPLES, sample_event, show_step
 
 REPORTED = 50  # most problems in one message
 CLOCK = re.compile(r"clock.*\b(?:back|forward|fast|slow|wrong|off|skew|drift)|(?:clock|time).*\b(?:ahead|behind)")
 NO_STEPS = {  # words for what is no event, and why it needs no step
     r"\b(?:not|never|cannot|fail(?:s|ed))\b|n't\b": "what does not happen",
-    r"\b(?:lost|dropped)$": "a message that gets lost",
+    r"(?:->|<-|\bmessage\b).*\b(?:lost|dropped)$": "a message that gets lost",
     r"\b(?:o(?:n|ff)-?line|(?:dis|re)?connect|partition|network|wait|sleep)": "waiting, or a change of the connection,",
     r"\b(?:shows?|sees?|displays?|expect(?:s|ed)?|opens?)\b": "what a replica shows",
 }
 WORDS = 16  # so many at the start of a line are searched for these
-SAMPLE_LENGTH = 20  # most characters of a name in an example
 STEP_WORDS = range(2, 8)  # the usual lengths of a step
 
 
 class NotUnderstood(ScheduleError):
-    """A line that is no step. Its message ends with examples."""
+    """A line that is not a step. Its message ends with examples."""
 
     start = ""  # the message before the examples
     kind = ""  # of the event that the line mentions
 
-    def with_names(self, events: Grammar, names: Mapping[str, str]) -> ScheduleError:
+    def with_names(self, events: Grammar, names: NamesByRole) -> ScheduleError:
         """Return the same error with other names in its examples."""
         return located(self.place, self.start + how_to_write(events, self.kind, names=names))
 
@@ -65,7 +64,7 @@ def check_separated(code: str, reader: Reader) -> None:
 
 
 def step_lengths(tokens: Sequence[Token], reader: Reader) -> list[int]:
-    """Return after how many of its first tokens a line is a whole step."""
+    """Return each n for which the first n tokens form a step."""
     lengths = []
     for length in STEP_WORDS:
         with suppress(ScheduleError):
@@ -75,7 +74,7 @@ def step_lengths(tokens: Sequence[Token], reader: Reader) -> list[int]:
 
 
 def not_understood(code: str, reader: Reader) -> ScheduleError:
-    """Return the error for a line that is no step. It says what to write instead."""
+    """Return the error for a line that is not a step. It says what to write instead."""
     code = bad_part(code, reader)
     tokens = tokens_of(as_sentence(undecorated(code).text))
     words = [token.keyword for token in tokens[:WORDS]]  # "" for one in quotes
@@ -120,45 +119,10 @@ def without_a_step(words: Sequence[str]) -> str:
     return ""
 
 
-def how_to_write(events: Grammar, first: str = "", *, names: Mapping[str, str]) -> str:
+def how_to_write(events: Grammar, first: str = "", *, names: NamesByRole) -> str:
     """Give an example of each kind of event, beginning with the kind `first`. For the `names`, see `present_names`."""
     events = with_common(events)
     kinds = sorted(events, key=lambda kind: kind != first)
     examples = ", ".join(sample_step(kind, events[kind], names) for kind in kinds)
     marks = 'a semicolon between two steps, and "…" around a name with a space or punctuation'
     return f"write steps as in {examples}, with {marks}"
-
-
-def sample_step(kind: str, roles: Sequence[str], names: Mapping[str, str]) -> str:
-    """Return an example of one kind of event, in quotes."""
-    event = sample_event(kind, roles, names)
-    return f'"{show_step(event, roles)}"'
-
-
-def present_names(schedule: Iterable, events: Grammar, replicas: Iterable[str] = ()) -> dict[str, str]:
-    """Return names for examples, by role: the first ones in a schedule, which may have malformed events."""
-    events = with_common(events)
-    names: dict[str, str] = {}
-    named = []
-    for event in schedule:
-        for role, name in named_arguments(event, events):
-            if role in REPLICA_ROLES:
-                named.append(name)
-            elif role.endswith(("element", "value")):
-                names.setdefault(role.split()[-1], name)
-    named += [*replicas, str(SAMPLES["replica"]), str(SAMPLES["destination"])]
-    names["replica"], names["destination"], *_ = dict.fromkeys(named)
-    return names
-
-
-def named_arguments(event: object, events: Grammar) -> Iterator[tuple[str, str]]:
-    """Yield the role and the name of each argument that a message can repeat. A malformed event has none."""
-    if not isinstance(event, (list, tuple)) or not event or not isinstance(event[0], str):
-        return
-    kind, *arguments = event
-    roles = events.get(kind, ())
-    if len(arguments) != len(roles):
-        return
-    for role, name in zip(roles, arguments):
-        if isinstance(name, str) and name.isprintable() and 0 < len(name) <= SAMPLE_LENGTH:
-            yield role, name

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import json
 import shlex
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 
 from ..base.words import filled, visible
 from .events import COMMON, Event
@@ -26,18 +26,6 @@ WHOSE = {*"the my your his her its our their".split()}  # these stand before a n
 LINKS = {"to", "as", "="}  # in `set note to text`
 KEYWORDS = WHOSE | LINKS | {"at"}  # without quotes, they would be read as parts of a sentence
 LINE_BREAKS = str.maketrans({mark: json.dumps(mark).strip('"') for mark in "\x85\u2028\u2029"})  # JSON may keep these
-SAMPLES = {  # the arguments of an example, by the last word of their role; any other role gets the replica
-    "replica": "phone",
-    "destination": "tablet",
-    "outsider": "printer",
-    "element": "milk",
-    "value": "text",
-    "letter": "x",
-    "timestamp": 5,
-    "number": 1,
-    "sent": 2,
-    "position": 0,
-}
 
 
 class Worded(tuple):
@@ -70,13 +58,6 @@ def show_step(event: Event, roles: Sequence[str]) -> str:
         return show_event(event)
     arrow = f"{quoted(parts[0])} -> {quoted(parts[1])}"
     return f"{arrow} from step {parts[2]}" if is_late else arrow
-
-
-def sample_event(kind: str, roles: Sequence[str], names: Mapping[str, str]) -> Event:
-    """Return an example of an event. The `names` replace some of the SAMPLES."""
-    samples = {**SAMPLES, **names}
-    last_words = [role.split()[-1] for role in roles]
-    return kind, *(samples.get(word, samples["replica"]) for word in last_words)
 
 
 def quoted(name: str) -> str:

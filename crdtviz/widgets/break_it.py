@@ -124,7 +124,8 @@ class BreakIt(Panel):
         self.phones = Phones(replicas, self.append, data_type)
         beside = w.VBox([self.says, w.HBox([self.back, self.again]).add_class("bar")]).add_class("beside")
         self._mark = w.HTML(layout={"display": "none"})
-        super().__init__([w.HBox([self.phones, beside]).add_class("floor"), self.page, self._mark])
+        floor = w.HBox([self.phones, beside]).add_class("floor")
+        super().__init__([floor, self.page, self._mark])
         touchable(self)
         self.go([])
 

@@ -22,7 +22,7 @@ MOST = 24  # steps in the menu
 def next_steps(run: Run, items: Sequence[str]) -> list[tuple[str, Event]]:
     """Return what can happen after a run of the fixed version, as (sentence, event).
 
-    If that is too much for a menu, all kinds of events get an equal share, and within a kind, all replicas do.
+    If that is too much for a menu, the entries are shared equally among the kinds of events, and then the replicas.
 
     items: the elements or values of the lesson. The first that the run has not used is offered as a new one.
     """
@@ -30,7 +30,8 @@ def next_steps(run: Run, items: Sequence[str]) -> list[tuple[str, Event]]:
         return []
     family = run.family
     now = latest(run.schedule, family) + 1
-    events = [*following(run.model, _with_known_roles(family), _offered_items(run, items), [now])]
+    offered = _offered_items(run, items)
+    events = list(following(run.model, _with_known_roles(family), offered, [now]))
     events += [event for event in _common_events(run) if not refusal(event, run.model, family)]
     shares = []
     for same_kind in _grouped(events, key=lambda event: event[0]):
@@ -43,9 +44,12 @@ def next_steps(run: Run, items: Sequence[str]) -> list[tuple[str, Event]]:
 
 
 def _with_known_roles(family: Family) -> Family:
-    """Return a data type without the events that have a role of its author's own, for which we have no arguments."""
+    """Return a data type without the events that have a custom role, because we cannot choose their arguments."""
     known = {*candidates({}, (), ()), "text position", "letter"}
-    events = {kind: roles for kind, roles in family.events.items() if known.issuperset(roles)}
+    events = {}
+    for kind, roles in family.events.items():
+        if known.issuperset(roles):
+            events[kind] = roles
     return replace(family, events=events)
 
 
@@ -60,8 +64,9 @@ def _offered_items(run: Run, items: Sequence[str]) -> list[str]:
 def _common_events(run: Run) -> Iterator[Event]:
     """Yield the late states and the resets, unless the data type has events of its own with these names."""
     if "deliver" not in run.family.events and "merge" in run.family.events:
+        parties = [run.family.parties(event) for event in run.schedule]
         for source in run.replicas:
-            own_steps = [k for k in range(1, len(run) + 1) if run.parties(k)[1] == source]
+            own_steps = [k for k, (_, at) in enumerate(parties, 1) if at == source]
             # The state after its last step is the present one, so that is offered only if there is no other.
             for sent in own_steps[:-1] or own_steps:
                 yield from (("deliver", source, name, sent) for name in run.replicas)
@@ -69,7 +74,10 @@ def _common_events(run: Run) -> Iterator[Event]:
         yield from (("reset", name) for name in run.replicas)
 
 
-def _grouped(events: Iterable[Event], key: Callable[[Event], object]) -> list[list[Event]]:
+def _grouped(
+    events: Iterable[Event],
+    key: Callable[[Event], object],
+) -> list[list[Event]]:
     groups = defaultdict(list)
     for event in events:
         groups[key(event)].append(event)

@@ -35,7 +35,7 @@ def split_steps(steps: str) -> list[str]:
     bounded(steps, TEXT, "characters", "the steps")
     lines = QUOTED_OR_SEMICOLON.sub(lambda found: found[1] or "\n", steps)
     parts = [part for part in lines.split("\n") if part.strip()]
-    if len(parts) > EVENTS:  # with fewer, there may be enough comments among them
+    if len(parts) > EVENTS:  # not STEPS, because some parts may be comments
         bounded(parts, STEPS, "steps", "the picture")
     return parts
 

@@ -20,7 +20,8 @@ from ..runs.clocks import wrong_clock
 from ..runs.trace import Trace
 from ..schedules.events import Event
 from ..schedules.reading import as_reading, check_replicas, read_schedule, replicas_or_named
-from ..schedules.refusals import how_to_write, present_names
+from ..schedules.refusals import how_to_write
+from ..schedules.samples import present_names
 from ..schedules.writing import show_step
 from ..types import Family, find
 from ..types.family import Version, Versions, labelled_versions
@@ -133,7 +134,8 @@ class Walkthrough(Panel):
         self._answers = 0
         self._receipt = w.HTML(RECEIPT.format(0, self.steps.value)).add_class("crdtviz-receipt")
         choices = w.HBox([self.example, *self.shown.values()])
-        return [choices, w.HBox([self.steps, self.then]), self._receipt, self.says]
+        editing = w.HBox([self.steps, self.then])
+        return [choices, editing, self._receipt, self.says]
 
     def _menu(self) -> list[tuple[str, str | Event]]:
         """Return the entries of the menu of next steps, as (label, value)."""
@@ -141,7 +143,8 @@ class Walkthrough(Panel):
         if self.steps.value.strip():
             entries.append((REMOVE, REMOVE))
         if self._run is not None:
-            entries += [(isolate(text), event) for text, event in next_steps(self._run, self._elements)]
+            for text, event in next_steps(self._run, self._elements):
+                entries.append((isolate(text), event))
         return entries
 
     def _ipython_display_(self) -> None:
@@ -185,7 +188,7 @@ class Walkthrough(Panel):
 
     def _edit(self) -> list[str]:
         """Keep what was typed as an example of its own, and show how it ends."""
-        self._examples[EDITED] = Example(self.steps.value, self._chosen.replicas, clocks=self._chosen.clocks)
+        self._examples[EDITED] = self._chosen._replace(steps=self.steps.value, remark="")
         self.example.value = EDITED
         before = self.player.schedule
         remarks = self._draw()
@@ -234,11 +237,12 @@ class Walkthrough(Panel):
     def _read(self) -> tuple[Case, list[str]]:
         """Return the steps of the chosen example, and remarks on them. Raises ScheduleError if they cannot be run."""
         chosen = self._chosen
+        earlier = self.player.schedule
         self._run = None
-        events, replicas, doubts = read_steps(chosen.steps, chosen.replicas, self._family, self.player.schedule)
-        self._run = Trace(self._family, "fixed", events, replicas)  # an impossible step is no fault of a version
+        events, replicas, doubts = read_steps(chosen.steps, chosen.replicas, self._family, earlier)
+        self._run = Trace(self._family, "fixed", events, replicas)  # do not blame a version for an impossible step
         if not events:
-            names = present_names(self.player.schedule, self._family.events, replicas)
+            names = present_names(earlier, self._family.events, replicas)
             remedy = how_to_write(self._family.events, names=names)
             raise ScheduleError(f"there are no steps; choose one under “Then”, or {remedy}")
         remarks = [chosen.remark]
@@ -302,7 +306,8 @@ class Walkthrough(Panel):
         end: bool,
     ) -> tuple[Player, str]:
         """Return a player and its page. Making either can run the learner's code."""
-        clocks = {name: clock for name, clock in self._chosen.clocks.items() if name in case.replicas}
+        given = self._chosen.clocks
+        clocks = {name: given[name] for name in case.replicas if name in given}
         player = self._new_player(case.schedule, case.replicas, versions, end=end, clocks=clocks)
         return player, player.html()
 

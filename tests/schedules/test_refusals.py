@@ -286,3 +286,8 @@ def test_a_printed_run_is_read_back_with_its_verdicts(family):
 @pytest.mark.parametrize(("family", "line"), [("lww_element_set", "rem b x at -1"), ("lww_map", "a sets k to v at -1")])
 def test_a_negative_time_is_named_as_the_cause(family, line):
     assert says(refusal(line, family), 'timestamp … at least 0 … "-1"')
+
+
+def test_only_a_lost_message_is_said_to_need_no_step():
+    assert "no step" in refusal("the message to b gets lost")
+    assert "no step" not in refusal("a's data is lost")

@@ -16,7 +16,8 @@ from ...runs.arrows import without_arrows
 from ...schedules.events import EVENTS, REPLICA_ROLES, Event, with_common
 from ...schedules.formats import COMMENT, is_json, own_lines, parse_with_doubts, split_words, without_comment
 from ...schedules.reading import check_event, named_replicas, parse_text, read_schedule
-from ...schedules.refusals import present_names, refuse
+from ...schedules.refusals import refuse
+from ...schedules.samples import present_names
 from ...schedules.writing import show_event
 from ...types import FAMILIES, Family
 

@@ -1,0 +1,70 @@
+"""Examples of steps for error messages, with the names that the schedule uses."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+
+from .events import REPLICA_ROLES, Event, Grammar, with_common
+from .writing import show_step
+
+NamesByRole = Mapping[str, str]
+
+SAMPLE_LENGTH = 20  # most characters of a name in an example
+SAMPLES = {  # the arguments of an example, by the last word of their role; any other role gets the replica
+    "replica": "phone",
+    "destination": "tablet",
+    "outsider": "printer",
+    "element": "milk",
+    "value": "text",
+    "letter": "x",
+    "timestamp": 5,
+    "number": 1,
+    "sent": 2,
+    "position": 0,
+}
+
+
+def sample_event(kind: str, roles: Sequence[str], names: NamesByRole) -> Event:
+    """Return an example of an event. The `names` replace some of the SAMPLES."""
+    samples = {**SAMPLES, **names}
+    last_words = [role.split()[-1] for role in roles]
+    return kind, *(samples.get(word, samples["replica"]) for word in last_words)
+
+
+def sample_step(kind: str, roles: Sequence[str], names: NamesByRole) -> str:
+    """Return an example of one kind of event, in quotes."""
+    event = sample_event(kind, roles, names)
+    return f'"{show_step(event, roles)}"'
+
+
+def present_names(
+    schedule: Iterable,
+    events: Grammar,
+    replicas: Iterable[str] = (),
+) -> NamesByRole:
+    """Return names for examples, by role: the first ones in a schedule, which may have malformed events."""
+    events = with_common(events)
+    names: dict[str, str] = {}
+    named = []
+    for event in schedule:
+        for role, name in named_arguments(event, events):
+            if role in REPLICA_ROLES:
+                named.append(name)
+            elif role.endswith(("element", "value")):
+                names.setdefault(role.split()[-1], name)
+    named += [*replicas, str(SAMPLES["replica"]), str(SAMPLES["destination"])]
+    names["replica"], names["destination"], *_ = dict.fromkeys(named)
+    return names
+
+
+def named_arguments(event: object, events: Grammar) -> Iterator[tuple[str, str]]:
+    """Yield the role and the name of each argument that a message can repeat. A malformed event has none."""
+    if not isinstance(event, (list, tuple)) or not event:
+        return
+    kind, *arguments = event
+    roles = events.get(kind, ()) if isinstance(kind, str) else ()
+    if len(arguments) != len(roles):
+        return
+    for role, name in zip(roles, arguments):
+        if isinstance(name, str) and name.isprintable() and 0 < len(name) <= SAMPLE_LENGTH:
+            yield role, name
