@@ -39,7 +39,6 @@ COUNTEREXAMPLE = "The counterexample from your exercise"
 PROMPT, REMOVE = "add a step …", "remove the last step"  # in the menu of next steps
 YOURS = "yours"  # the label of the learner's column
 WIDGET_VIEW = "application/vnd.jupyter.widget-view+json"
-EMPTY_BAR = '<div class="crdtviz-bar" data-trusted></div>'  # controls.js puts the button for full screen there
 REFUSED = "crdtviz-refused"  # the class of a message that says why the picture does not fit the controls
 # Each answer of the kernel replaces this element. If that takes long, controls.js writes a message into it.
 RECEIPT = Markup('<p role=status data-answer={} data-steps="{}"></p>')
@@ -296,7 +295,7 @@ class Walkthrough(Panel):
         result, problem = run_versions(draw, list(versions.values()))
         if not problem:
             self.player, page = result.value
-            self._live.value = EMPTY_BAR + page
+            self._live.value = page
         return problem
 
     def _picture(

@@ -57,6 +57,7 @@ def test_a_lesson_steps_through_code_result_and_graph_of_three_versions_without_
     assert player.locator(".version:visible").all_inner_texts() == ["broken", "attempt", "fixed"]
     assert player.locator(".lane:visible").count() == len(graphs[0].trace.replicas)
     assert player.evaluate(SMALLEST) >= 12
+    tab.raw.keyboard.press("Shift+Tab")  # to "Full screen"
     tab.raw.keyboard.press("Shift+Tab")
     tab.raw.keyboard.press("ArrowLeft")
     expect(player.locator(".phones:visible")).to_have_count(3)

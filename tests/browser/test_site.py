@@ -464,3 +464,6 @@ def test_a_learner_asks_what_if(window, address):
     page.set_viewport_size({"width": 1366, "height": 768})
     learner.tap("Full screen")
     learner.wait(f"({FILLS})(4)")
+    learner.tap("What if", ".views button")
+    learner.tap("yours", ".crdtviz-controls label")
+    learner.wait(f"({FILLS})(3)")

@@ -10,6 +10,7 @@ from crdtviz import Trace
 from crdtviz.schedules.writing import sentence
 from tests.browser.conftest import require
 from tests.browser.firefox import FIREFOX, Firefox
+from tests.browser.screens import LEGIBLE, MEASURE, VIEWS, choose, smallest, whole
 from tests.browser.test_player import document
 from tests.browser.visitors import Visitor
 from tests.notebooks.test_graphs import on_main_path, player_of
@@ -22,7 +23,7 @@ FILLS = """count => {
   const area = document.fullscreenElement;
   if (!area) return false;
   const player = [...area.querySelectorAll('.crdtviz')].find(one => one.offsetHeight);
-  const graphs = [...player.querySelectorAll('.step:has(:checked) .graph')].map(one => one.getBoundingClientRect());
+  const graphs = [...player.querySelectorAll('.step:has(:checked) .plot')].map(one => one.getBoundingClientRect());
   const {right, bottom} = player.querySelector('.run').getBoundingClientRect();
   const scrolls = [area, ...area.querySelectorAll('.jp-OutputArea-output, .step:has(:checked) .plot')].some(
     one => one.scrollWidth > one.clientWidth + 1 || one.scrollHeight > one.clientHeight + 1
@@ -52,7 +53,11 @@ def fills(page, columns):
 
 def leave(page):
     page.raw.keyboard.press("Escape")
-    expect(page.raw.locator(":fullscreen, .crdtviz-screen")).to_have_count(0)
+    expect(page.raw.locator(":fullscreen, .crdtviz-full")).to_have_count(0)
+
+
+def what_if(page):
+    comparison(page).get_by_role("button", name="What if").click()
 
 
 def shows_its_steps(page, text):
@@ -61,7 +66,7 @@ def shows_its_steps(page, text):
     titles = [sentence(event) for event in Trace("mv_register", "fixed", text).schedule]
     expect(picture.locator(".step ~ .step .head span")).to_have_text(titles)
     expect(picture).to_have_count(1)
-    expect(picture).to_have_css("opacity", "1")
+    expect(picture.locator(".stage")).to_have_css("opacity", "1")
     for field in comparison(page).get_by_role("textbox").all():
         expect(field).to_have_value(text)
 
@@ -79,7 +84,7 @@ def is_refused(page, text):
     colour = area.get_by_text("✗ Step 2:").evaluate("message => getComputedStyle(message).color")
     red, green, blue, *_ = map(float, re.findall(r"[\d.]+", colour))
     assert red > 2 * max(green, blue)
-    expect(area.locator(".crdtviz:visible")).not_to_have_css("opacity", "1")
+    expect(area.locator(".stage:visible")).not_to_have_css("opacity", "1")
     expect(area.get_by_role("textbox")).to_have_value(text)
 
 
@@ -110,7 +115,10 @@ def test_full_screen_shows_all_columns_also_with_a_fourth_and_after_an_edit(tab,
         for _ in range(count):
             tab.raw.keyboard.press("PageDown")
         expect(steps.last).to_be_checked()
-        fills(tab, 3)
+        for view in VIEWS:
+            choose(area, view)
+            assert smallest(whole(tab.raw)) >= LEGIBLE * width / 1366
+        what_if(tab)
         area.get_by_role("checkbox", name="yours").check()
         fills(tab, 4)
         field.fill(f"{text}; {text.partition(';')[0].replace('tom', 'max')}")
@@ -143,6 +151,8 @@ def test_through_a_teachers_day_the_picture_fits_the_steps(page, lab):
     for key in ("PageDown", "ArrowRight", "b", "ArrowDown", "PageUp"):
         keyboard.press(key)
     expect(steps.nth(2)).to_be_checked()
+    what_if(page)
+    expect(area.get_by_text("run this cell first")).to_be_in_viewport()
     leave(page)
     assert page.notebook.locator(".jp-Cell").count() == cells
 
@@ -187,7 +197,19 @@ def test_through_a_teachers_day_the_picture_fits_the_steps(page, lab):
     area.scroll_into_view_if_needed()
     shows_its_steps(page, "write noah Lake; noah -> mia")
     area.get_by_role("button", name="Full screen").click()
+    expect(field).to_be_hidden()
+    choose(area, "Code")
+    what_if(page)
     edit(page, original)
+    expect(area.get_by_role("radio", name="Code")).to_be_checked()
+    choose(area, "Merge graph")
+    fills(page, 3)
+    keyboard.press("PageDown")
+    expect(field).to_be_hidden()
+    for key in ("Tab", "Tab", "Enter", "Tab", "Tab", "Space"):  # to "What if", and then to the first version
+        keyboard.press(key)
+    fills(page, 2)
+    keyboard.press("Space")
     fills(page, 3)
     area.get_by_role("checkbox", name="yours").click()
     expect(area).to_contain_text("Run the cell that defines it")
@@ -195,7 +217,10 @@ def test_through_a_teachers_day_the_picture_fits_the_steps(page, lab):
     area.get_by_role("checkbox", name="yours").check()
     fills(page, 4)
     is_refused(page, "write mia Park; noah dances")
+    keyboard.press("PageUp")
+    expect(area.get_by_text("✗ Step 2:")).to_be_in_viewport()
     fills(page, 4)
+    whole(page.raw)
 
     examples = area.get_by_role("combobox", name="Example")
     examples.focus()
@@ -223,7 +248,7 @@ def test_through_a_teachers_day_the_picture_fits_the_steps(page, lab):
     field.fill(original)
     field.press("Enter")
     expect(area.get_by_text("Waiting for the kernel")).to_be_visible()
-    expect(area.locator(".crdtviz:visible")).not_to_have_css("opacity", "1")
+    expect(area.locator(".stage:visible")).not_to_have_css("opacity", "1")
 
     page.open(name)
     shows_its_steps(page, original)
@@ -250,7 +275,7 @@ def test_there_is_a_button_only_where_full_screen_is_possible(chromium, allowed,
         page = profile.new_page()
         page.set_content(f'<iframe allow="fullscreen {allowed}"></iframe>')
         page.frames[1].set_content(stored(LESSONS[0]))
-        assert page.frames[1].locator("button").count() == buttons
+        assert page.frames[1].get_by_role("button").count() == buttons
 
 
 @pytest.mark.slow
@@ -263,6 +288,11 @@ def test_firefox_fills_the_screen_from_a_plain_page(tmp_path):
         window.goto(file.as_uri())
         Visitor(window).tap("Full screen")
         Visitor(window).wait(f"({FILLS})(3)", seconds=30)
+        for view in VIEWS:
+            Visitor(window).tap(view, ".views label")
+            found = window.run(f"({MEASURE})()")
+            assert not found["cut"] and smallest(found) >= LEGIBLE
+            assert bool(found["code"]) == (view == "Code")
 
 
 def test_graphs_shrink_by_up_to_a_fifth_before_the_columns_stack(plain):

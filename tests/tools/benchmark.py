@@ -201,6 +201,7 @@ def edit() -> list[float]:
         for full_screen in (False, True):
             if full_screen:
                 area.get_by_role("button", name="Full screen").click()
+                area.get_by_role("button", name="What if").click()
             waits = []
             for text in [what_if, steps] * 6:
                 field.fill(text)

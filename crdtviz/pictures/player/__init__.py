@@ -2,7 +2,7 @@
 
 `player` collects each step from the timeline, `screens` (the phones), `graph` and `rules` (code and calls); `quiz`
 reads `questions.toml`. `laws` and `dots` are pictures to touch, for the four laws and the causal context. `pages`
-loads the HTML and the style sheets in `templates/`.
+loads the HTML and the style sheets in `templates/`, where `projector.js` fits a player to a whole screen.
 """
 
 from .player import Player

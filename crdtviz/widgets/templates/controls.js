@@ -1,7 +1,7 @@
 // What the widgets of a walkthrough cannot do themselves. A widget runs no scripts, so the stored picture has this one.
 const STEPS = ".crdtviz-controls [type=text]";
 const PATIENCE = 1500; // in milliseconds
-const VIEWS = [".views [value=graph]", ".views input:not([value=graph])", ".more input"];
+const VIEWS = [".views [value=graph]", ".views [value=code]", ".views input:not([value])", ".more input"];
 
 // A text field would turn the line breaks between steps into spaces.
 const pasteLines = event => {
@@ -41,7 +41,7 @@ const awaitAnswer = ({target}) => {
   }, PATIENCE);
 };
 
-// Serve the controls in an area, and give each new picture its button and the view that was chosen.
+// Serve the controls in an area, and give each new picture its buttons and the view that was chosen.
 const serve = area => {
   area.crdtvizListeners?.abort(); // the area stays when its cell runs again
   area.crdtvizListeners = new AbortController();
@@ -49,19 +49,20 @@ const serve = area => {
   const chosen = new Map();
 
   const rememberView = ({target}) => {
-    const player = target.closest(":is(.crdtviz-walkthrough, .crdtviz-live) .crdtviz");
-    if (!player || !target.matches(VIEWS.join())) return;
+    const player = target.closest(PICTURES);
+    if (!player?.offsetHeight || !target.matches(VIEWS.join())) return;
     for (const view of VIEWS) chosen.set(view, player.querySelector(view)?.checked);
   };
   const preparePictures = () => {
-    for (const bar of area.querySelectorAll(".crdtviz-bar")) {
-      if (bar.crdtvizPrepared) continue;
-      bar.crdtvizPrepared = true;
-      addButton(bar);
+    for (const player of area.querySelectorAll(PICTURES)) {
+      if (player.crdtvizPrepared) continue;
+      player.crdtvizPrepared = true;
+      addButtons(player);
       for (const [view, checked] of chosen) {
-        const input = bar.parentElement.querySelector(view);
+        const input = player.querySelector(view);
         if (input && checked !== undefined) input.checked = checked;
       }
+      if (!document.fullscreenElement) stopProjecting(player); // only full screen has the view "Code"
     }
   };
 

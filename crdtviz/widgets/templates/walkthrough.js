@@ -1,24 +1,44 @@
+// Full screen for a walkthrough: its buttons, its keys, and the controls behind "What if".
+const PICTURES = ":is(.crdtviz-walkthrough, .crdtviz-live) .crdtviz";
+const ERRORS = ".crdtviz-problem, .crdtviz-refused";
+
 // Fill the screen with an area, and keep it fitted until the reader returns.
 const present = async area => {
   await area.requestFullscreen();
-  const player = () => area.querySelector(".crdtviz"); // a changed picture comes before the stored one, and hides it
-  const all = selector => [...(player()?.querySelectorAll(selector) ?? [])];
+  const player = () => area.querySelector(PICTURES); // a changed picture comes before the stored one, and hides it
+  const controls = () => area.querySelector(".crdtviz-controls, .crdtviz-again");
+  const controlsHeight = () => controls()?.getBoundingClientRect().height ?? 0;
+  const isOpen = () => area.classList.contains("crdtviz-what-if");
+  let fitted = {};
+  let lastError = null;
 
-  const isSideBySide = () => new Set(all(".step:last-child .rule").map(column => column.offsetTop)).size < 2;
-  const fits = () => isSideBySide() && area.scrollHeight <= area.clientHeight && area.scrollWidth <= area.clientWidth;
-  // The page is laid out as if it had 660 to 2,600 pixels, whatever the browser's own zoom is.
-  const most = () => innerWidth / 6.6;
-  const least = () => innerWidth / 26;
-  const fit = () => enlarge(area, most(), least(), fits);
-  // Each zoom that is tried takes time, so after a change, begin with the one that the new height suggests.
-  const fitAgain = () => {
+  const freeHeight = () => {
+    const above = player().parentElement.getBoundingClientRect().top + area.scrollTop;
+    return innerHeight - above - controlsHeight();
+  };
+  const fit = () => {
     if (!player()) return;
-    if (!isSideBySide()) return fit();
-    const zoom = parseFloat(area.style.zoom);
-    const factor = (0.97 * innerHeight) / player().getBoundingClientRect().bottom;
-    const guess = Math.min(zoom * factor, most());
-    if (!fits()) enlarge(area, guess, least(), fits);
-    else if (guess > 1.05 * zoom) enlarge(area, guess, zoom, fits);
+    area.style.setProperty("--screen-scale", screenScale());
+    player().querySelector("[name=what-if]").setAttribute("aria-expanded", isOpen());
+    if (innerWidth >= 600) project(player(), freeHeight);
+    else stopProjecting(player()); // on an upright phone, the versions stay below each other
+    fitted = {player: player(), below: controlsHeight()};
+  };
+  const update = () => {
+    const error = area.querySelector(ERRORS);
+    if (error && error != lastError) area.classList.add("crdtviz-what-if");
+    lastError = error;
+    if (player() != fitted.player || controlsHeight() != fitted.below) fit();
+  };
+  const toggleControls = () => {
+    area.classList.toggle("crdtviz-what-if");
+    area.focus(); // from here, Tab leads to the first control
+    fit();
+  };
+  const closeAfterStep = () => {
+    const field = area.querySelector(STEPS);
+    const isUnanswered = field?.value != area.querySelector("[data-answer]")?.dataset.steps;
+    if (isOpen() && !isUnanswered && !area.querySelector(ERRORS)) toggleControls();
   };
 
   const press = event => {
@@ -28,48 +48,51 @@ const present = async area => {
       if (event.key == "Enter") area.focus(); // this sends the text, and lets the arrow keys step again
       return;
     }
+    pressOnSwitch(event);
     if (!MOVES[event.key]) return;
     event.preventDefault();
-    const steps = all("[name=step]");
-    steps[steps.findIndex(step => step.checked) + MOVES[event.key]]?.click();
+    const steps = [...player().querySelectorAll("[name=step]")];
+    const current = steps.findIndex(step => step.checked);
+    steps[current + MOVES[event.key]]?.click();
+    closeAfterStep(); // also at the last step, which an edit shows
   };
 
-  const changes = new MutationObserver(fitAgain);
+  const changes = new MutationObserver(update);
   const listeners = new AbortController();
   const listen = (type, listener) => addEventListener(type, listener, {capture: true, signal: listeners.signal});
   changes.observe(area, {childList: true, subtree: true});
   listen("resize", fit);
   listen("keydown", press);
-  listen("change", event => {
-    if (event.target.matches("[name=view], .more input")) fitAgain();
-    if (event.target.matches(".crdtviz-then select")) area.focus(); // a key of a clicker must not add another step
+  listen("click", ({target}) => {
+    if (target.name == "what-if") toggleControls();
+  });
+  listen("change", ({target}) => {
+    if (target.name == "step") closeAfterStep();
+    if (target.matches(".views *, .more input")) fit();
+    if (target.matches("select")) area.focus(); // a key of a clicker must not choose another entry
   });
   listen("fullscreenchange", () => {
     if (document.fullscreenElement == area) return;
     changes.disconnect();
     listeners.abort();
-    area.style.zoom = "";
-    area.classList.remove("crdtviz-screen");
+    area.querySelectorAll(PICTURES).forEach(stopProjecting);
+    area.classList.remove("crdtviz-full", "crdtviz-what-if");
+    area.focus({preventScroll: true});
     area.scrollIntoView({block: "nearest"});
   });
-  area.classList.add("crdtviz-screen");
+  area.classList.add("crdtviz-full");
   area.tabIndex = -1;
   area.focus();
-  fit();
+  update();
 };
 
-// Put the button for full screen into the bar above a picture.
-const addButton = bar => {
-  if (!document.fullscreenEnabled || !CSS.supports("zoom: 1") || !CSS.supports("selector(:has(a))")) return;
-  const button = document.createElement("button");
-  button.innerHTML = "<span>Full screen</span><span>Exit (Esc)</span>";
-  button.dataset.lmSuppressShortcuts = "";
-  button.onclick = () => {
-    // The outputs of the cell include the controls, and stay when the picture is replaced.
-    const area = bar.closest(".jp-OutputArea") ?? bar.parentElement;
-    if (document.fullscreenElement == area) document.exitFullscreen();
-    else present(area);
-  };
-  bar.querySelector("button")?.remove(); // a page that the browser saved has a dead one
-  bar.append(button);
+// Add the buttons for full screen to a picture.
+const addButtons = player => {
+  if (!document.fullscreenEnabled || !CSS.supports("zoom: 1")) return;
+  // The outputs of the cell include the controls, and stay when the picture is replaced.
+  const area = () => player.closest(".jp-OutputArea") ?? player.parentElement;
+  addButton(player, "full-screen", "Full screen", () => present(area()));
+  addButton(player, "what-if", "What if");
+  addViews(player);
+  addButton(player, "exit", "Exit (Esc)", () => document.exitFullscreen());
 };

@@ -1,0 +1,155 @@
+"""The last row of a class can read a comparison in full screen. test_walkthrough.py has what needs a kernel."""
+
+import pytest
+from playwright.sync_api import expect
+
+from binder.shared.lessons import execute
+from crdtviz import Player
+from crdtviz.widgets.walkthrough import EDITED, _page
+from tests.browser.screens import LEGIBLE, MEASURE, VIEWS, choose, smallest, whole
+from tests.notebooks.test_graphs import on_main_path, player_of
+from tests.notebooks.test_lessons import LESSONS, WITH_VERSIONS
+
+# The sizes of the graphs that are too tall to be as large as their captions
+TALL = {"three-way concurrency": 12.5, "gaps stay in the cloud": 15.5}
+
+
+@pytest.fixture
+def screen(chromium):
+    with chromium.new_context(viewport={"width": 1366, "height": 768}, reduced_motion="reduce") as profile:
+        page = profile.new_page()
+        errors = []
+        page.on("pageerror", lambda error: errors.append(error))
+        yield page
+        assert errors == []
+
+
+def present(page, player):
+    page.goto("about:blank")
+    page.set_content(f"<!DOCTYPE html>{_page(player)}")
+    page.get_by_role("button", name="Full screen").click()
+    expect(page.get_by_role("button", name="Exit")).to_be_visible()
+
+
+def step_through(page):
+    """Check that all steps are whole and in the same place, and return the measurements of the first."""
+    steps = page.locator("[name=step]")
+    steps.first.evaluate("step => step.click()")
+    first = whole(page)
+    for _ in range(steps.count() - 1):
+        page.keyboard.press("PageDown")
+        assert whole(page)["places"] == pytest.approx(first["places"], abs=1)
+    assert steps.last.is_checked()
+    return first
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("path", WITH_VERSIONS, ids=lambda path: path.stem)
+def test_every_example_is_large_and_stays_in_place_in_all_views(screen, path):
+    walkthrough = execute(on_main_path(path, "Walkthrough(").source)
+    labels = [label for label in walkthrough.example.options if label != EDITED]
+    for label in labels:
+        walkthrough.example.value = label
+        present(screen, walkthrough.player)
+        least = next((size for name, size in TALL.items() if name in label), LEGIBLE)
+        for view in VIEWS:
+            choose(screen, view)
+            found = step_through(screen)
+            assert bool(found["code"]) == (view == "Code")
+            assert bool(found["graphs"]) == (view == "Merge graph")
+            assert min(found["text"] + found["code"]) >= LEGIBLE, label
+            assert smallest(found) >= least, label
+
+
+@pytest.mark.parametrize(("width", "height"), [(1024, 768), (1920, 1080)])
+def test_other_screens_are_in_proportion(screen, width, height):
+    screen.set_viewport_size({"width": width, "height": height})
+    present(screen, player_of(LESSONS[4]))
+    for view in VIEWS:
+        choose(screen, view)
+        assert smallest(whole(screen)) >= LEGIBLE * width / 1366
+
+
+def test_a_single_graph_stands_beside_its_code_and_caption(screen):
+    steps = player_of(LESSONS[2]).schedule
+    present(screen, Player("mv_register", steps, versions=["attempt"], graph=True, code=True))
+    assert smallest(step_through(screen)) >= LEGIBLE
+    graph = screen.locator(".plot svg:visible").bounding_box()
+    assert graph["height"] > 0.7 * 768
+    for part in (".listing", ".caption"):
+        text = screen.locator(f"{part}:visible").bounding_box()
+        assert text["x"] + text["width"] <= graph["x"]
+
+
+def test_code_shrinks_until_a_long_line_is_whole(screen):
+    def tag(self, replica, element, count):
+        return (replica, count)  # this comment makes the line too long for the usual size of the letters in a rule
+
+    present(screen, Player("or_set", "add a x", versions=["fixed", tag], graph=True, code=True))
+    choose(screen, "Code")
+    assert 12 < smallest(step_through(screen)) < LEGIBLE
+
+
+def test_a_run_that_is_too_long_for_graphs_keeps_its_code_above_the_phones(screen):
+    steps = [("write", "ab"[number % 2], f"x{number}") for number in range(40)]
+    present(screen, Player("mv_register", steps, graph=True, code=True))
+    assert screen.locator("[name=view]").count() == 0
+    expect(screen.locator(".listing:visible")).to_have_count(3)
+    expect(screen.locator(".run")).to_be_in_viewport(ratio=0.99)
+
+
+def test_the_bar_works_by_keyboard_and_a_clicker_only_steps(screen):
+    present(screen, player_of(LESSONS[2]))
+    for key in ("Tab", "Space", "ArrowRight", "ArrowDown"):
+        screen.keyboard.press(key)
+    expect(screen.get_by_role("radio", name="Code")).to_be_checked()
+    expect(screen.locator("[name=step]").nth(2)).to_be_checked()
+    for key in ("Enter", "Enter", "Tab", "Enter"):
+        screen.keyboard.press(key)
+    expect(screen.locator(".legend")).to_be_visible()
+    whole(screen)
+    for key in ("Tab", "Enter"):
+        screen.keyboard.press(key)
+    expect(screen.locator(":fullscreen")).to_have_count(0)
+
+
+def test_a_key_does_not_repeat_a_click_on_the_bar(screen):
+    present(screen, player_of(LESSONS[2]))
+    choose(screen, "Code")
+    screen.keyboard.press("Space")
+    expect(screen.get_by_role("radio", name="Code")).to_be_checked()
+
+
+def test_after_full_screen_code_and_graphs_are_together_below_one_row_of_buttons(screen):
+    present(screen, player_of(LESSONS[2]))
+    choose(screen, "Code")
+    screen.keyboard.press("Escape")
+    expect(screen.locator(".plot svg:visible")).to_have_count(3)
+    expect(screen.locator(".listing:visible")).to_have_count(3)
+    switch = screen.get_by_role("radiogroup", name="View")
+    expect(switch.get_by_role("radio")).to_have_count(2)
+    assert screen.get_by_role("button").bounding_box()["y"] == switch.bounding_box()["y"]
+
+
+def test_a_saved_page_has_the_same_views_except_on_a_phone(screen):
+    screen.set_content(player_of(LESSONS[2]).page())
+    for view in VIEWS:
+        choose(screen, view)
+        assert smallest(whole(screen)) >= LEGIBLE
+    screen.set_viewport_size({"width": 390, "height": 800})
+    expect(screen.locator(".listing:visible")).to_have_count(3)
+    expect(screen.locator(".plot svg:visible")).to_have_count(3)
+
+
+def test_a_saved_page_scrolls_if_its_graphs_would_be_too_small(screen):
+    steps = [("write", "a", f"x{number}") for number in range(16)]
+    screen.set_content(Player("mv_register", steps, graph=True).page())
+    assert smallest(screen.evaluate(MEASURE)) >= 12
+
+
+def test_full_screen_scrolls_on_an_upright_phone(screen):
+    screen.set_viewport_size({"width": 390, "height": 800})
+    present(screen, player_of(LESSONS[2]))
+    assert smallest(screen.evaluate(MEASURE)) >= 12
+    screen.mouse.wheel(0, 3000)
+    expect(screen.locator(".plot:visible").last).to_be_in_viewport()
