@@ -23,6 +23,15 @@ function alwaysFits(play) {
   designs[0].checked = true;
   return all;
 }
+function fitPlayer(play) {
+  const player = play.querySelector(".crdtviz");
+  if (play.matches(".versions *")) project(player, () => play.clientHeight, 1280 / SCREEN.width);
+  else enlarge(player, 190, 100, () => alwaysFits(play));
+}
+document.querySelectorAll(".versions .crdtviz").forEach(addViews);
+addEventListener("change", event => {
+  if (event.target.matches(".views *")) fitPlayer(event.target.closest(".play"));
+});
 const fitted = new Set();
 function fit(slide) {
   if (!slide || fitted.has(slide)) return;
@@ -33,7 +42,7 @@ function fit(slide) {
   view.classList.toggle("wraps", !fits(view));
   if (play) {
     show(slide, last(slide), true);
-    enlarge(play.querySelector(".crdtviz"), 190, 100, () => alwaysFits(play));
+    fitPlayer(play);
     show(slide, 0, false);
   }
   slide.classList.toggle("now", shown);
@@ -60,6 +69,8 @@ function move(way) {
 
 addEventListener("keydown", event => {
   if (event.ctrlKey || event.altKey || event.metaKey) return;
+  const isForBar = event.target.matches?.(".views *") && [" ", "Enter"].includes(event.key);
+  if (isForBar) return pressOnSwitch(event);
   const way = {...MOVES, " ": event.shiftKey ? -1 : 1, Enter: 1}[event.key];
   const end = event.target.matches?.(".answers input") ? undefined : {Home: 0, End: slides.length - 1}[event.key];
   if (way === undefined && end === undefined) return;

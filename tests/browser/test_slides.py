@@ -7,6 +7,7 @@ from playwright.sync_api import expect
 
 from binder.slides.build import plan
 from tests.binder import run_tool
+from tests.browser import screens
 
 CLASSES = plan()
 LEGIBLE = 1 / 29  # of the screen's height: the smallest text that is to be read
@@ -83,6 +84,20 @@ def test_a_clicker_leads_through_a_class(projector, folder, name, width, height)
         assert not covered, f"slide {number + 1} never shows its answer"
     assert votes == answers == sum("vote" in entry for entry in CLASSES[name]["slides"]) > 0
     assert {url.partition("#")[0] for url in asked} == {(folder / f"{name}.html").as_uri()}
+
+
+def test_a_comparison_has_the_large_views_of_full_screen(projector, folder):
+    projector.goto((folder / "class-2.html").as_uri())
+    name = projector.locator("section.versions").first.get_attribute("data-name")
+    projector.goto(f"{(folder / 'class-2.html').as_uri()}#{name}")
+    expect(projector.locator(".versions.now")).to_be_visible()
+    projector.keyboard.press("Space")
+    for view in screens.VIEWS:
+        screens.choose(projector, view)
+        projector.keyboard.press("Space")
+        assert projector.evaluate(CUT) == []
+    expect(projector.locator(".now [name=step]").nth(4)).to_be_checked()
+    assert min(screens.whole(projector)["graphs"]) >= screens.LEGIBLE
 
 
 def test_one_press_is_one_step_wherever_somebody_clicked(projector, folder):
