@@ -163,7 +163,8 @@ class Player(CellOutput):
 
     def page(self) -> str:
         """Return the page that `save_html` writes."""
-        return PAGES.get_template("screen.html").render(player=Markup(self.html()), graphs=self.graph)
+        template = PAGES.get_template("screen.html")
+        return template.render(player=Markup(self.html()), graphs=self.graph)
 
     def words(self) -> list[str]:
         """Return the run as text, one line per step: for terminals, and for the text version of the page."""

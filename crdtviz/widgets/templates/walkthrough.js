@@ -9,8 +9,8 @@ const present = async area => {
   const controls = () => area.querySelector(".crdtviz-controls, .crdtviz-again");
   const controlsHeight = () => controls()?.getBoundingClientRect().height ?? 0;
   const isOpen = () => area.classList.contains("crdtviz-what-if");
-  let fitted = {};
-  let lastError = null;
+  let fitted = {}; // an edit changes several widgets, but the picture should be fitted only once
+  let lastError = null; // each error opens the controls only once, so that "What if" can close them
 
   const freeHeight = () => {
     const above = player().parentElement.getBoundingClientRect().top + area.scrollTop;
@@ -92,7 +92,7 @@ const addButtons = player => {
   // The outputs of the cell include the controls, and stay when the picture is replaced.
   const area = () => player.closest(".jp-OutputArea") ?? player.parentElement;
   addButton(player, "full-screen", "Full screen", () => present(area()));
-  addButton(player, "what-if", "What if");
+  addButton(player, "what-if", "What if"); // `present` handles its clicks
   addViews(player);
   addButton(player, "exit", "Exit (Esc)", () => document.exitFullscreen());
 };

@@ -22,7 +22,7 @@ const addButton = (player, name, label, action) => {
   button.textContent = label;
   button.dataset.lmSuppressShortcuts = "";
   button.onclick = action;
-  player.querySelector(`.views [name=${name}]`)?.remove(); // a page that the browser saved has a dead one
+  player.querySelector(`.views [name=${name}]`)?.remove(); // in a page that the browser saved, it no longer works
   player.querySelector(".views").append(button);
   return button;
 };
@@ -37,8 +37,9 @@ const addViews = player => {
     player.classList.add("with-code");
   }
   const button = addButton(player, "legend", "Legend", () => {
-    button.setAttribute("aria-expanded", player.classList.toggle("with-legend"));
-    button.dispatchEvent(new Event("change", {bubbles: true}));
+    const isOpen = player.classList.toggle("with-legend");
+    button.setAttribute("aria-expanded", isOpen);
+    button.dispatchEvent(new Event("change", {bubbles: true})); // so that the player is fitted again
   });
   button.setAttribute("aria-expanded", false);
   views.parentElement.onclick = event => {
@@ -57,7 +58,7 @@ const pressOnSwitch = event => {
   next.focus();
 };
 
-// Lay out the chosen view, as large as fits into a height. All steps lie on top of each other, so the tallest counts.
+// Make the chosen view as large as a height allows. All steps lie on top of each other, so the tallest one counts.
 // The height is measured only after the style has changed, because each further layout takes time.
 const project = (player, measureHeight, scale = screenScale()) => {
   const usual = 100 * scale;
