@@ -13,6 +13,7 @@ from typing import Any
 RIGHT_TO_LEFT = "\u2068?([\u0590-\u08ff\ufb1d-\ufefc]+(?: [\u0590-\u08ff\ufb1d-\ufefc]+)*)\u2069?"
 HIDDEN_SPACE = re.compile(r"[^\S ]| (?= )|(?<= ) ")  # all but a single space
 SPACE_SIGNS = {"\n": "↵", "\r": "↵", "\t": "⇥"}
+LONG_ID = re.compile(r"(?=[a-f.:-]*\d)[\da-f.:-]{16,}")  # such as a UUID, a random number or the time
 
 
 def series(names: Sequence[str], last: str = "and") -> str:
@@ -69,6 +70,11 @@ def short(value: Any) -> str:
             text = f"a {type(value).__name__}"
     text = text.encode("utf-8", "backslashreplace").decode()
     return text if len(text) <= 42 else text[:40] + "…"
+
+
+def abridged(text: str) -> str:
+    """Leave out the middle of long ids in a text. Their ends stay, because times differ only in their last digits."""
+    return LONG_ID.sub(lambda found: f"{found[0][:4]}…{found[0][-4:]}", text)
 
 
 def visible(value: Any) -> Any:

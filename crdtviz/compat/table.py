@@ -72,7 +72,8 @@ FORMER = {
     "regression": "search.regression",
     "runs": """
         blame=runs.run.blame play=compat.wrappers.play NO_RETURN=types.displays.NO_RETURN runs.trace runs.world
-        runs.possible types.roles ScheduleError=base.errors.ScheduleError
+        runs.possible types.roles ScheduleError=base.errors.ScheduleError sentence=schedules.writing.sentence
+        wrong_clock=runs.clocks.wrong_clock
     """,
     "runs.clocks": """
         UNITS=schedules.clocks.UNITS parse_clocks=schedules.clocks.parse_clocks told=runs.clocks.sentence_with_clock

@@ -11,7 +11,9 @@ from typing import Any, Protocol, runtime_checkable
 from ..base.errors import ScheduleError, bounded
 from ..base.words import filled, series, short, visible
 from ..runs.clocks import sentence_with_clock, stamped
-from ..runs.trace import LONG, Trace
+from ..runs.diagnosis import blamed_steps
+from ..runs.run import LONG
+from ..runs.trace import Trace
 from ..schedules.events import Event
 from ..types.operations import sends_operations
 from .colours import replica_colours
@@ -73,6 +75,13 @@ def mistakes(trace: Trace, k: int, name: str) -> set:
     """Return the items that a replica shows after k events but should not, and those that are missing."""
     seen, right = map(Counter, trace.screens[k][name])
     return {*(seen - right), *(right - seen)}
+
+
+def _turned_wrong(trace: Trace, k: int) -> list[str]:
+    """Return the replicas whose screens have a mistake after k events that they did not have before."""
+    if k == 0:
+        return trace.wrong(k)
+    return [name for name in trace.wrong(k) if mistakes(trace, k, name) - mistakes(trace, k - 1, name)]
 
 
 def most_serious(flags: Sequence[str]) -> str:
@@ -145,19 +154,17 @@ class Timeline:
                 yield {"lane": lane, "flag": flag, "flags": flags, "letter": letter}
 
     def flag(self, k: int, name: str, here: bool) -> str:
-        """Return "wrong" if event k makes a screen wrong, "fault" for a fault that no screen shows yet, else ""."""
+        """Return "wrong" if event k makes a screen wrong, "fault" if it is at fault without doing so, else ""."""
         return most_serious(self.flags(k, name, here))
 
     def flags(self, k: int, name: str, here: bool) -> list[str]:
         """Return the flag of each version on its own."""
         flags = []
         for trace in self.traces:
-            earlier = mistakes(trace, k - 1, name) if k else set()
-            begins = trace.violations[k] and not trace.violations[k - 1]  # of several in a row, only the first
-            faulty = begins or k in trace.unsafe
-            if mistakes(trace, k, name) - earlier:
+            turned_wrong = _turned_wrong(trace, k)
+            if name in turned_wrong:
                 flags.append("wrong")
-            elif here and self.faults and faulty and not trace.wrong(k):
+            elif here and self.faults and not turned_wrong and k in blamed_steps(trace):
                 flags.append("fault")
             else:
                 flags.append("")

@@ -57,25 +57,29 @@ class Network:
 
         In a data type with deltas, an update returns one, which is stored in the world as well.
         """
-        family, kind = self.family, event[0]
         self.advance(event)
-        called, given, rest = call_parts(stamped(event, family), self.world, family)
+        called, given, rest = call_parts(stamped(event, self.family), self.world, self.family)
         if self.copies:
             self.world = copied(self.world, called + given, self.freezer)
-        world = self.world
-        if kind in family.events:
-            arguments = [world[part] for part in given] + rest
-            for name in called:
-                made = call_method(world[name], kind, arguments, family)
-            if family.has_deltas and not given:
-                world[next_delta(world, name)] = made  # an update: the loop ran once
-        elif family.is_late(event):
-            _, source, destination, step = event
-            state = self.freezer.thaw(self.sent[source, step])
-            world[destination].merge(state)
+        if event[0] in self.family.events or self.family.is_late(event):
+            self._call(event, called, given, rest)
         else:
             self.reset(event[1], identities(self.schedule))
         return called + given if self.copies else called
+
+    def _call(self, event: Event, called: list, given: list, rest: list) -> None:
+        """Call the method for an event, with the parts that `call_parts` returns."""
+        family, world = self.family, self.world
+        if event[0] in family.events:
+            arguments = [world[part] for part in given] + rest
+            for name in called:
+                made = call_method(world[name], event[0], arguments, family)
+            if family.has_deltas and not given:
+                world[next_delta(world, name)] = made  # an update: the loop ran once
+        else:
+            _, source, destination, step = event
+            state = self.freezer.thaw(self.sent[source, step])
+            world[destination].merge(state)
 
     def reset(self, name: str, new_names: Sequence[str]) -> None:
         """Let a replica start again as the last of the `new_names`, because others know what the old one did."""

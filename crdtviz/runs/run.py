@@ -5,7 +5,7 @@ from __future__ import annotations
 import random
 from collections.abc import Sequence
 from contextlib import ExitStack
-from functools import partial
+from functools import cached_property, partial
 from typing import Any, NamedTuple, Self
 
 from ..base.errors import ScheduleError, located, pick
@@ -16,10 +16,13 @@ from ..types import Family
 from ..types.replica import World
 from ..types.roles import gone, refusal
 from ..types.subclasses import inherits_storage
+from ..types.text import has_letter_ids, letters_with_ids
 from ..types.text_judge import Mistake, TextJudge
 from .laws import LAWS, Knowledge, diverged
 from .network import Network
 from .world import copied, identities, new_world
+
+LONG = 100  # a run with more events is long: no picture shows it, and to examine each pair of steps would be too slow
 
 
 def blame(error: BaseException, schedule: Sequence, *, replicas: Sequence = ()) -> None:
@@ -64,6 +67,7 @@ class Run:
     """
 
     tests_invariant = False  # that needs copies
+    _network_class = Network
 
     def __init__(
         self,
@@ -84,12 +88,10 @@ class Run:
         elif family.rejoin and identities(planned) and not inherits_storage(version, family.base, family.updates):
             what = f"{version.__name__} cannot be reset in this data type, because its other replicas have to know"
             raise ScheduleError(f"{what}; let the replica depart instead")
-        self.network = Network(family, {}, planned, copies, self.members)
+        self.network = self._network_class(family, {}, planned, copies, self.members)
         self.schedule = self.network.schedule
         self.users_code = UsersCode(self.schedule, self.replicas)
-        reference = family.fixed
-        if family.purging and any(map(family.is_late, planned)):
-            reference = family.purging.reference
+        reference = family.purging.reference if family.purging else family.fixed
         self.model = new_world(reference, self.replicas, self.members)
         # for the model, no clock is wrong
         self.model_network = Network(family.with_wrong_clocks(), self.model, planned, members=self.members)
@@ -97,6 +99,7 @@ class Run:
         self.seen: dict[str, list] = {}  # what each replica shows now
         self.expected: dict[str, list] = {}  # what it shows in the model
         self.judge = family.display.judge() if family.display.judge else None
+        self.has_ids = bool(self.judge) and has_letter_ids(version)  # which tell equal letters apart
         self.mistakes: list[dict[str, Mistake]] = []  # that this judge has found after k events, by replica
         self.worlds: list[World] = []
         self.screens: list[dict[str, tuple[list, list]]] = []  # after k events: name -> (shown state, right state)
@@ -133,7 +136,7 @@ class Run:
         with self.same_chances():
             self.start()
             for k, event in enumerate(self.network.planned, 1):
-                if reason := refusal(event, self.model, self.family):
+                if reason := refusal(event, self.model, self.family, from_departed=True):
                     raise located(event_place(k, sentence=sentence(event)), reason)
                 self.play(event)
         return self
@@ -171,7 +174,11 @@ class Run:
         """Judge the views after the last event. Return each as it is, or a right one in its place."""
         event = self.schedule[-1] if self.schedule else ()
         received = self.received[-1]
-        judge.follow(len(self), event, received, self.seen, self.expected)
+        seen, expected = self.seen, self.expected
+        if self.has_ids:
+            seen = {name: letters_with_ids(self.network.world[name]) for name in self.replicas}
+            expected = {name: letters_with_ids(self.model[name]) for name in self.replicas}
+        judge.follow(len(self), event, received, seen, expected)
         self.mistakes.append(judge.mistakes.copy())
         right = self.seen.copy()
         for name, mistake in judge.mistakes.items():
@@ -182,6 +189,20 @@ class Run:
     def received(self) -> list[dict[str, frozenset]]:
         """The updates that each replica made or received after 0, 1, … events, as (origin, number)."""
         return self.knowledge.follow(self.schedule)
+
+    @cached_property
+    def update_steps(self) -> dict[tuple[str, int], int]:
+        """The step that made each update in `received`: the first one after which a replica has it."""
+        steps: dict[tuple[str, int], int] = {}
+        for k, event in enumerate(self.schedule, 1):
+            _, at = self.family.parties(event)
+            for update in self.received[k][at]:
+                steps.setdefault(update, k)
+        return steps
+
+    def received_steps(self, k: int, name: str) -> list[int]:
+        """Return the steps whose updates `name` has after k events, in order."""
+        return sorted(self.update_steps[update] for update in self.received[k][name])
 
     def branch(self, k: int, version: type) -> Network:
         """Return a copy of the replicas after k events, which continues with the rule of a version."""
@@ -218,6 +239,14 @@ class Run:
     def view(self, k: int, name: str) -> list:
         """Return what `name` shows after k events, always as a list: `[2]`, `['cat']`, or `[]` for an empty text."""
         return list(self.screens[k][name][0])
+
+    def views(self, k: int) -> list[list]:
+        """Return what each replica shows after k events, in the order of `replicas`."""
+        return [self.view(k, name) for name in self.replicas]
+
+    def right(self, k: int) -> list[list]:
+        """Return what each replica should show after k events, in the order of `replicas`."""
+        return [list(right) for _, right in self.screens[k].values()]
 
     def wrong(self, k: int) -> list[str]:
         """Return the replicas that show a wrong state after k events."""

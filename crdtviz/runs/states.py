@@ -36,9 +36,13 @@ def states(trace: Trace) -> list[dict[str, str]]:
 
 def state_of(replica: Any, family: Family) -> dict[str, str]:
     """Return what a replica of one of our versions stores, without what merges never copy."""
-    as_text = shown if family.edits else steady  # with positions, the order of a list matters
     attributes = vars(replica).items()
-    return {key: as_text(held) for key, held in attributes if key not in family.private}
+    return {key: attribute_text(key, held, family) for key, held in attributes if key not in family.private}
+
+
+def attribute_text(key: str, held: Any, family: Family) -> str:
+    """Return the value of an attribute as text that is the same for equal values."""
+    return steady(held) if key in family.unordered else shown(held)
 
 
 def steady(held: Any) -> str:

@@ -1,98 +1,105 @@
-"""Describe how a version did: whether the screens are right, which step was at fault, and why."""
+"""Put a diagnosis into words, for the phones and for printed text."""
 
 from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterator, Sequence
-from itertools import chain
-from math import inf
 from typing import NamedTuple
 
 from ..base.words import series
 from .clocks import sentence_with_clock
-from .trace import LONG, Trace
+from .diagnosis import Diagnosis, contradicted_screen, diagnose
+from .trace import Trace
 from .wording import contrast
 from .wording import items as items
-
-EFFORT = 15_000  # for all causes in a long run; see `Trace.effort`
 
 
 class Verdict(NamedTuple):
     """The verdict on a version after some events."""
 
-    status: str  # "good"; "bad": a screen is wrong; or "soon": there was a fault that no screen shows
+    status: str  # as in a Diagnosis
     text: str
     cause: str = ""  # an explanation, without a full stop
 
 
 def verdict(trace: Trace, k: int, faults: bool = True) -> Verdict:
     """Return the verdict on `trace` after k events. Without `faults`, judge only the screens and blame no step."""
-    blamed = [at for at in range(1, k + 1) if trace.violations[at]] if faults else []
-    if trace.wrong(k):
-        return wrong_verdict(trace, k, faults)
-    if k in blamed:
-        return Verdict("soon", "The screens are right, but there is a mistake in this step:", new_violation(trace, k))
-    if k in trace.unsafe:
-        return Verdict("soon", "The screens are right, but this step is not safe:", trace.unsafe[k])
-    if blamed:
-        where = f"steps {series([*map(str, blamed)])} had mistakes" if blamed[1:] else f"step {blamed[0]} had a mistake"
-        return Verdict("soon", f"The screens are right, although {where}.")
-    if unsafe := [at for at in trace.unsafe if at < k]:
-        return Verdict("soon", f"The screens are right, although step {unsafe[0]} was not safe.")
-    if surprises := trace.surprises(k):
-        return Verdict("good", "Correct for this data type:", "; ".join(surprises))
-    if len({*trace.received[k].values()}) == 1 < len(trace.replicas) and k:
+    diagnosis = diagnose(trace, k, faults)
+    if diagnosis.status == "bad":
+        return _wrong_verdict(trace, k, diagnosis)
+    if diagnosis.status == "soon":
+        return _hidden_verdict(trace, k, diagnosis)
+    if diagnosis.remark:
+        return Verdict("good", "Correct for this data type:", diagnosis.remark)
+    if diagnosis.converged:
         return Verdict("good", "The screens are right, and the replicas have converged.")
     return Verdict("good", "The screens are right so far." if k < len(trace) else "The screens are right.")
 
 
-def wrong_verdict(trace: Trace, k: int, faults: bool) -> Verdict:
-    """Return the verdict on a step after which a screen is wrong. In a long run, it is only about what has changed."""
-    names, effort = trace.wrong(k), inf
-    if len(trace) > LONG and k:
-        effort = EFFORT
-        before, after = trace.screens[k - 1 : k + 1]
-        names = [name for name in names if after[name] != before[name]]
-    if not names:
+def _wrong_verdict(trace: Trace, k: int, diagnosis: Diagnosis) -> Verdict:
+    if not diagnosis.wrong:
         return Verdict("bad", f"Still wrong: {series(trace.wrong(k))}.")
-    causes = trace.why(k, replicas=names, effort=effort) if faults else {}
-    cause = "; ".join(f"in step {at} {text}" for at, text in causes.items())
-    return Verdict("bad", wrong_screens(trace, k, replicas=names), cause)
+    cause = "; ".join(f"in step {at} {text}" for at, text in diagnosis.faults.items())
+    return Verdict("bad", wrong_screens(trace, k, replicas=diagnosis.wrong), cause)
 
 
-def new_violation(trace: Trace, k: int) -> str:
-    """Describe one violation in step k, if possible one that no earlier step has."""
-    earlier = [*chain(*trace.violations[:k])]
-    _, text = min(trace.violations[k], key=earlier.count)
-    return text
+def _hidden_verdict(trace: Trace, k: int, diagnosis: Diagnosis) -> Verdict:
+    if k in diagnosis.faults:
+        problem = "this step is not safe" if k in trace.unsafe else "there is a mistake in this step"
+        return Verdict("soon", f"The screens are right, but {problem}:", diagnosis.faults[k])
+    mistakes = [at for at in diagnosis.faults if at not in trace.unsafe]
+    unsafe = [at for at in diagnosis.faults if at in trace.unsafe]
+    problems = []
+    if mistakes:
+        problems.append(steps_that(mistakes, "had a mistake", "had mistakes"))
+    if unsafe:
+        problems.append(steps_that(unsafe, "was not safe", "were not safe"))
+    return Verdict("soon", f"The screens are right, although {series(problems)}.")
+
+
+def steps_that(steps: Sequence[int], singular: str, plural: str) -> str:
+    """Say something about one step or several: "step 2 had a mistake", "steps 2 and 4 had mistakes"."""
+    numbers = series([str(step) for step in steps])
+    return f"step {numbers} {singular}" if len(steps) == 1 else f"steps {numbers} {plural}"
 
 
 class WrongView(NamedTuple):
-    """What some replicas show, and what they should show, in words."""
+    """What some replicas show, and what they should show, in words.
+
+    must_agree: whether `right` names an earlier screen whose order they contradict, instead of what they should show.
+    """
 
     names: list[str]
     seen: str
     right: str
+    must_agree: bool = False
 
     def __str__(self) -> str:
         verb = "shows" if len(self.names) == 1 else "show"
+        if self.must_agree:
+            return f"{series(self.names)} {verb} {self.seen}, but {self.right}, and the two orders must agree."
         return f"{series(self.names)} {verb} {self.seen}. Should be: {self.right}."
 
     def clause(self) -> str:
         """Return the same as a part of a sentence, for the first of the replicas."""
+        if self.must_agree:
+            return str(self._replace(names=self.names[:1])).removesuffix(".")
         return f"{self.names[0]} shows {self.seen} but should show {self.right}"
 
 
 def wrong_views(trace: Trace, k: int, replicas: Sequence = ()) -> list[WrongView]:
     """Put the wrong screens after k events into words, or those of some replicas. Equal ones share an entry."""
-    alike: dict[tuple[str, str], list[str]] = {}
+    alike: dict[tuple[str, str, bool], list[str]] = {}
     for name in replicas or trace.wrong(k):
         seen, right = trace.screens[k][name]
         seen_text, right_text = contrast(seen, right)
-        if right and Counter(right) <= Counter(seen):
+        other = contradicted_screen(trace, k, name)
+        if other:
+            right_text = f"{other.replica} had {items([other.text])} in step {other.step}"
+        elif right and Counter(right) <= Counter(seen):
             right_text = f"only {right_text}"
-        alike.setdefault((seen_text, right_text), []).append(name)
-    return [WrongView(names, *texts) for texts, names in alike.items()]
+        alike.setdefault((seen_text, right_text, bool(other)), []).append(name)
+    return [WrongView(names, *words) for words, names in alike.items()]
 
 
 def wrong_screens(trace: Trace, k: int, *, replicas: Sequence = ()) -> str:
@@ -103,9 +110,14 @@ def wrong_screens(trace: Trace, k: int, *, replicas: Sequence = ()) -> str:
 def corrections(trace: Trace, k: int) -> str:
     """Say only what the wrong screens should show, for a picture that has the rest."""
     alike: dict[str, list[str]] = {}
+    conflicts = []
     for view in wrong_views(trace, k):
-        alike.setdefault(view.right, []).extend(view.names)
-    return "; ".join(f"{series(names)} should show {right}" for right, names in alike.items()) + "."
+        if view.must_agree:
+            conflicts.append(str(view))
+        else:
+            alike.setdefault(view.right, []).extend(view.names)
+    demands = "; ".join(f"{series(names)} should show {right}" for right, names in alike.items())
+    return " ".join([f"{demands}.", *conflicts] if demands else conflicts)
 
 
 def shown_step(trace: Trace, k: int) -> str:

@@ -160,6 +160,8 @@ def forms_of(kind: str, roles: Sequence[str]) -> Iterator[Form]:
         table = {**table, **SEVERAL_COUNTS}
     if kind in SAYS:
         table = {**table, SAYS[kind].replace("'s", " 's").replace(",", ""): ""}
+    if kind == "reset":
+        table = {**table, "{0} loses its data and starts again": ""}  # as earlier releases print it
     places = [f"{{{place}}}" for place in range(len(roles))]
     is_numbered = roles[1:] == ("destination", "number")  # no remark matches `delta a b 1` by accident
     for form, doubt in table.items():

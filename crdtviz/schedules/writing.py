@@ -17,7 +17,7 @@ SAYS = {  # an event that is not here is described by its name: ana adds milk
     "ack": "{0} acknowledges to {1} what it has received",
     "purge": "{0} tries to purge",  # it may have to keep every tombstone
     "depart": "{0} leaves",
-    "reset": "{0} loses its data and starts again",
+    "reset": "{0} loses its data and starts again with a new name",
     "observe": "{0} reports to {1}, but has no list",
 }
 RECEIVES = "{1} receives {0}'s operations"  # in place of a merge, for an operation-based class

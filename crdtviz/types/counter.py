@@ -2,15 +2,15 @@
 
 from collections import defaultdict
 from collections.abc import Iterator
-from math import inf
 
 from ..base.messages import Message
 from ..schedules.events import Event, grammar
 from .family import Family
-from .notation import Notation, Row, cells, detail, initials, item, picture_of
+from .notation import Field, Notation, Row, cells, detail, initials, item, picture_of
 from .replica import World
 
 TABLES = "up", "down"
+BLANK = "\xa0"
 
 
 class Counter:
@@ -66,7 +66,8 @@ class GrowOnly(CounterFixed):
 def reaches_a_new_high(event: Event, before: World, after: World) -> Iterator[tuple]:
     """Yield each violation of the invariant.
 
-    An update changes the number by 1. The entry that it changes is then higher than at any other replica.
+    An update changes the number by 1. The entry that it changes is then higher than at any other replica, and an entry
+    that it starts exists nowhere else.
     """
     if event[0] == "merge":
         return
@@ -78,7 +79,7 @@ def reaches_a_new_high(event: Event, before: World, after: World) -> Iterator[tu
         known = {who: getattr(replica, table) for who, replica in before.items()}
         for name, new in getattr(after[me], table).items():
             old = known[me].get(name)
-            ahead = [who for who in known if known[who].get(name, -inf) >= new]
+            ahead = [who for who in known if name in known[who] and (old is None or known[who][name] >= new)]
             if new == old or not ahead:
                 continue
             entry = f"{table}[{name}]"
@@ -109,7 +110,13 @@ def tables(world: World, me: str) -> Iterator[Row]:
         if table.keys() & names:
             labels = names | labels
         if table:
-            yield [detail(name), *cells(world, table, labels)]
+            yield [detail(name), *_entries(world, table, labels)]
+
+
+def _entries(world: World, table: dict, labels: dict) -> Iterator[Field]:
+    """Yield the cells of a table. A missing entry is blank: unlike 0, it is below a negative number."""
+    for key, cell in zip(labels, cells(world, table, labels)):
+        yield cell if key in table else cell._replace(note=BLANK)
 
 
 def rows(world: World, me: str) -> list[Row]:
@@ -132,7 +139,7 @@ FAMILY = Family(
     promises={"grow-only": GrowOnly},
     picture=picture_of(tables),
     telling=True,
-    stores=Notation(stores, rows, "Cells: each replica's entry, {name} first. Grey: shared."),
+    stores=Notation(stores, rows, "Cells: each replica's entry, {name} first. Blank: none. Grey: shared."),
     signs={"increment": ("+", "1"), "decrement": ("\u2212", "1")},
     single=int,
 )

@@ -19,10 +19,11 @@ class Looks:
         is (label, [(text, state, note), …]); a state is "yes", "no" (not yet), "off" (no longer) or "bad" (violated).
         A box can also be a `Field` of a notation.
     surprises: yields sentences that explain a right but surprising result of the last event, given (events, the
-        replicas after 0, 1, … of them).
+        replicas after 0, 1, … of them). One that is a `Surprise` is repeated at the end of the run, if it still holds.
     open: whether pictures show what a replica stores at once, or only after a click.
     telling: whether what the fixed version stores would give the rule away to a learner.
     private: the attributes that a merge never copies. Replicas that differ only in these have equal states.
+    unordered: the attributes that are lists whose order means nothing. They are sorted before states are compared.
     number: what the numbers in the tables of a replica are, for example "time".
     stores: yields short lines for the box of a replica in a merge graph. By default, its attributes, except `private`.
         If it is a `Notation`, boxes have compact rows of fields instead; see `notation.py`.
@@ -37,4 +38,5 @@ class Looks:
     private: tuple[str, ...] = ("me", "members")
     number: str = ""
     stores: Callable[[Any], Iterable[str]] | None = field(default=None, kw_only=True)
+    unordered: tuple[str, ...] = field(default=(), kw_only=True)
     signs: Mapping[str, tuple[str, str]] = field(default_factory=dict, kw_only=True)

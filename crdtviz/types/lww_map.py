@@ -6,7 +6,7 @@ from sys import intern
 from ..schedules.events import grammar
 from .displays import key_and_value
 from .family import Family
-from .notation import Notation, Row, detail, item, picture_of
+from .notation import Notation, Row, Surprise, detail, item, picture_of
 from .replica import World
 
 NOTHING = -1, "", 0, ""  # the entry of a key that was never written
@@ -105,9 +105,9 @@ def overruled(schedule, worlds):
         new, kept = before[me].written(element, parts[2] if kind == "set" else "", time), after[me].entries[element]
         if kept[0] > time:
             seen = f"{me} had already seen time {kept[0]} for {element}"
-            yield f"{me}'s clock is behind: {seen}, so a change at time {time} has no effect"
+            yield Surprise(f"{me}'s clock is behind: {seen}, so a change at time {time} has no effect", element)
         elif kept != new:
-            yield tie(element, kept, new, after[me])
+            yield Surprise(tie(element, kept, new, after[me]), element)
         return
     source, me = parts
     theirs, mine = before[source].entries, before[me].entries
@@ -118,7 +118,7 @@ def overruled(schedule, worlds):
         if lost[3] != won[3] and lost not in replaced(element, won, worlds):
             later = f"{called(element, won)} is later ({won[0]} > {lost[0]})"
             effect = f"{later}, so {called(element, lost)} has no effect"
-            yield effect if won[0] > lost[0] else tie(element, won, lost, replica)
+            yield Surprise(effect if won[0] > lost[0] else tie(element, won, lost, replica), element)
 
 
 def replaced(element, entry, worlds):

@@ -92,6 +92,17 @@ class Tombstone(str):
         return tombstone
 
 
+class Surprise(str):
+    """A sentence of `Family.surprises` that holds until its element is changed again."""
+
+    element: str
+
+    def __new__(cls, text: str, element: str = "") -> Surprise:
+        surprise = super().__new__(cls, text)
+        surprise.element = element
+        return surprise
+
+
 def item(text: object, *, removed: bool = False) -> Field:
     """Return the field of an element or a value."""
     return Field(str(visible(text)), "item removed" if removed else "item")

@@ -15,8 +15,9 @@ class Purging(NamedTuple):
     """When a purge is safe, and where to look for mistakes in it.
 
     assumption: what the fixed version needs from the network. Searches try only schedules in which it holds.
-    violation: given a schedule that ends with `deliver`, says how this event violates the assumption, or returns "".
-    reference: a version that never purges. It defines the right result if states arrive late.
+    violation: given a schedule that ends with a merge or a late state, says which assumption that event violates, or
+        returns "".
+    reference: a version that never purges. It defines the right result, even if such a state arrives.
     opening: given replicas and an element, returns events after which a tombstone exists.
     rounds: given the same, yields schedules in which the element is added and removed, and then may be forgotten by the
         replica of the last event.

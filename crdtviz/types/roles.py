@@ -9,6 +9,7 @@ from typing import Any, cast
 from ..base.words import amount
 from ..schedules.events import REPLICA_ROLES, Event
 from .family import Family
+from .notation import Tombstone
 from .replica import AddsOnce, HasLetters, Member, Replica, World
 
 OUTSIDER = "printer"  # the device that is tried for the role `outsider`
@@ -74,12 +75,17 @@ def call_method(replica: Replica, kind: str, arguments: Sequence, family: Family
     return getattr(replica, kind)(*arguments)
 
 
-def refusal(event: Event, world: World, family: Family) -> str | None:
-    """Return why `event` cannot happen next, or None if it can. `world` holds the replicas of the fixed version."""
+def refusal(event: Event, world: World, family: Family, *, from_departed: bool = False) -> str | None:
+    """Return why `event` cannot happen next, or None if it can. `world` holds the replicas of the fixed version.
+
+    from_departed: whether the state of a replica that has left may still arrive. Searches and games do not try that.
+    """
     roles = family.roles(event)
     if "leaver" in family.all_roles:
+        sends_state = event[0] == "merge" or family.is_late(event)
+        excepted = "source" if from_departed and sends_state else ""
         for role in REPLICA_ROLES:
-            if role in roles and gone(world[roles[role]]):
+            if role in roles and role != excepted and gone(world[roles[role]]):
                 return f"{roles[role]} has left; choose a replica that is still in the group"
     if "source" in roles and roles["source"] == roles["destination"]:
         return "source and destination are the same; name two replicas"
@@ -88,12 +94,22 @@ def refusal(event: Event, world: World, family: Family) -> str | None:
     if "new element" in roles and any(roles["new element"] in ever_added(replica) for replica in world.values()):
         return f"{roles['new element']} was added before, and can be added only once; choose another name"
     if "seen element" in roles and roles["seen element"] not in world[roles["replica"]].view():
-        return f"{roles['replica']} does not see {roles['seen element']}; let it arrive there first"
+        return _unseen(roles["replica"], roles["seen element"], world, family)
     if "text position" in roles:
         return wrong_edit(roles, len(world[roles["replica"]].view()))
     if "leaver" in roles and sum(not gone(replica) for replica in world.values()) == 1:
         return f"{roles['leaver']} is the last replica in the group, and one has to stay"
     return None
+
+
+def _unseen(name: str, element: str, world: World, family: Family) -> str:
+    """Return why a replica cannot remove an element that it does not show in the fixed version."""
+    if Tombstone(element) in family.beside(world[name]):
+        reason = f"{element} was removed at {name} before, and this model removes an element only once"
+        return f"{reason}; choose another element"
+    if "new element" in family.all_roles and not any(element in ever_added(one) for one in world.values()):
+        return f"{name} does not see {element}, because nobody has added it; add it first"
+    return f"{name} does not see {element}; let it arrive there first"
 
 
 def wrong_edit(roles: dict, length: int) -> str | None:

@@ -1,6 +1,7 @@
 """Collaborative text. The fixed version is RGA, the Replicated Growable Array (Roh, Jeon, Kim and Lee, JPDC 2011)."""
 
-from collections.abc import Iterator, Sequence
+from collections import Counter
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from itertools import islice, pairwise
 from typing import Any, NamedTuple
 
@@ -10,6 +11,8 @@ from ..schedules.events import Event, grammar
 from .family import Family, previous
 from .notation import Branch, Field, Notation, Row, initials, lane
 from .replica import World
+from .subclasses import inherits_storage, overridden
+from .text_judge import Letter, called
 
 
 class Insert(NamedTuple):
@@ -92,6 +95,29 @@ class TextFixed(Text):
         return index
 
 
+def has_letter_ids(version: type) -> bool:
+    """Return whether a class is a `Text` that still makes its own ids, and shows its visible letters."""
+    if not inherits_storage(version, Text, ("insert", "delete")):
+        return False
+    return overridden(version, Text).isdisjoint({"insert", "visible", "view"})
+
+
+def letters_with_ids(replica: Any) -> list[Letter]:
+    """Return the letters that a replica shows."""
+    return _with_ids(replica.visible())
+
+
+def _with_ids(inserts: Iterable[Insert]) -> list[Letter]:
+    return [Letter(insert.letter, insert.id) for insert in inserts]
+
+
+def _names(replica: Any) -> dict[tuple | None, str]:
+    """Return what a sentence calls each letter of a replica, by its id."""
+    letters = _with_ids(replica.letters)
+    characters = Counter(letter.character for letter in letters)
+    return {letter.id: called(letter, characters[letter.character]) for letter in letters}
+
+
 def one_order(event: Event, before: World, after: World) -> Iterator[tuple]:
     """Yield a violation of the invariant, if there is one.
 
@@ -115,7 +141,8 @@ def reversals(me: str, before: World, after: World) -> Iterator[tuple]:
         for left, right in pairwise(common):
             if places[left] > places[right] and not {left, right} <= known:
                 kind = "same-neighbour" if left.after == right.after else "other-neighbour"
-                first, second = shown(left.letter), shown(right.letter)
+                names = _names(after[me])
+                first, second = names[left.id], names[right.id]
                 yield left.letter, Message(f"{me} puts {first} before {second}, but {name} has {second} first", kind)
 
 
@@ -135,7 +162,7 @@ def misplaced(before: Any, after: Any) -> Iterator[tuple[Insert, str]]:
     """
     rga: Any = TextFixed(after.me, ())  # type: ignore[no-untyped-call]
     rga.letters = before.letters
-    names = {letter.id: shown(letter.letter) for letter in after.letters}
+    names = _names(after)
     for new in sorted(set(after.letters) - set(before.letters)):
         known = {*rga.letters, new}
         letters = [letter for letter in after.letters if letter in known]
@@ -150,12 +177,32 @@ def misplaced(before: Any, after: Any) -> Iterator[tuple[Insert, str]]:
                 side, rank = ("before", "higher") if index < right_index else ("after", "lower")
                 parent = names.get(other.after, "the start")
                 where = f"{side} {names[other.id]}, which is a child of {parent} and has a {rank} id"
-            letter = names[new.id]
+            call = f"place({shown(new.letter)})"
             if getattr(type(after), "place", None) is TextBroken.place:
-                yield other, f"place({letter}) uses the sender's index {new.sender_index}, which is out of date"
+                yield other, f"{call} uses the sender's index {new.sender_index}, which is out of date"
             else:
-                yield other, f"place({letter}) puts {letter} {where}"
+                yield other, f"{call} puts {names[new.id]} {where}"
         rga.letters = letters
+
+
+def reversing_step(states: Sequence[Any], ids: Collection[tuple]) -> tuple[int, str] | None:
+    """If a replica has two letters in another order than RGA, return the step that caused this, and a sentence on it.
+
+    states: the replica after 0, 1, … steps.
+    """
+
+    def order(replica: Any) -> list[tuple]:
+        return [letter.id for letter in replica.letters if letter.id in ids]
+
+    rga: Any = TextFixed("", ())  # type: ignore[no-untyped-call]
+    rga.merge(states[-1])
+    if order(rga) == order(states[-1]):
+        return None
+    for k in range(len(states) - 1, 0, -1):
+        if len(order(states[k - 1])) < len(ids):  # once it has both letters, their order cannot change
+            for _, cause in misplaced(states[k - 1], states[k]):
+                return k, cause
+    return None
 
 
 def last_decisive(worlds: Sequence[World], me: str) -> Insert | None:

@@ -4,14 +4,13 @@ The conditions follow the weak list specification of Attiya and others ("Specifi
 text editing", PODC 2016): a local edit does what was asked; a replica shows exactly the letters that it has received,
 except those whose delete it has received; equal updates give equal text; and no two letters are seen in both orders.
 
-Only the screens are known, so a letter is recognized by its character. If one was typed more than once, its order is
-not tested, and its number only within the bounds that follow from the updates. Most schedules of the search use each
-character only once.
+A subclass of `Text` has ids that tell equal letters apart. Of any other class, only the screens are known, so a letter
+is recognized by its character. If one was typed more than once, its order is not tested, and its number only within the
+bounds that follow from the updates. Most schedules of the search use each character only once.
 
 If two letters are seen in both orders, the later screen counts as wrong, although the fault can be in the earlier one.
-"Should be" names a text that agrees with the earlier screens, and prefers that of the fixed version. If they had x
-before y, y before z and z before x, no text agrees with all three, and the one that is named only has the right
-letters.
+The right text is one that agrees with the earlier screens, if possible that of the fixed version. If they had x before
+y, y before z and z before x, no text agrees with all three, and the one that is named only has the right letters.
 
 Positions refer to the text of the class that is judged, but a schedule must also be possible in the fixed version. If
 the judged text is the shorter one, an insert beyond its end appends, and a delete there does nothing.
@@ -20,28 +19,80 @@ the judged text is the shorter one, an insert beyond its end appends, and a dele
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
+from functools import lru_cache
 from typing import NamedTuple
 
 from ..base.messages import Message
-from ..base.words import visible
+from ..base.words import shown
 from ..schedules.events import Event
 
 
-class Screen(NamedTuple):
-    """The text that a replica showed after a step."""
+class Letter(NamedTuple):
+    """A character in a text, with its id if that is known."""
 
-    text: str
+    character: str
+    id: tuple = ()
+
+
+Letters = tuple[Letter, ...]
+
+
+class Screen(NamedTuple):
+    """The letters that a replica showed after a step."""
+
+    letters: Letters
     replica: str
     step: int
 
+    @property
+    def text(self) -> str:
+        return spelled(self.letters)
+
 
 class Mistake(NamedTuple):
-    """A wrong text: one that would be right, and what went wrong in which step."""
+    """A wrong text: one that would be right, and what went wrong in which step.
+
+    other: if only its order is wrong, the earlier screen that it contradicts.
+    pair: two letters that are in the opposite order there, if they are known.
+    """
 
     right: str
     cause: str
     step: int
+    other: Screen | None = None
+    pair: Letters = ()
+
+
+class Correction(NamedTuple):
+    """The right letters for a screen. If they are not those that it has, the rest is as in a Mistake."""
+
+    right: Letters
+    cause: str = ""
+    other: Screen | None = None
+    pair: Letters = ()
+
+
+def spelled(letters: Sequence[Letter]) -> str:
+    """Return some letters as text."""
+    return "".join([letter.character for letter in letters])
+
+
+def called(letter: Letter, equal: int) -> str:
+    """Return what a sentence calls a letter. It has its id if the number of `equal` letters is more than 1."""
+    if letter.id and equal > 1:
+        return f"{shown(letter.character)}\xa0{shown(letter.id)}"
+    return shown(letter.character)
+
+
+def _letters(view: list) -> Letters:
+    """Return the letters of a view, which is a list with one text or with letters."""
+    if view and isinstance(view[0], str):
+        return tuple(map(_without_id, view[0]))
+    return tuple(view)
+
+
+_without_id = lru_cache(1000)(Letter)  # a search reads the same few characters very often
 
 
 class TextJudge:
@@ -49,11 +100,11 @@ class TextJudge:
 
     def __init__(self) -> None:
         self.mistakes: dict[str, Mistake] = {}
-        self.now: dict[str, tuple[frozenset, str]] = {}  # the updates and the text of each replica
-        self.screens = {frozenset[tuple](): Screen("", "", 0)}  # the first right one for each set of updates
-        self.inserts: dict[tuple, str] = {}  # the letter of each update
-        self.deletes: dict[tuple, str] = {}
-        self.earlier: dict[str, frozenset] = {}  # for each letter that was typed once, those that were seen before it
+        self.now: dict[str, tuple[frozenset, Letters]] = {}  # the updates and the text of each replica
+        self.screens = {frozenset[tuple](): Screen((), "", 0)}  # the first right one for each set of updates
+        self.inserts: dict[tuple, Letter] = {}  # the letter of each update
+        self.deletes: dict[tuple, Letter] = {}
+        self.earlier: dict[Letter, frozenset] = {}  # for each letter that is unique, those that were seen before it
 
     def copy(self) -> TextJudge:
         """Return a judge that can follow another continuation of the run."""
@@ -64,7 +115,7 @@ class TextJudge:
 
     def key(self) -> frozenset:
         """Return all that later verdicts depend on, besides the replicas."""
-        return frozenset((updates, screen.text) for updates, screen in self.screens.items())
+        return frozenset((updates, screen.letters) for updates, screen in self.screens.items())
 
     def follow(
         self,
@@ -76,93 +127,100 @@ class TextJudge:
     ) -> None:
         """Judge the views after a step, given the updates that each replica has then. At the start, `event` is ().
 
-        fixed: views of the fixed version. If one of them would be right in place of a wrong text, the mistake names it.
+        views: for each replica, its view or, if they have ids, its letters.
+        fixed: the same for the fixed version. If one of them would be right in place of a wrong text, the mistake names
+            it.
         """
         for name, view in views.items():
-            text, updates = "".join(view), received[name]
-            updates_before, text_before = self.now.get(name, (frozenset(), ""))
+            text, updates = _letters(view), received[name]
+            updates_before, text_before = self.now.get(name, (frozenset(), ()))
             if (updates, text) == (updates_before, text_before):
                 continue
             self.now[name] = updates, text
             asked = text
             if updates != updates_before and event[0] in ("insert", "delete"):
                 (update,) = updates - updates_before
-                asked = self.edit(update, event, text_before)
-            right, cause = self.correct(name, asked, updates)
-            if text != asked:
-                cause = f"{name}'s own edit does not do what was asked"
-            elif cause and name in fixed:
-                preferred = "".join(fixed[name])
+                asked = self.edit(update, event, text_before, text)
+            correction = self.correct(name, asked, updates)
+            if spelled(text) != spelled(asked):
+                correction = Correction(correction.right, f"{name}'s own edit does not do what was asked")
+            elif correction.cause and name in fixed:
+                preferred = _letters(fixed[name])
                 if self.is_certainly_right(preferred, updates):
-                    right = preferred
-            self.record(Screen(text, name, step), updates, right, cause)
+                    correction = correction._replace(right=preferred)
+            self.record(Screen(text, name, step), updates, correction)
 
-    def edit(self, update: tuple, event: Event, text: str) -> str:
+    def edit(self, update: tuple, event: Event, before: Letters, after: Letters) -> Letters:
         """Note which letter an edit inserts or deletes, and return the text that it should give."""
         position: int = event[2]
         if event[0] == "delete":
-            self.deletes[update] = text[position : position + 1]
-            return text[:position] + text[position + 1 :]
-        letter: str = event[3]
+            if position < len(before):
+                self.deletes[update] = before[position]
+            return before[:position] + before[position + 1 :]
+        new_ids = (letter.id for letter in after if letter.id and letter not in before)
+        letter = Letter(event[3], next(new_ids, ()))
         if letter not in self.inserts.values():
             self.earlier[letter] = frozenset()
         elif letter in self.earlier:
             del self.earlier[letter]
         self.inserts[update] = letter
-        return text[:position] + letter + text[position:]
+        return (*before[:position], letter, *before[position:])
 
-    def record(self, screen: Screen, updates: frozenset, right: str, cause: str) -> None:
-        """Note a mistake or, for a right text, the order of its letters."""
+    def record(self, screen: Screen, updates: frozenset, correction: Correction) -> None:
+        """Note a mistake or, for a right text, the order of its letters. Equal letters that swap places look right."""
         before = self.mistakes.pop(screen.replica, None)
-        if screen.text != right:
+        right, cause, other, pair = correction
+        if screen.text != spelled(right):
             since = before.step if before and before.cause == cause else screen.step
-            self.mistakes[screen.replica] = Mistake(right, cause, since)
+            self.mistakes[screen.replica] = Mistake(spelled(right), cause, since, other, pair)
         elif updates not in self.screens:
-            self.screens[updates] = screen
+            self.screens[updates] = screen._replace(letters=right)
             letters = [letter for letter in right if letter in self.earlier]
             for place, letter in enumerate(letters):
                 self.earlier[letter] = self.earlier[letter].union(letters[:place])
 
-    def is_certainly_right(self, text: str, updates: frozenset) -> bool:
+    def is_certainly_right(self, text: Letters, updates: frozenset) -> bool:
         """Return whether a replica with some updates may show a text, and the order of all its letters is tested."""
-        _, cause = self.correct("", text, updates)
-        return not cause and self.earlier.keys() >= set(text)
+        return not self.correct("", text, updates).cause and self.earlier.keys() >= set(text)
 
-    def correct(self, name: str, text: str, updates: frozenset) -> tuple[str, str]:
-        """Return a right text for some updates, and what is wrong with `text`. If it is right, return it and ""."""
+    def correct(self, name: str, text: Letters, updates: frozenset) -> Correction:
+        """Return a right text for some updates, and what is wrong with `text`. If it is right, return only it."""
         first = self.screens.get(updates)
-        if first and first.text == text:
-            return text, ""
+        if first and first.letters == text:
+            return Correction(text)
         complete, cause = self.with_right_letters(name, text, updates)
-        ordered = self.in_order(complete)
-        if not cause and ordered != text:
-            cause = self.reversal(name, text, ordered)
-        if first:
-            same = f"{first.replica} in step {first.step}"
-            return first.text, cause or f"{name} has the same updates as {same}, but a different text"
-        return ordered, cause
+        correction = Correction(self.in_order(complete), cause)
+        if not cause and correction.right != text:
+            correction = self.reversal(name, text, correction.right)
+        if not first:
+            return correction
+        if correction.cause:
+            return correction._replace(right=first.letters)
+        same = f"{first.replica} in step {first.step}"
+        return Correction(first.letters, f"{name} has the same updates as {same}, but a different text", first)
 
-    def with_right_letters(self, name: str, text: str, updates: frozenset) -> tuple[str, str]:
+    def with_right_letters(self, name: str, text: Letters, updates: frozenset) -> tuple[Letters, str]:
         """Remove extra letters from a text and append missing ones. Return it with a sentence about one, or ""."""
         inserted = Counter(self.inserts[update] for update in self.inserts.keys() & updates)
         deleted = Counter(self.deletes[update] for update in self.deletes.keys() & updates)
         most = inserted - Counter(set(deleted))  # concurrent deletes can mean the same letter
-        shown = Counter(text)
-        extra = sorted((shown - most).elements())
-        missing = sorted((inserted - deleted - shown).elements())
-        for letter in extra:
-            text = text.replace(letter, "", 1)
-        text += "".join(missing)
+        present = Counter(text)
+        extra = sorted((present - most).elements())
+        missing = sorted((inserted - deleted - present).elements())
         if not missing and not extra:
             return text, ""
-        letter = visible((missing or extra)[0])
+        letters = list(text)
+        for letter in extra:
+            letters.remove(letter)
+        text = (*letters, *missing)
+        word = self._called((missing or extra)[0])
         if missing:
-            return text, f"{name} lacks the letter {letter}, although no delete of it has arrived"
+            return text, f"{name} lacks the letter {word}, although no delete of it has arrived"
         if extra[0] in deleted:
-            return text, f"{name} shows the letter {letter}, although its delete has arrived"
-        return text, f"{name} shows the letter {letter} more often than it has received it"
+            return text, f"{name} shows the letter {word}, although its delete has arrived"
+        return text, f"{name} shows the letter {word} more often than it has received it"
 
-    def in_order(self, text: str) -> str:
+    def in_order(self, text: Letters) -> Letters:
         """Return a text with its letters in an order that agrees with the earlier screens, if there is one."""
         rest = [letter for letter in text if letter in self.earlier]
         ordered = []
@@ -172,15 +230,24 @@ class TextJudge:
                 letter = next(free, rest[-1])
                 rest.remove(letter)
             ordered.append(letter)
-        return "".join(ordered)
+        return tuple(ordered)
 
-    def reversal(self, name: str, text: str, ordered: str) -> str:
-        """Name two letters of a text that an earlier screen had in the other order, given the text `in_order`."""
+    def reversal(self, name: str, text: Letters, ordered: Letters) -> Correction:
+        """Find two letters of a text that an earlier screen had in the other order, given the text `in_order`."""
         left = next(letter for letter, other in zip(text, ordered) if letter != other)
-        _, _, rest = text.partition(left)
+        rest = _after(left, text)
         right = next(letter for letter in rest if letter in self.earlier[left] and letter in self.earlier)
-        screens = self.screens.values()
-        other = next(screen for screen in screens if left in screen.text.partition(right)[2])
-        left, right = visible(left), visible(right)
-        then = f"{other.replica} had {right} before {left} in step {other.step}"
-        return Message(f"{name} has {left} before {right}, but {then}", "both-orders")
+        other = next(screen for screen in self.screens.values() if left in _after(right, screen.letters))
+        first, second = self._called(left), self._called(right)
+        then = f"{other.replica} had {second} before {first} in step {other.step}"
+        cause = Message(f"{name} has {first} before {second}, but {then}", "both-orders")
+        return Correction(ordered, cause, other, (left, right))
+
+    def _called(self, letter: Letter) -> str:
+        equal = [other for other in self.inserts.values() if other.character == letter.character]
+        return called(letter, len(equal))
+
+
+def _after(letter: Letter, text: Letters) -> Letters:
+    """Return the letters that follow one in a text, or none if it is not there."""
+    return text[text.index(letter) + 1 :] if letter in text else ()

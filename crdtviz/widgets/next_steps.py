@@ -14,7 +14,7 @@ from ..schedules.events import Event
 from ..schedules.writing import sentence, worded
 from ..types import Family
 from ..types.operations import sends_operations
-from ..types.roles import candidates, refusal
+from ..types.roles import candidates, gone, refusal
 
 MOST = 24  # steps in the menu
 
@@ -32,7 +32,9 @@ def next_steps(run: Run, items: Sequence[str]) -> list[tuple[str, Event]]:
     now = latest(run.schedule, family) + 1
     offered = _offered_items(run, items)
     events = list(following(run.model, _with_known_roles(family), offered, [now]))
-    events += [event for event in _common_events(run) if not refusal(event, run.model, family)]
+    for event in _unusual_events(run):
+        if not refusal(event, run.model, family, from_departed=True):
+            events.append(event)
     shares = []
     for same_kind in _grouped(events, key=lambda event: event[0]):
         by_replica = _grouped(same_kind, key=family.parties)
@@ -61,8 +63,11 @@ def _offered_items(run: Run, items: Sequence[str]) -> list[str]:
     return [*dict.fromkeys([new, *used])]
 
 
-def _common_events(run: Run) -> Iterator[Event]:
-    """Yield the late states and the resets, unless the data type has events of its own with these names."""
+def _unusual_events(run: Run) -> Iterator[Event]:
+    """Yield the states of former members, the late states and the resets, unless these names have another meaning."""
+    if run.family.purging:
+        departed = [name for name in run.replicas if gone(run.model[name])]
+        yield from (("merge", source, name) for source in departed for name in run.replicas)
     if "deliver" not in run.family.events and "merge" in run.family.events:
         parties = [run.family.parties(event) for event in run.schedule]
         for source in run.replicas:

@@ -29,5 +29,5 @@ def test_a_first_step_that_changes_nothing_is_marked_as_that(schedule, still):
 
 
 def test_an_unsafe_step_is_not_marked_as_one_that_changes_nothing():
-    *_, late = columns("tombstone_gc", "add a x; merge a b; add a y; ack a b; deliver a b 1", ["a", "b"])
+    *_, late = columns("tombstone_gc", "add a x; rem a x; merge a b; ack a b; deliver a b 1", ["a", "b"])
     assert not late["still"]

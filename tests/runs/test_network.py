@@ -89,10 +89,10 @@ def test_such_a_state_is_not_ticked_as_right_even_if_it_does_no_harm():
 
 @pytest.mark.parametrize(
     ("between", "unsafe"),
-    [("add a y; ack a b", True), ("add b y; ack a b", False), ("purge a; ack a b", False), ("add a y; ack b a", False)],
+    [("rem a x; ack a b", True), ("rem b x; ack a b", False), ("ack a b; rem a x", False), ("rem a x; ack b a", False)],
 )
 def test_a_late_state_is_unsafe_only_if_its_sender_changed_and_then_acknowledged(between, unsafe):
-    trace = Trace("tombstone_gc", "fixed", f"add a x; {between}; deliver a b 1", ["a", "b"])
+    trace = Trace("tombstone_gc", "fixed", f"add a x; merge a b; {between}; deliver a b 1", ["a", "b"])
     assert bool(called_unsafe(trace)) == unsafe
 
 
@@ -114,13 +114,13 @@ def test_a_late_state_is_the_cause_only_from_its_arrival_until_the_tombstone_com
 def test_a_late_state_that_brings_a_new_element_is_no_cause():
     late = "add b y; rem b y; deliver b a 9; add b z; add b w; ack b a; deliver b a 12; merge b a; deliver b a 2"
     trace = Trace("tombstone_gc", "fixed", f"{PURGED}; {late}", ["a", "b"])
-    assert called_unsafe(trace) == [15, 17] and [*trace.why(17)] == [17]
+    assert called_unsafe(trace) == [17] and [*trace.why(17)] == [17]
 
 
 def test_a_harmless_late_state_does_not_hide_the_mistake_of_a_rule():
-    harmless = "add a y; add a z; ack a b; deliver a b 1"
-    trace = Trace("tombstone_gc", "broken", f"{harmless}; rem a y; purge a; merge b a", ["a", "b"])
-    assert called_unsafe(trace) and says(trace.why(7)[6], "purges … y … acknowledgement from b")
+    harmless = "add a y; rem a y; ack a b; deliver a b 1"
+    trace = Trace("tombstone_gc", "broken", f"{harmless}; purge a; merge b a", ["a", "b"])
+    assert called_unsafe(trace) and says(trace.why(6)[5], "purges … y … acknowledgement from b")
 
 
 def test_a_state_from_before_a_reset_does_not_acknowledge_a_removal_after_it():

@@ -129,7 +129,7 @@ AbsorbsTheFirst = type("AbsorbsTheFirst", (DELTA.base,), {"absorbs": lambda self
         (LWW, Empties, "add a x 1\nmerge a b", ["a … x is no longer added"]),
         (OR, "broken", "add a x\nmerge a b\nrem a x\nadd b y", ["b's y … tag 1 … removed"]),
         (OR, "broken", "add a x\nadd b y", ["b's y … tag 1 … a's x"]),
-        (OR, "attempt", "add d x\nadd b x\nadd a x\nadd c x", ["c's x … tag (x, 1) … a's x"]),
+        (OR, "attempt", "add d x\nadd b x\nadd a x\nadd c x", ["c's x … tag (x, 1) … earlier add of x"]),
         (OR, TagsAlike, "add a x\nadd a x", ["a's x … tag 0 … another x"]),
         (OR, CountsItems, "add a x\nrem a x\nadd a x", ["a's x … tag 0 … removed"]),
         (
@@ -240,7 +240,7 @@ def test_what_no_law_explains_is_blamed_on_its_event():
 
     for merge, cause in ((invents, "b merges a's copy"), (loses, "b's merge ignores that x was added")):
         trace = Trace(LWW, type("Merges", (LWW.base,), {"merge": merge}), "add a x 1\nmerge a b", ["a", "b"])
-        assert trace.why(2) == {2: cause}
+        assert list(trace.why(2)) == [2] and says(trace.why(2)[2], cause)
 
 
 def test_what_was_wrong_from_the_start_is_blamed_on_no_event():

@@ -21,8 +21,9 @@ def decided(schedule, family="lww_element_set", version="fixed"):
 
 @pytest.mark.parametrize("version", ["broken", "fixed", Theirs])
 def test_a_removal_that_loses_to_a_later_add_is_explained_where_it_happens(version):
-    (said,) = decided("add ana milk 20\nmerge ana ben\nrem ben milk 12\nmerge ben ana", version=version).values()
-    assert "add of milk is later (20 > 12)" in said
+    said = decided("add ana milk 20; merge ana ben; rem ben milk 12; merge ben ana; merge ben cem", version=version)
+    assert list(said) == [3, 5], "and again at the end"
+    assert all("add of milk is later (20 > 12)" in one for one in said.values())
 
 
 def test_a_merge_says_so_to_everybody_who_removed_it_or_hears_of_that():

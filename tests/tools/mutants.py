@@ -37,11 +37,11 @@ from hypothesis import Phase, settings
 # here, one in 20 may survive; elsewhere each needs a reason
 LENIENT = """
     schedules/doubts schedules/events schedules/formats schedules/forms schedules/phrases schedules/reading
-    schedules/tables schedules/tokens schedules/writing runs/verdicts
+    schedules/tables schedules/tokens schedules/writing runs/diagnosis runs/verdicts
     pictures/player/player pictures/player/screens pictures/timeline
 """
 STRICT = """
-    runs/world runs/network runs/run runs/possible runs/trace
+    runs/world runs/network runs/run runs/possible runs/trace runs/causes
     search/twins search/spaces search/exhaustive search/random_runs search/stopping search/hunt
 """
 LENIENT, STRICT = ([f"crdtviz/{name}.py" for name in names.split()] for names in (LENIENT, STRICT))

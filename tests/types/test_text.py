@@ -86,12 +86,11 @@ def test_a_text_that_is_shorter_than_the_fixed_one_can_run_the_same_schedule():
     [
         (Sorted, "insert a 0 y\ninsert a 1 x", "yx", "own edit"),
         (KeepsDeletesToItself, "insert b 0 x\nmerge b a\ndelete b 0\nmerge b a", "", "x … delete has arrived"),
-        ("attempt", TIE, "xy", "a has y before x … b had x before y in step 3"),
         (
             DeletesEqualLetters,
             "insert b 0 x\ninsert b 1 y\ninsert b 2 x\ndelete b 2\nmerge b a",
             "xy",
-            "same updates as b in step 4",
+            "lacks the letter x … (1, b)",
         ),
     ],
 )
@@ -100,6 +99,12 @@ def test_each_condition_has_its_cause(version, schedule, right, cause):
     last = len(trace)
     assert trace.wrong(last) == ["a"] and not trace.wrong(last - 1)
     assert "".join(trace.right(last)[0]) == right and says(trace.why(last)[last], cause)
+
+
+def test_without_ids_the_same_updates_must_still_give_the_same_text():
+    own_view = type("OwnView", (DeletesEqualLetters,), {"view": lambda self: "".join(map(str, self.visible()))})
+    trace = Trace("text", own_view, "insert b 0 x; insert b 1 y; insert b 2 x; delete b 2; merge b a", ["a", "b"])
+    assert trace.right(5)[0] == ["xy"] and says(trace.why(5)[5], "same updates as b in step 4")
 
 
 def test_two_orders_are_a_mistake_even_if_the_replicas_never_meet():
@@ -241,7 +246,7 @@ def test_a_wrong_edit_is_corrected_in_the_order_of_its_own_text():
 
 def test_a_space_is_visible_in_a_verdict():
     last = Player("text", TIE.replace("y", '" "'), ["a", "b"], "attempt").words()[-1]
-    assert says(last, 'shows " x" … "x " … has " " before x')
+    assert says(last, 'shows " x" … "x " … x before " "')
 
 
 def test_a_learner_is_told_where_place_stopped_and_sees_no_fixed_text():
@@ -306,24 +311,24 @@ def test_a_cause_and_the_tree_show_where_place_stopped_and_whose_child_that_is()
     assert tree_of(trace, "a") == "P 1 B(Q 2 B()), x 1 A()"
 
 
-def test_a_screen_that_is_wrong_only_because_it_came_second_is_not_explained_by_the_tree():
-    """It has the order of the tree, so that would contradict what it should show. The other tree has the mark."""
+def test_a_screen_that_is_wrong_only_because_it_came_second_is_explained_by_the_other_tree():
     trace = Trace("text", SkipsOne, f"{WORDS}; merge a b; merge b a", ["a", "b"])
-    assert list(trace.why(5)) == [5] and says(trace.why(5)[5], "a has … but b had")
+    assert trace.wrong(5) == ["a"] and list(trace.why(5)) == [4] and says(trace.why(5)[4], "place(x) … before Q")
     assert "!" in tree_of(trace, "b") and "!" not in tree_of(trace, "a")
 
 
 @pytest.mark.parametrize(
-    "schedule",
+    ("schedule", "at_fault"),
     [
-        "insert a 0 x; insert b 0 y; merge a b; insert b 2 z; merge b a",
-        "insert b 0 x; insert a 0 y; merge a b; insert a 0 z; insert b 1 u; delete b 2; merge b a",
+        ("insert a 0 x; insert b 0 y; merge a b; insert b 2 z; merge b a", 3),
+        ("insert b 0 x; insert a 0 y; merge a b; insert a 0 z; insert b 1 u; delete b 2; merge b a", 7),
     ],
 )
-def test_place_is_not_blamed_if_an_earlier_screen_asks_for_another_order_than_the_tree(schedule):
+def test_of_two_opposite_orders_the_one_that_differs_from_the_tree_is_blamed(schedule, at_fault):
     trace = Trace("text", "broken", schedule, ["a", "b"])
-    (cause,) = trace.why(len(trace)).values()
-    assert says(cause, "a has … but b had")
+    assert trace.wrong(len(trace)) == ["a"]
+    ((step, cause),) = trace.why(len(trace)).items()
+    assert step == at_fault and says(cause, "index … out of date")
 
 
 def test_a_rule_that_goes_too_far_is_told_which_letter_it_skips():

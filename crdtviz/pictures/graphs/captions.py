@@ -5,28 +5,30 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import NamedTuple
 
-from ...base.words import series
+from ...base.words import capitalized, series
+from ...runs.diagnosis import Diagnosis, diagnose
 from ...runs.trace import Trace
-from ...runs.verdicts import corrections, items, verdict, wrong_views
+from ...runs.verdicts import corrections, items, steps_that, wrong_views
 from ...schedules.writing import predicate, sentence
 from ...types.notation import initials
 from ...types.operations import sends_operations
-from ...types.roles import gone
 from .model import Move, StateGraph
 
 LEGEND = "Each box is a state, above the states it includes. Dotted arrows start at the sender."
 REMOVED = "Struck through: removed."
 MARKS = "!\xa0marks the fault, ✗\xa0a wrong screen."
-ACTIONS = {"merge": "merges {0}", "reset": "is reset"}  # where the sentence of an event is too long
+ACTIONS = {"merge": "merges {0}", "reset": "is reset and renamed"}  # where the sentence of an event is too long
 REMARKS = {"same": "no change", "sideways": "goes sideways", "equivalent": "nothing new"}
+UNKNOWN_CAUSE = "a screen turns wrong; the cause may be in an earlier step"
 
 
 class Caption(NamedTuple):
     """What to say about a version after a step.
 
-    status: as in a Verdict.
+    status: as in a Diagnosis.
     result: what is wrong on the screens, or where the replicas are.
-    step, fault: the step at fault and a sentence about it, or 0 and "".
+    step: the step that is marked as the fault, or 0.
+    fault: what is said about the faults or, if there are none, about a surprising result.
     """
 
     status: str
@@ -107,61 +109,38 @@ def shape(graph: StateGraph, k: int) -> str:
     return ""
 
 
-def fault(graph: StateGraph, k: int, cause: str) -> str:
-    """Return the sentence about step k, which is at fault: what it looks like in the graph, and its cause."""
-    source, at = graph.trace.parties(k)
-    moved = [move.replica for move in graph.changes_in(k)]
-    if source in moved:
-        who = f"{source} too" if at in moved else f"{source} instead of {at}"
-        return f"Step {k} moves {who}, but only the replica that merges may change."
-    if unusual := shape(graph, k):
-        return f"Step {k} {unusual}: {cause}."
-    return f"In step {k}, {cause}."
-
-
-def first_symptom(trace: Trace, k: int) -> tuple[int, str]:
-    """Return the step since which screens have been wrong, in place of a cause: for a user's class, none is known."""
-    while k and trace.wrong(k - 1):
-        k -= 1
-    return k, "a screen turns wrong; the cause may be in an earlier step"
-
-
-def root_faults(trace: Trace) -> list[tuple[int, str]]:
-    """Return the step at fault after 0, 1, … steps, with its cause. The step is 0 while there is none.
-
-    It is the first cause of a wrong screen. If no screen is wrong, it is the first violation, of the invariant or of
-    what the fixed version assumes about the network.
-    """
-    found = []
-    first_violation = 0, ""
-    for k in range(len(trace) + 1):
-        violations = dict.fromkeys(text for _, text in trace.violations[k])
-        cause = ", and ".join(violations) or trace.unsafe.get(k)
-        if cause and not first_violation[0]:
-            first_violation = k, cause
-        if trace.wrong(k):
-            causes = trace.why(k).items()
-            found.append(min(causes, default=first_symptom(trace, k)))
-        else:
-            found.append(first_violation)
-    return found
+def _faults(graph: StateGraph, diagnosis: Diagnosis) -> str:
+    """Describe the first step at fault, with what it looks like in the graph and its cause, and name the others."""
+    k = diagnosis.first_fault
+    cause = diagnosis.faults.get(k, UNKNOWN_CAUSE)
+    source, _ = graph.trace.parties(k)
+    unusual = shape(graph, k)
+    if any(move.replica == source for move in graph.changes_in(k) if move.replica in diagnosis.wrong):
+        unusual = ""  # the cause is about two replicas, and the shape only about one
+    said = f"Step {k} {unusual}: {cause}." if unusual else f"In step {k}, {cause}."
+    if others := [at for at in diagnosis.faults if at != k]:
+        said += f" {capitalized(steps_that(others, 'is', 'are'))} also at fault."
+    return said
 
 
 def captions(graph: StateGraph, faults: bool = True) -> list[Caption]:
     """Return the caption after 0, 1, … steps. Without `faults`, no step is blamed."""
-    trace, found = graph.trace, []
-    blamed = root_faults(trace) if faults else [(0, "")] * len(graph.places)
-    for k, (step, cause) in enumerate(blamed):
-        if trace.wrong(k):
-            result = corrections(trace, k)
-        elif step:
-            result = "No screen is wrong."
-        else:
-            result = right_screens(graph, k)
-        explanation = fault(graph, step, cause) if step else ""
-        status = "bad" if trace.wrong(k) else verdict(trace, k, faults).status
-        found.append(Caption(status, result, step, explanation))
-    return found
+    return [_caption(graph, k, faults) for k in range(len(graph.places))]
+
+
+def _caption(graph: StateGraph, k: int, faults: bool) -> Caption:
+    diagnosis = diagnose(graph.trace, k, faults)
+    status = diagnosis.status
+    if status == "good":
+        surprise = f"{capitalized(diagnosis.remark)}." if diagnosis.remark else ""
+        return Caption(status, right_screens(graph, k, diagnosis), 0, surprise)
+    if status == "soon" and not faults:
+        unsafe = steps_that(list(diagnosis.faults), "is", "are")
+        return Caption(status, f"No screen is wrong, but {unsafe} not safe.")
+    result = corrections(graph.trace, k) if status == "bad" else "No screen is wrong."
+    if faults and diagnosis.first_fault:
+        return Caption(status, result, diagnosis.first_fault, _faults(graph, diagnosis))
+    return Caption(status, result)
 
 
 def step_caption(graph: StateGraph, k: int) -> Caption:
@@ -170,17 +149,16 @@ def step_caption(graph: StateGraph, k: int) -> Caption:
     The figure stands for the whole run, so the caption also says what goes wrong later.
     """
     trace = graph.trace
-    caption = captions(graph)[k]._replace(result=_next_symptom(trace, k))
+    caption = _caption(graph, k, True)._replace(result=_next_symptom(trace, k))
     if caption.step == k:
         return caption
     said = course(graph, k)
-    status = caption.status
-    faults = [(step, cause) for step, cause in root_faults(trace)[k:] if step]
-    if faults:
-        step, cause = faults[0]
-        said += f" The fault is in step {step}: {cause}."
-        status = "bad" if trace.wrong(k) else "soon"
-    return Caption(status, caption.result, 0, said.strip())
+    for later in range(k, len(trace) + 1):
+        diagnosis = diagnose(trace, later, True)
+        if step := diagnosis.first_fault:
+            said += f" The fault is in step {step}: {diagnosis.faults.get(step, UNKNOWN_CAUSE)}."
+            return Caption("bad" if trace.wrong(k) else "soon", caption.result, 0, said.strip())
+    return Caption(caption.status, caption.result, 0, said)
 
 
 def _next_symptom(trace: Trace, k: int) -> str:
@@ -211,21 +189,18 @@ def course(graph: StateGraph, k: int) -> str:
     return f"Step {k} goes {direction}, to a new box." if is_new else f"Step {k} goes {direction}."
 
 
-def right_screens(graph: StateGraph, k: int) -> str:
+def right_screens(graph: StateGraph, k: int, diagnosis: Diagnosis) -> str:
     """Say that the screens are right after k steps and, where the graph may suggest otherwise, why."""
     if k == 0:
         return ""
     trace = graph.trace
-    if any(step <= k for step in trace.unsafe):
-        return f"No screen is wrong, but step {min(trace.unsafe)} is not safe."
-    places = [place for name, place in graph.places[k].items() if not gone(trace.worlds[k][name])]
     purged = graph.exact and trace.schedule[k - 1][0] == "purge" and graph.places[k] != graph.places[k - 1]
     if purged and not trace.violations[k]:
         return f"Step {k} goes down safely: all remaining replicas have received the removal."
-    if len(set(places)) > 1:
-        return "Each screen is right for what that replica has received."
-    if len(places) > 1:
+    if diagnosis.converged:
         return "The screens are right, and the replicas are in one box."
+    if len(set(graph.places[k].values())) > 1:
+        return "Each screen is right for what that replica has received."
     return "The screens are right."
 
 

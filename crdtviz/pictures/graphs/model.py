@@ -9,8 +9,9 @@ from typing import Any, NamedTuple
 
 from ...base.copies import Freezer
 from ...base.words import shown
-from ...runs.states import state_of, steady
+from ...runs.states import attribute_text, state_of
 from ...runs.trace import Trace
+from ...types import Family
 from ...types.notation import Notation
 
 
@@ -105,7 +106,7 @@ class StateGraph:
         family, replica = self.trace.family, self.trace.worlds[k][name]
         if family.stores:
             return list(family.stores(replica))
-        return [f"{key}: {steady(held)}" for key, held in vars(replica).items() if key not in family.private]
+        return [f"{key}: {text}" for key, text in state_of(replica, family).items()]
 
     def merged(self, into: int, source: int) -> dict[str, Any]:
         """Return the attributes of a state after it merges another one with the fixed rule."""
@@ -123,8 +124,9 @@ class StateGraph:
             before, after = self.tidied[high], self.merged(high, low)
         except Exception:  # a learner's rule can store values that cannot be compared with each other
             return False
-        shared = [key for key in before if key not in self.trace.family.private]
-        return all(same_data(before[key], after[key]) for key in shared)
+        family = self.trace.family
+        shared = [key for key in before if key not in family.private]
+        return all(same_data(key, before[key], after[key], family) for key in shared)
 
     @cached_property
     def includes(self) -> list[set[int]]:
@@ -158,10 +160,10 @@ class StateGraph:
         return [move for move in self.moves_in(k) if move.start != move.end]
 
 
-def same_data(one: Any, other: Any) -> bool:
+def same_data(key: str, one: Any, other: Any, family: Family) -> bool:
     """Return whether two values of an attribute are equal, or are written as the same text."""
     if one == other:
         return True
     if isinstance(one, Sized) and isinstance(other, Sized) and len(one) != len(other):
         return False  # and there is no need to write them as text, which is slow
-    return steady(one) == steady(other)
+    return attribute_text(key, one, family) == attribute_text(key, other, family)

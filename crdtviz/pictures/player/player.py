@@ -4,12 +4,14 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
-from typing import Any, Literal
+from typing import Any, Literal, cast
 
 from markupsafe import Markup
 
 from ...base.errors import ScheduleError, pick
 from ...base.words import isolate, series, shown
+from ...runs.calls import RecordedTrace
+from ...runs.diagnosis import blamed_steps
 from ...runs.run import step_number
 from ...runs.states import states
 from ...runs.trace import Trace
@@ -108,7 +110,8 @@ class Player(CellOutput):
         chosen = called.values() or version_list(versions)
         if clocks is None:
             clocks = asked.get("clocks")
-        self.traces = [Trace(scene["family"], version, *case, clocks) for version in chosen]
+        run = RecordedTrace if self.code else Trace
+        self.traces = [run(scene["family"], version, *case, clocks) for version in chosen]
         if not self.traces:
             raise ScheduleError('versions: name at least one, for example ["broken"]')
         names = [trace.name for trace in self.traces]
@@ -124,7 +127,6 @@ class Player(CellOutput):
         letters = self.letters[0] if len(self.letters) == 1 else ()
         self.timeline = Timeline(self.traces, self.faults, letters, names=self.versions)
         self.lanes = self.timeline.lanes
-        self.judged: dict[tuple[Trace, int], Verdict] = {}
         mentioned = [part for event in self.schedule for part in event[2:]]  # the first part is a replica
         self.order = {part: place for place, part in reversed([*enumerate(mentioned)])}  # of the first mention
 
@@ -136,7 +138,8 @@ class Player(CellOutput):
         check_picture(self.schedule, [*self.lanes])
         rules, lines, graphs = None, 0, {}
         if self.code:
-            rules = Rules(self.traces, self.code != "calls", self.faults)
+            recorded = cast(list[RecordedTrace], self.traces)
+            rules = Rules(recorded, self.code != "calls", self.faults)
             lines = rules.code_lines + rules.call_lines
         if self.graph:
             graphs = graph_view(self.traces, self.faults, lines_above=lines)
@@ -209,14 +212,14 @@ class Player(CellOutput):
         """Return all that the page shows after k events."""
         k = step_number(k, self.schedule)
         column = self.timeline.column(k)
-        changed = any(trace.violations[k] or trace.screens[k] != trace.screens[k - 1] for trace in self.traces)
+        changed = any(k in blamed_steps(trace) or trace.screens[k] != trace.screens[k - 1] for trace in self.traces)
         title = column["event"]
         if column["lost"]:
             title += f"; the message to {column['missed_by']} gets lost"
         return column | {
             "title": title,
             "worlds": list(self.side_by_side(k, column["source"], column["at"])),
-            "still": k > 0 and not changed and k not in self.traces[0].unsafe,
+            "still": k > 0 and not changed,
         }
 
     def side_by_side(self, k: int, source: dict | None, at: dict | None) -> Iterator[dict[str, Any]]:
@@ -263,9 +266,7 @@ class Player(CellOutput):
     def verdict(self, trace: Trace, k: int) -> Verdict:
         """Return how a version did after k events, with as much explanation as this player gives."""
         k = step_number(k, self.schedule)
-        if (trace, k) not in self.judged:
-            self.judged[trace, k] = verdict(trace, k, self.faults)
-        return self.judged[trace, k]
+        return verdict(trace, k, self.faults)
 
     def verdicts(self, k: int) -> Iterator[tuple[str, str, str, str]]:
         """Yield a verdict for each group of neighbouring versions that fare alike: (versions, status, text, cause)."""

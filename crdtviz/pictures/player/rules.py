@@ -10,11 +10,10 @@ from math import ceil
 from textwrap import dedent
 from typing import Any, NamedTuple
 
-from ...base.words import series, shown
-from ...runs.calls import rule_calls
-from ...runs.states import steady
+from ...base.words import abridged, series, shown
+from ...runs.calls import RecordedTrace
+from ...runs.diagnosis import diagnose
 from ...runs.trace import Trace
-from ..graphs.captions import root_faults
 from ..graphs.shapes import shortened
 
 COLUMNS = 38  # the characters in a line, if three versions share a laptop's screen
@@ -50,16 +49,15 @@ class Rules:
     faults: whether the call of a step at fault is marked, and stays in view.
     """
 
-    def __init__(self, traces: Sequence[Trace], source: bool, faults: bool):
+    def __init__(self, traces: Sequence[RecordedTrace], source: bool, faults: bool):
         self.listings = listings(traces) if source else [[] for _ in traces]
         self.differ = any(line.differs for listing in self.listings for line in listing)
         made = {trace.version: calls_as_text(trace) for trace in traces}
         right = made.get(traces[0].family.fixed) or calls_as_text(traces[0].twin)
         decisive = [decisive_calls(made[trace.version], right) for trace in traces]
-        blamed = [root_faults(trace) if faults else [] for trace in traces]
         self.calls: list[list[Calls]] = []  # by step, then by version
         for k in range(len(traces[0]) + 1):
-            steps = [found[k][0] if found else 0 for found in blamed]
+            steps = [diagnose(trace, k, True).first_fault if faults else 0 for trace in traces]
             self.calls.append([])
             for calls, step in zip(decisive, steps):
                 self.calls[k].append(in_view(calls, k, step, max(steps)))
@@ -86,15 +84,13 @@ def decisive_calls(made: list[Calls], right: list[Calls]) -> CallByStep:
     return chosen
 
 
-def calls_as_text(trace: Trace) -> list[Calls]:
+def calls_as_text(trace: RecordedTrace) -> list[Calls]:
     """Return the calls of each step. Those of a user's own class are not known."""
     rule = trace.family.rule
     found: list[Calls] = [[] for _ in trace.worlds]
-    if not trace.is_known:
-        return found
-    results = [call.result for calls in rule_calls(trace.twin) for call in calls]
+    results = [call.result for calls in trace.twin.network.calls.values() for call in calls]
     only_stores = all(result is None for result in results)  # as a merge does, or the rule of a counter
-    for k, calls in enumerate(rule_calls(trace)):
+    for k, calls in trace.network.calls.items():
         source, at = trace.parties(k)
         for call in calls:
             text = f"{at}.merge({source})" if source and rule == "merge" else _call_as_text(trace, call.arguments)
@@ -124,7 +120,7 @@ def changed_attributes(trace: Trace, k: int) -> str:
     for name in filter(None, (at, source)):
         before = vars(trace.worlds[k - 1][name])
         for attribute, value in vars(trace.worlds[k][name]).items():
-            if steady(value) != steady(before.get(attribute)):
+            if shown(value) != shown(before.get(attribute)):
                 changed.append(f"{name}.{attribute}")
     return series(changed) if changed else "nothing"
 
@@ -141,7 +137,7 @@ def as_text(value: Any) -> str:
         text = f"<{type(value).__name__}>"
     else:
         text = shown(value) or '""'
-    return shortened(text, LONGEST_VALUE)
+    return shortened(abridged(text), LONGEST_VALUE)
 
 
 def listings(traces: Sequence[Trace]) -> list[list[Line]]:

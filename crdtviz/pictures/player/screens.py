@@ -7,6 +7,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
 from ...base.words import amount, shown, visible
+from ...runs.diagnosis import contradicted_screen
 from ...runs.trace import Trace
 from ...schedules.events import Event
 from ...types.notation import Tombstone
@@ -52,6 +53,8 @@ def screen(trace: Trace, k: int, name: str, order: Mapping[Any, int]) -> list[tu
     """
     (seen, right), before = trace.screens[k][name], trace.screens[max(k - 1, 0)][name][0]
     if trace.family.display.is_value:
+        if seen != right and (other := contradicted_screen(trace, k, name)):
+            return [(shown(seen), "value wrong"), (f"{other.replica} had {shown(other.text)}", "due")]
         return value_rows(seen, right, before)
     now, should, was = Counter(seen), Counter(right), Counter(before)
     rows = []

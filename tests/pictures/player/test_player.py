@@ -345,7 +345,8 @@ def test_who_is_waited_for_is_seen_beside_who_is_forgotten():
 def test_removals_are_named_where_their_acknowledgements_differ():
     schedule = "add ana x\nrem ana x\nana -> ben\nack ben ana\nadd ana y\nrem ana y"
     (rows,) = boxes("tombstone_gc", schedule, "ana", versions="fixed")
-    assert rows[-2:] == [("removal of x", "ben has acknowledged"), ("removal of y", "ben has not acknowledged")]
+    assert rows[-2] == ("removal of x", "ben has acknowledged")
+    assert says(" ".join(rows[-1]), "removal of y … ben … does not cover")
 
 
 def test_a_tag_that_two_adds_share_is_marked():
@@ -416,12 +417,12 @@ def test_a_player_explains_as_much_as_it_is_asked_to():
         Player(*story, explain="all")
 
 
-def test_a_fault_that_goes_on_has_one_mark_and_one_new_cause_in_each_step():
-    schedule = "add ana pills; add ben litter; delta ben ana 1; ana -> ben"
+def test_each_new_fault_has_a_mark_and_a_cause_and_a_repeated_one_has_neither():
+    schedule = "add ana pills; add ben litter; delta ben ana 1; ana -> ben; ana -> ben"
     player = Player("causal_context", schedule, ["ana", "ben"], "attempt")
-    flags = [mark["flag"] for k in range(1, 5) for mark in player.step(k)["marks"]]
+    flags = [mark["flag"] for k in range(1, 6) for mark in player.step(k)["marks"]]
     causes = {player.verdict(player.traces[0], k).cause for k in range(1, 5)}
-    assert flags == ["fault", "", "", ""]
+    assert flags == ["fault", "fault", "fault", "fault", ""] and not player.verdict(player.traces[0], 5).cause
     assert len(causes) == 4 and all(cause.count("cloud") == 1 for cause in causes)
 
 

@@ -13,7 +13,7 @@ DROPS_ONE = f"{WAITS}; depart cy; add ana tea; rem ana tea; purge ana"
     ("schedule", "result"),
     [
         (WAITS, "milk stays … from cy."),
-        (DROPS_ONE, "milk is dropped … tea stays … from ben."),
+        (DROPS_ONE, "milk is dropped … tea stays … ben … does not cover"),
         ("purge ana", "no tombstone"),
     ],
 )

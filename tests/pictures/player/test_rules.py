@@ -5,9 +5,9 @@ import inspect
 import nbformat
 import pytest
 
-from crdtviz import FAMILIES, Player, ScheduleError, Trace, Workshop
+from crdtviz import FAMILIES, Player, ScheduleError, Workshop
 from crdtviz.pictures.player.rules import Rules
-from crdtviz.runs.calls import rule_calls
+from crdtviz.runs.calls import RecordedTrace
 from crdtviz.types.or_set import OrSet
 from tests import says
 from tests.notebooks.test_graphs import player_of
@@ -61,8 +61,8 @@ def test_of_several_calls_in_a_step_the_one_that_differs_is_shown():
             return counter == (known or 0) + 1 or counter == 4
 
     schedule = "add a w\nadd a x\nadd a y\nadd a z\ndelta a b 2\ndelta a b 4"
-    trace = Trace("causal_context", SkipsFromThree, schedule, ["a", "b"])
-    assert [call.arguments for call in rule_calls(trace)[6]] == [(2, None), (4, None)]
+    trace = RecordedTrace("causal_context", SkipsFromThree, schedule, ["a", "b"])
+    assert [call.arguments for call in trace.network.calls[6]] == [(2, None), (4, None)]
     assert said(Rules([trace], source=False, faults=True).calls[6][0]) == ["6! absorbs(4, None) → True"]
 
 
@@ -87,7 +87,7 @@ def test_the_source_is_the_one_that_runs_and_showing_calls_changes_no_run(family
 
 
 def test_a_player_that_explains_no_faults_marks_no_call():
-    trace = Trace("or_set", "broken", "add a x\nadd b x\nmerge a b", ["a", "b"])
+    trace = RecordedTrace("or_set", "broken", "add a x\nadd b x\nmerge a b", ["a", "b"])
     calls = [said(versions[0]) for versions in Rules([trace], source=True, faults=False).calls]
     assert calls == [[], ["1 tag(a, x, 1) → 1"], ["2 tag(b, x, 1) → 1"], []]
 

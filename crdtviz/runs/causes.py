@@ -1,0 +1,321 @@
+"""Find the causes of wrong screens, by running a schedule again with the fixed rule. `diagnosis.py` has an example."""
+
+from __future__ import annotations
+
+from bisect import bisect_left
+from collections import Counter
+from collections.abc import Callable, Iterator, Sequence
+from functools import cached_property, partial, wraps
+from math import inf
+from typing import Any, Self, TypeVar, cast
+
+from ..schedules.events import Event
+from ..schedules.writing import sentence
+from ..types import Family
+from ..types.family import Version
+from ..types.text import Text, misplaced, reversing_step
+from ..types.text_judge import Mistake
+from .clocks import stamped, wrong_clock
+from .network import Network
+from .run import LONG, Run, step_number
+
+Cause = tuple[int, str]  # the number of a step, and a sentence
+Violation = tuple[Any, str]  # an element, and a sentence
+Function = TypeVar("Function", bound=Callable[..., Any])
+
+
+def remembered(function: Function) -> Function:
+    """Let a function of a finished run be computed only once for the same other arguments."""
+
+    @wraps(function)
+    def call(run: ExplainedRun, *arguments: Any) -> Any:
+        key = function.__name__, *arguments
+        if key not in run.findings:
+            run.findings[key] = function(run, *arguments)
+        return run.findings[key]
+
+    return cast(Function, call)
+
+
+class ExplainedRun(Run):
+    """The part of a Trace that says `why` a screen is wrong."""
+
+    def __init__(self, family: Family, version: type, replicas: Sequence[str], planned: Sequence[Event]) -> None:
+        super().__init__(family, version, replicas, planned, copies=True)
+        self.repairs: dict[int, Network] = {}  # runs with the fixed rule, by the first event that uses it
+        self.clock_runs: dict[tuple, Self] = {}  # by the clocks that are still wrong
+        self.findings: dict[tuple, Any] = {}  # the results of functions that are `remembered`
+        self.effort = 0  # how many events were played again, and how many states copied or viewed, to find causes
+        self.unsent: dict[int, str] = {}  # the updates of an operation-based class that returned no operation
+
+    def _run_again(self, family: Family, version: Version) -> Self:
+        """Return a finished run of the same schedule."""
+        raise NotImplementedError
+
+    @cached_property
+    def twin(self) -> Self:
+        """The same schedule run by the fixed version."""
+        if self.version is self.family.fixed:
+            return self
+        return self._run_again(self.family, "fixed")
+
+    def why(
+        self,
+        k: int,
+        *,
+        replicas: Sequence[str] = (),
+        effort: float = inf,
+    ) -> dict[int, str]:
+        """Return the causes of the mistakes after k events, as {number of the event: sentence}.
+
+        The cause of a wrong element is the latest event at which the fixed rule would still have prevented it or, if
+        that event only repeats a mistake, the first one that made it. It can also be a wrong clock, or a state that
+        arrived too late even for the fixed rule. In a run of more than 100 events, the cause is an event at which the
+        fixed rule would have helped, but not always that one.
+
+        replicas: whose mistakes to explain; by default, all.
+        effort: no more mistakes are examined once `self.effort` is greater.
+        """
+        k = step_number(k, self.schedule)
+        if not self.wrong(k):
+            return {}
+        causes: dict[int, dict] = {}  # the sentences of each event are keys, so that each occurs once
+        for name in replicas or self.wrong(k):
+            for at, text in self.causes_of_screen(k, name, effort):
+                causes.setdefault(at, {})[text] = None
+        if not causes and not self.is_known:
+            return self.changed_sources(k)
+        return {at: ", and ".join(causes[at]) for at in sorted(causes)}
+
+    def causes_of_screen(self, k: int, name: str, effort: float) -> Iterator[Cause]:
+        """Yield why the screen of `name` is wrong after k events."""
+        for at, cause in self.unsent.items():
+            if self.parties(at)[1] != name and at in self.received_steps(k, name):
+                yield at, cause
+                return
+        if self.judge:
+            mistake = self.mistakes[k].get(name)
+            if mistake and mistake.step:
+                yield self._wrong_order(name, mistake) or (mistake.step, self.cause_in_text(name, mistake))
+            return
+        shown, right = map(Counter, self.screens[k][name])
+        for item in self.family.display.mistakes(shown, right):
+            if self.effort <= effort:
+                since = k if len(self) > LONG else self._wrong_since(k, name, item)
+                yield from self._listed_causes(since, name, item, right[item])
+
+    def _wrong_since(self, k: int, name: str, item: Any) -> int:
+        """Return the step since which an item has been wrong on a screen in the same way as after k events."""
+
+        def counts(step: int) -> list[int]:
+            return [view.count(item) for view in self.screens[step][name]]
+
+        while k and counts(k - 1) == counts(k):
+            k -= 1
+        return k
+
+    @remembered
+    def _listed_causes(self, k: int, name: str, item: Any, count: int) -> list[Cause]:
+        return list(self.causes(k, name, item, count))
+
+    def causes(self, k: int, name: str, item: Any, count: int) -> Iterator[Cause]:
+        """Yield why `name` does not show an item `count` times after k events."""
+        family = self.family
+        element = family.element(item)
+
+        def is_right_with(*wrong_clocks: str) -> bool:
+            return self.with_wrong_clocks(*wrong_clocks).view(k, name).count(item) == count
+
+        if family.clocks and is_right_with():
+            blamed = self.wrong_times(k, name, element)
+            harmless: list[str] = []
+            while found := next(filter(partial(is_right_with, *harmless), blamed), None):
+                harmless.append(found)
+                del blamed[found]
+            for clock, at in blamed.items():
+                yield at, wrong_clock(clock, *family.clocks[clock])
+        elif at := self._unsafe_arrival(k, name, item):
+            yield at, self.unsafe[at]
+        elif self.is_known:
+            if at := self.too_late(k, name, item, count):
+                violation = self._violation(at, element)
+                yield first_made(self, at, violation), violation[1]
+            elif family.clocks:  # the rule and a clock would each be enough to cause it
+                yield from self.punctual.causes(k, name, item, count)
+
+    # The rule
+
+    def repaired_view(self, at: int, k: int, name: str) -> list:
+        """Return what `name` would show after k events if the fixed rule had applied from event `at` on."""
+        at = step_number(at, self.schedule)
+        k = step_number(k, self.schedule)
+        if at not in self.repairs or len(self.repairs[at].schedule) > k:
+            branch = self.branch(at - 1, self.family.fixed)
+            self.effort += len(branch.world) + len(branch.sent)
+            self.repairs[at] = branch
+        network = self.repairs[at]
+        events = self.schedule[len(network.schedule) : k]
+        for event in events:
+            network.play(event)
+        self.effort += len(events) + 1
+        return self.family.view(network.world[name])
+
+    def too_late(self, k: int, name: str, element: Any, count: int) -> int:
+        """Return the last event at which the fixed rule would still have made `element` right after event k, or 0.
+
+        A long run is bisected. That finds an event at which the rule would have helped, but not from the next one on.
+        """
+        k = step_number(k, self.schedule)
+
+        def is_too_late(at: int) -> bool:
+            return at > k or self.repaired_view(at, k, name).count(element) != count
+
+        if len(self) > LONG:
+            return bisect_left(range(1, len(self) + 1), True, key=is_too_late)
+        at = k
+        while at and is_too_late(at):
+            at -= 1
+        return at
+
+    def fault(self, at: int, element: Any) -> str:
+        """Return how event `at` violated the invariant for `element` or, if it did not, a description of the event."""
+        _, text = self._violation(step_number(at, self.schedule), element)
+        return text
+
+    def _violation(self, at: int, element: Any) -> Violation:
+        """Return a violation in event `at`, if possible one for an element."""
+        same = [violation for violation in self.violations[at] if violation[0] == element]
+        if found := same or self.violations[at]:
+            return found[0]
+        return element, f"{sentence(self.schedule[at - 1])}, and the fixed rule would give another result"
+
+    def changed_sources(self, k: int) -> dict[int, str]:
+        """Return the merges after which their source is wrong: the only cause known for a user's own class."""
+        k = step_number(k, self.schedule)
+        causes = {}
+        for at, (kind, source, *rest) in enumerate(self.schedule[:k], 1):
+            if kind == "merge" and source in self.wrong(at) and source not in self.wrong(at - 1):
+                causes[at] = f"{rest[0]}'s merge changes {source}"
+        return causes
+
+    # A wrong clock
+
+    def wrong_times(self, k: int, name: str, element: Any) -> dict[str, int]:
+        """Return each replica's last update of an element that has a wrong time, and has reached `name`."""
+        steps = {}
+        for at in self.received_steps(k, name):
+            event = self.schedule[at - 1]
+            updated = self.family.roles(event).get("element", element)
+            if self.family.element(updated) == element and stamped(event, self.family) != event:
+                steps[event[1]] = at
+        return steps
+
+    def with_wrong_clocks(self, *names: str) -> Self:
+        """Return the same run, in which only some of the clocks are still wrong."""
+        if names not in self.clock_runs:
+            self.clock_runs[names] = self._run_again(self.family.with_wrong_clocks(*names), self.version)
+            self.effort += 4 * len(self)  # a Trace plays each event twice, and copies
+        return self.clock_runs[names]
+
+    @property
+    def punctual(self) -> Self:
+        """The same run with right clocks."""
+        return self.with_wrong_clocks()
+
+    # A step that is not safe
+
+    @cached_property
+    def unsafe(self) -> dict[int, str]:
+        """The events that violate an assumption of the fixed version and could do harm, as {number: sentence}."""
+        purging, found = self.family.purging, {}
+        for k in range(1, len(self) + 1):
+            if purging and self.is_merge(k):
+                text = purging.violation(self.schedule[:k])
+                if text and self._brings_removed_element(k):
+                    found[k] = text
+        return found
+
+    def _brings_removed_element(self, k: int) -> bool:
+        """Return whether the state that event k merges still has an element that some replica has removed."""
+        sender = self.schedule[k - 1][1]
+        updates = [self.schedule[step - 1] for step in self.received_steps(self.source_step(k), sender)]
+        held = _elements(updates, "add") - _elements(updates, "rem")
+        return bool(held & _elements(self.schedule[:k], "rem"))
+
+    def _unsafe_arrival(self, k: int, name: str, item: Any) -> int:
+        """If even the fixed version shows a removed item, return the last unsafe step that brought it back; or 0."""
+
+        def is_back(step: int, replica: str) -> bool:
+            seen, right = self.twin.screens[step][replica]
+            return item in seen and item not in right
+
+        for at in reversed(self.unsafe):
+            _, receiver = self.parties(at)
+            if at <= k and is_back(k, name) and is_back(at, receiver) and not is_back(at - 1, receiver):
+                return at
+        return 0
+
+    # A text
+
+    def has_fixed_order(self, k: int) -> bool:
+        """Return whether the right texts after k events are those of the fixed version. Others can be right as well."""
+        return self.right(k) == self.twin.right(k)
+
+    def _wrong_order(self, name: str, mistake: Mistake) -> Cause | None:
+        """If two screens have two letters in opposite orders, explain the order that is not that of RGA."""
+        if not self.has_ids or not mistake.pair or not mistake.other:
+            return None
+        ids = [letter.id for letter in mistake.pair]
+        for replica, step in (name, mistake.step), (mistake.other.replica, mistake.other.step):
+            states = [world[replica] for world in self.worlds[: step + 1]]
+            if cause := reversing_step(states, ids):
+                return cause
+        return None
+
+    def cause_in_text(self, name: str, mistake: Mistake) -> str:
+        """Say how `place` made the text of `name` wrong, if it did; or else which condition the text violates.
+
+        `place` is compared with RGA, so it is blamed only if the text should be in RGA's order.
+        """
+        has_tree = self.is_known and issubclass(self.version, Text)
+        if has_tree and self.has_fixed_order(mistake.step):
+            before, after = self.worlds[mistake.step - 1 : mistake.step + 1]
+            for _, cause in misplaced(before[name], after[name]):
+                return cause
+        return mistake.cause
+
+
+def first_made(run: ExplainedRun, at: int, violation: Violation) -> int:
+    """Return the step that first made a violation, if event `at` only repeats it; or else `at`."""
+    if len(run) > LONG or not run.is_known:
+        return at
+    element, _ = violation
+    for earlier in range(at - 1, 0, -1):
+        if violation in run.violations[earlier]:
+            if element in _still_violated(run, earlier, at):
+                break
+            at = earlier
+    return at
+
+
+@remembered
+def _still_violated(run: ExplainedRun, repaired: int, at: int) -> list:
+    """Return the elements for which event `at` violates the invariant if only one earlier event uses the fixed rule."""
+    network = run.branch(repaired - 1, run.family.fixed)
+    network.play(run.schedule[repaired - 1])
+    for name in run.replicas:
+        network.world[name].__class__ = run.version
+    network.copies = True
+    try:
+        for event in run.schedule[repaired:at]:
+            before = network.world
+            network.play(event)
+        violations = run.family.violations(run.version, *network.last_step(before))
+    except Exception:  # a learner's rule need not be able to read what the fixed one has stored
+        violations = run.violations[at]
+    return [element for element, _ in violations]
+
+
+def _elements(events: Sequence[Event], kind: str) -> set[str]:
+    """Return the elements that the events of one kind name."""
+    return {event[2] for event in events if event[0] == kind}

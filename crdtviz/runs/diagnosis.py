@@ -1,0 +1,170 @@
+"""Decide how a version did after a step. Timeline, merge graph, phones and printed text only put that into words.
+
+How a cause is found
+--------------------
+
+Take the attempt of lesson 04, which never starts an entry of its vector:
+
+    1. add ana pills    Ana leaves her first dot in the cloud, which violates the invariant.
+    2. ben -> ana       Ben has nothing. Ana leaves the same dot in the cloud.
+    3. add ana food     The dot is used again, and Ana's list is empty.
+
+Each item that is wrong on a screen is examined on its own, here the missing food:
+
+1. Go back to the step in which the item turned wrong on this screen, which is step 3. Later steps have only failed to
+   repair it.
+2. Find the last step from which on the fixed rule would still have prevented that. From step 3 on, it comes too late.
+   From step 2 on, it does not.
+3. Take the violation of the invariant in that step. An earlier step may have the same one. If the fixed rule in that
+   step alone would have prevented both, the later one only repeats it. So step 1 is at fault, and its violation is the
+   cause.
+
+The rule is not always to blame. If the item is right with right clocks, the cause is a clock. If the fixed version gets
+it wrong as well, the cause is a step that is not safe, because it violates what that version assumes. In a text, the
+cause is the step that first put two letters into another order than the fixed rule does. What a user's own class stores
+is unknown, so it usually gets no cause. `causes.py` has the code for all this.
+
+While no screen is wrong, the faults are hidden. They are the steps so far that violate the invariant without repeating
+an earlier violation, that are not safe, or that will be the cause of a wrong screen later in the run.
+"""
+
+from __future__ import annotations
+
+from math import inf
+from typing import NamedTuple
+
+from ..types.notation import Surprise
+from ..types.text_judge import Screen
+from .causes import first_made, remembered
+from .run import LONG
+from .states import state_of
+from .trace import Trace
+
+EFFORT = 15_000  # for all causes in a long run; see `Trace.effort`
+
+
+class Diagnosis(NamedTuple):
+    """How a version did after a step.
+
+    status: "good"; "bad" if a screen is wrong; or "soon" if there is a fault that no screen shows.
+    faults: the steps at fault, in order, each with its cause.
+    wrong: the replicas with a wrong screen. In a long run, only those for which this step has changed something.
+    since: if a screen is wrong, the step since which there has always been one.
+    remark: why a right result is right, if it may be surprising.
+    converged: whether all replicas have received the same updates, and have equal states.
+    """
+
+    status: str
+    faults: dict[int, str]
+    wrong: tuple[str, ...] = ()
+    since: int = 0
+    remark: str = ""
+    converged: bool = False
+
+    @property
+    def first_fault(self) -> int:
+        """The first step at fault or, if no cause of a wrong screen is known, its `since`. It is 0 if all is well."""
+        return min(self.faults, default=self.since)
+
+
+@remembered
+def diagnose(trace: Trace, k: int, explain: bool) -> Diagnosis:
+    """Return how a version did after k events. Without `explain`, only hidden unsafe steps count as faults."""
+    if trace.wrong(k):
+        return _wrong_screens(trace, k, explain)
+    hidden = _hidden_faults(trace, k) if explain else trace.unsafe
+    if faults := {at: hidden[at] for at in sorted(hidden) if at <= k}:
+        return Diagnosis("soon", faults)
+    return Diagnosis("good", {}, remark=_remark(trace, k), converged=_has_converged(trace, k))
+
+
+@remembered
+def blamed_steps(trace: Trace) -> set[int]:
+    """Return the steps that are at fault at any time in a run."""
+    steps: set[int] = set()
+    for k in range(len(trace) + 1):
+        steps.update(diagnose(trace, k, True).faults)
+    return steps
+
+
+def contradicted_screen(trace: Trace, k: int, name: str) -> Screen | None:
+    """Return the earlier screen whose order a wrong text contradicts, if that is all that can be said against it.
+
+    More than one order can be right. So a replica is told what to show only if the fixed version shows that.
+    """
+    mistake = trace.mistakes[k].get(name) if trace.judge else None
+    if not mistake or not mistake.other:
+        return None
+    _, right = trace.screens[k][name]
+    return None if right == trace.twin.view(k, name) else mistake.other
+
+
+def _wrong_screens(trace: Trace, k: int, explain: bool) -> Diagnosis:
+    names, effort = trace.wrong(k), inf
+    if len(trace) > LONG and k:
+        effort = EFFORT
+        before, after = trace.screens[k - 1 : k + 1]
+        names = [name for name in names if after[name] != before[name]]
+    faults = trace.why(k, replicas=names, effort=effort) if explain and names else {}
+    return Diagnosis("bad", faults, tuple(names), since=_wrong_since(trace)[k])
+
+
+@remembered
+def _wrong_since(trace: Trace) -> list[int]:
+    """Return for each step the first one since which some screen has always been wrong."""
+    since = [0]
+    for k in range(1, len(trace) + 1):
+        since.append(since[-1] if trace.wrong(k - 1) else k)
+    return since
+
+
+def _hidden_faults(trace: Trace, k: int) -> dict[int, str]:
+    """Return the faults that no screen shows after k events, and some later ones."""
+    faults = trace.unsafe | _new_violations(trace)
+    if len(trace) > LONG:
+        return faults
+    for later in range(k + 1, len(trace) + 1):
+        if trace.wrong(later):
+            faults = diagnose(trace, later, True).faults | faults
+    return faults
+
+
+@remembered
+def _new_violations(trace: Trace) -> dict[int, str]:
+    """Return the steps that violate the invariant in a new way, each with the first such violation."""
+    found: dict[int, str] = {}
+    for at, violations in enumerate(trace.violations):
+        for element, text in violations:
+            if at not in found and first_made(trace, at, (element, text)) == at:
+                found[at] = text
+    return found
+
+
+def _remark(trace: Trace, k: int) -> str:
+    """Explain the surprising results of step k. The last step also has those of elements that nobody changed since."""
+    sentences = trace.surprises(k)
+    if k < len(trace) or k > LONG:
+        return "; ".join(sentences)
+    earlier: dict[object, str] = {}
+    for at, event in enumerate(trace.schedule, 1):
+        if trace.family.is_update(event):
+            earlier.pop(trace.family.item(event), None)
+        for surprise in trace.surprises(at):
+            if isinstance(surprise, Surprise):
+                earlier.pop(surprise.element, None)
+                if at < k:
+                    earlier[surprise.element] = f"in step {at}, {surprise}"
+    return "; ".join([*earlier.values(), *sentences])
+
+
+def _has_converged(trace: Trace, k: int) -> bool:
+    """Compare the replicas. As in its merge graph, the state of a user's own class is its updates and its view."""
+    if k == 0 or len(trace.replicas) == 1:
+        return False
+    same_updates = len({*trace.received[k].values()}) == 1
+    if not trace.is_known:
+        return same_updates
+    if not same_updates and not trace.family.purging:  # a purge counts as an update, but need not be sent
+        return False
+    first, *others = (state_of(trace.worlds[k][name], trace.family) for name in trace.replicas)
+    return all(other == first for other in others)

@@ -1,0 +1,328 @@
+"""Which step is at fault and why, in schedules that a class may type. Phones, graph and timeline all say the same."""
+
+import time
+from dataclasses import replace
+from random import random
+from uuid import uuid4
+
+import pytest
+
+from crdtviz import FAMILIES, Family, Player, ScheduleError, Trace
+from crdtviz.pictures.graphs.boxes import stored_rows
+from crdtviz.pictures.graphs.captions import captions
+from crdtviz.pictures.graphs.model import StateGraph
+from crdtviz.pictures.player.rules import calls_as_text
+from crdtviz.pictures.player.screens import screen, storage
+from crdtviz.pictures.timeline import Timeline
+from crdtviz.runs.calls import RecordedTrace
+from crdtviz.runs.diagnosis import diagnose
+from crdtviz.runs.possible import following
+from crdtviz.runs.verdicts import verdict
+from crdtviz.schedules import grammar
+from crdtviz.search.trial import Subject, Trial
+from crdtviz.types.text import TextAttempt
+from crdtviz.types.tombstone_gc import evidence
+from crdtviz.widgets.next_steps import next_steps
+from tests import says
+
+LWW, OR, DELTA, GC = "lww_element_set", "or_set", "causal_context", "tombstone_gc"
+PANCAKES = "add ana milk at 1; add ana eggs at 2; ana -> ben; rem ben milk at 4; rem ana eggs at 5; ben -> ana"
+MISSED = "add a x at 1; a -> b; rem b x at 2; b -> a"
+REMOVED = "add door tom; door -> laptop; rem door tom"
+PURGED = f"{REMOVED}; door -> laptop; ack laptop door; purge door"
+
+
+def last(trace):
+    return diagnose(trace, len(trace), True)
+
+
+def last_words(trace):
+    """What the phones and the graph say after the last step."""
+    _, text, cause = verdict(trace, len(trace))
+    caption = captions(StateGraph(trace))[-1]
+    return f"{text} {cause}", f"{caption.result} {caption.fault}"
+
+
+def marked_steps(trace):
+    timeline = Timeline([trace])
+    return [k for k in range(len(trace) + 1) if any(mark["flag"] for mark in timeline.column(k)["marks"])]
+
+
+@pytest.mark.parametrize(
+    ("family", "version", "schedule", "step"),
+    [
+        (LWW, "broken", f"{PANCAKES}; ben -> ana", 6),
+        (LWW, "attempt", f"{PANCAKES}; ben -> ana", 6),
+        (LWW, "broken", f"{MISSED}; rem b x at 3; b -> a", 4),
+        (LWW, "broken", "rem b x at 2; b -> a; add a y at 1; b -> a; add c x at 1; c -> a", 2),
+        (DELTA, "attempt", "add ana pills; ben -> ana; add ana food", 1),
+        (DELTA, "attempt", "add a x; add b y; b -> a; add a z", 1),
+    ],
+)
+def test_a_step_that_only_repeats_a_mistake_is_not_at_fault(family, version, schedule, step):
+    trace = Trace(family, version, schedule)
+    assert list(last(trace).faults) == [step] == [captions(StateGraph(trace))[-1].step]
+
+
+@pytest.mark.parametrize(
+    ("family", "schedule", "step"),
+    [
+        (LWW, f"{MISSED}; add a x at 3; a -> b; rem b x at 4; b -> a", 8),
+        (GC, "add a x; a -> b; rem a x; a -> c; purge a; c -> a; purge a; b -> a", 7),
+    ],
+)
+def test_the_same_mistake_made_anew_is_at_fault(family, schedule, step):
+    trace = Trace(family, "broken", schedule)
+    assert list(last(trace).faults) == [step] and step in marked_steps(trace)
+
+
+@pytest.mark.parametrize(
+    ("schedule", "marked"),
+    [
+        ("add omar lake; add nora lake; add pia lake; rem omar lake; omar -> nora; pia -> nora", [2, 3, 5]),
+        ("add a x; add a y; add b z; add b w; rem a y; a -> b", [3, 4, 6]),
+    ],
+)
+def test_each_of_several_faults_in_a_row_is_marked(schedule, marked):
+    trace = Trace(OR, "broken", schedule)
+    assert marked_steps(trace) == marked and captions(StateGraph(trace))[-1].step in marked
+
+
+def test_the_graph_names_every_step_that_the_phones_blame():
+    trace = Trace(OR, "broken", "add a x; add a x; add b y; add b z; rem a x; a -> b")
+    assert all(says(words.lower(), "step 3 … step 4") for words in last_words(trace))
+
+
+@pytest.mark.parametrize(
+    ("schedule", "element"),
+    [(PANCAKES.replace(" ana -> ben;", ""), "milk"), ("add a x at 1; rem a y at 1; rem b x at 2; b -> a", "x")],
+)
+def test_a_merge_that_changes_its_source_unseen_is_blamed_for_the_wrong_screen(schedule, element):
+    for words in last_words(Trace(LWW, "attempt", schedule)):
+        assert says(words, f"ignores … {element} … removed") and "moves" not in words
+
+
+@pytest.mark.parametrize(
+    ("family", "version", "schedule", "cause"),
+    [
+        (DELTA, "attempt", "add ana food; ana -> ben; add ben food; add ben water", "ben leaves … reuse"),
+        (DELTA, "attempt", "add a x; a -> z; add z y; add z w", "z leaves the dot of y … reuse"),
+        (OR, "broken", "add omar lake; omar -> nora; add nora park", "omar's lake"),
+        (OR, "broken", "add b x; add b y; add a z; rem a z; b -> a; add a w; rem b y; b -> a", "b's y"),
+        (OR, "broken", "add a x; a -> b; reset a; add a y", "earlier add of x"),
+        ("counter", "broken", "decrement a; increment b; a -> b", "b sets … a already has -1"),
+    ],
+)
+def test_a_cause_names_the_right_owner(family, version, schedule, cause):
+    assert says(" ".join(last(Trace(family, version, schedule)).faults.values()), cause)
+
+
+@pytest.mark.parametrize("version", ["broken", "fixed"])
+@pytest.mark.parametrize(("time", "remark"), [(3, "add of milk is later"), (5, "milk … tie")])
+@pytest.mark.parametrize("then", ["ben -> ana", "add ana eggs at 6; ana -> ben; rem ana eggs at 7"])
+def test_a_remove_that_lost_is_still_explained_at_the_last_step(version, time, remark, then):
+    trace = Trace(LWW, version, f"add ana milk at 5; ana -> ben; rem ben milk at {time}; {then}")
+    assert all(says(words, remark) for words in last_words(trace))
+    assert says(captions(StateGraph(trace))[3].fault.lower(), remark)
+
+
+def test_it_is_not_explained_again_once_the_element_has_changed():
+    trace = Trace(LWW, "fixed", "add a x at 5; a -> b; rem b x at 3; rem b x at 6; b -> a")
+    assert diagnose(trace, 3, True).remark and not last(trace).remark
+
+
+@pytest.mark.parametrize(
+    ("schedule", "name"),
+    [(f"{REMOVED}; ack laptop door; purge door", "laptop"), ("ack b a; add a x; rem a x; a -> b; purge a", "b")],
+)
+def test_an_early_acknowledgement_is_not_called_a_missing_one(schedule, name):
+    player = Player(GC, schedule, versions="fixed")
+    (trace,) = player.traces
+    label = " ".join(evidence(trace.schedule[-1], *trace.worlds[-2:]))
+    careless = Trace(GC, lambda self, devices, reporters, departed: {self.me}, schedule)
+    for words in label, player.words()[-1], str(storage(trace, len(trace))), *last_words(careless):
+        assert says(words, f"{name} … does not cover the removal") and "no ack" not in words
+
+
+@pytest.mark.parametrize(
+    ("schedule", "reason"),
+    [
+        (f"{REMOVED}; purge door; laptop -> door; rem door tom", "removed at door before … only once"),
+        (f"{PURGED}; rem door tom", "removed at door before … only once"),
+        ("add door tom; rem door eva", "nobody has added"),
+        ("door -> laptop; add door tom; rem laptop tom", "let it arrive"),
+    ],
+)
+def test_a_remove_is_refused_for_its_true_reason(schedule, reason):
+    with pytest.raises(ScheduleError) as caught:
+        Trace(GC, "broken", schedule)
+    assert says(str(caught.value), reason)
+
+
+@pytest.mark.parametrize(
+    ("family", "version", "schedule", "converged"),
+    [
+        (GC, "fixed", f"{PURGED}; door -> laptop", False),
+        (GC, "fixed", f"{PURGED}; ack door laptop; purge laptop", True),
+        (LWW, "broken", "add a x at 1; add a x at 3; rem b x at 2; a -> b; b -> a; add a x at 4; a -> b", False),
+    ],
+)
+def test_replicas_have_converged_only_if_their_states_are_equal(family, version, schedule, converged):
+    trace = Trace(family, version, schedule)
+    assert last(trace).status == "good" and last(trace).converged == converged
+
+
+@pytest.mark.parametrize(
+    "schedule",
+    [
+        "add door tom; door -> laptop; ack laptop door; laptop -> door from step 1",
+        "add a x; add a y; ack a b; add a z; rem a z; a -> b from step 1",
+        "add door tom; door -> laptop; depart laptop; laptop -> door",
+    ],
+)
+def test_a_state_without_a_removed_element_is_safe_whenever_it_arrives(schedule):
+    assert last(Trace(GC, "fixed", schedule)).status == "good"
+
+
+@pytest.mark.parametrize("version", ["broken", "attempt", "fixed"])
+@pytest.mark.parametrize("arrival", ["laptop -> door", "laptop -> door from step 2"])
+def test_a_former_member_brings_a_purged_element_back_in_every_version(version, arrival):
+    player = Player(GC, f"{REMOVED}; depart laptop; purge door; {arrival}", versions=version)
+    (trace,) = player.traces
+    assert trace.view(6, "door") == ["tom"] and trace.wrong(6) == ["door"]
+    assert list(last(trace).faults) == [6] == marked_steps(trace)
+    assert all(says(words, "left in step 4 … safe only if … former member") for words in last_words(trace))
+    assert Trace(GC, version, str(player)).schedule == trace.schedule
+
+
+def test_a_purge_before_the_member_left_is_still_the_fault_of_the_rule():
+    broken, _, fixed = Player(GC, f"{REMOVED}; purge door; depart laptop; laptop -> door").traces
+    assert (last(broken).status, list(last(broken).faults)) == ("bad", [4])
+    assert (last(fixed).status, list(last(fixed).faults)) == ("soon", [6])
+
+
+def test_only_the_menu_offers_the_state_of_a_former_member():
+    trace = Trace(GC, "fixed", f"{REMOVED}; depart laptop")
+    comes_back = "merge", "laptop", "door"
+    assert comes_back in [event for _, event in next_steps(trace, [])]
+    assert comes_back not in following(trace.model, trace.family, ["tom"], [1])
+    trial = Trial(Subject(trace.family, trace.version, "shows"), trace.replicas).run(trace.schedule)
+    assert not trial.allows(comes_back) and not trial.allows(("deliver", "laptop", "door", 2))
+
+
+@pytest.mark.parametrize("step", ["door -> laptop", "ack laptop door", "add laptop eva", "purge laptop"])
+def test_a_former_member_can_do_nothing_else(step):
+    with pytest.raises(ScheduleError, match="laptop has left"):
+        Trace(GC, "fixed", f"{REMOVED}; depart laptop; {step}")
+
+
+@pytest.mark.parametrize(("family", "schedule"), [(OR, "add omar lake; reset omar"), ("counter", "reset north")])
+def test_a_reset_says_that_the_replica_takes_a_new_name(family, schedule):
+    player = Player(family, schedule, versions="fixed")
+    assert "new name" in player.words()[-1]
+    assert Trace(family, "fixed", str(player)).schedule == player.schedule
+
+
+@pytest.mark.parametrize("new_tag", [uuid4, lambda: uuid4().hex, random, time.time_ns])
+def test_a_call_shows_the_same_short_tag_as_the_box(new_tag):
+    trace = RecordedTrace(OR, lambda self, replica, element, counter: new_tag(), "add omar lake")
+    (call,) = calls_as_text(trace)[1]
+    ((_, tag),) = stored_rows(StateGraph(trace), 1)
+    assert tag.text.endswith(call.result) and len(call.result) <= 16
+
+
+@pytest.mark.parametrize(
+    ("schedule", "seen", "right"),
+    [
+        ("ana inserts at at 0; ana -> ben; ana inserts t at 0; ben inserts e at 2; ben -> ana", "taet", "tate"),
+        ("ben inserts noon at 0; ben -> ana; ana inserts o at 0; ben inserts n at 2; ben -> ana", "onnoon", "ononon"),
+    ],
+)
+def test_a_scrambled_word_is_wrong_although_it_has_equal_letters(schedule, seen, right):
+    broken, *others = Player("text", schedule, ["ana", "ben"]).traces
+    assert broken.screens[-1]["ana"] == ([seen], [right]) and list(last(broken).faults) == [len(broken)]
+    assert not any(trace.fails() for trace in others)
+
+
+def test_equal_letters_in_another_order_look_right():
+    trace = Trace("text", "attempt", "a inserts x at 0; b inserts x at 0; a -> b; b -> a")
+    assert last(trace).status == "soon" and says(last(trace).faults[4], "(1, b) … (1, a)")
+
+
+@pytest.mark.parametrize(
+    "schedule",
+    [
+        "ana inserts a at 0; ana -> ben; ana inserts h at 0; ben inserts c at 0; ana -> ben; ben -> ana",
+        "ana inserts x at 0; ben inserts y at 0; ana -> ben; ben -> ana",
+    ],
+)
+def test_a_text_that_agrees_with_the_fixed_version_is_not_told_to_change(schedule):
+    player = Player("text", schedule, ["ana", "ben"], "attempt")
+    (trace,) = player.traces
+    k = len(trace)
+    assert trace.view(k, "ana") == trace.twin.view(k, "ana")
+    assert list(last(trace).faults) == [k - 1] == list(diagnose(trace, k - 1, True).faults)
+    assert all("must agree" in words and "should" not in words.lower() for words in last_words(trace))
+    assert "should" not in str(screen(trace, k, "ana", {}))
+    assert Trace("text", "attempt", str(player)).schedule == trace.schedule
+
+
+def test_without_ids_the_later_of_two_opposite_orders_is_blamed():
+    own_view = type("OwnView", (TextAttempt,), {"view": lambda self: "".join(map(str, self.letters))})
+    trace = Trace("text", own_view, "a inserts x at 0; b inserts y at 0; a -> b; b -> a")
+    assert says(last(trace).faults[4], "a has y before x … b had x before y in step 3")
+
+
+@pytest.mark.parametrize(
+    ("schedule", "entries"),
+    [
+        ("increment north; north -> south", ["1", ""]),
+        ("increment north; north -> south; decrement south; increment south", ["1", "0"]),
+    ],
+)
+def test_a_missing_entry_of_a_counter_does_not_look_like_0(schedule, entries):
+    graph = StateGraph(Trace("counter", "attempt", schedule))
+    (row,) = stored_rows(graph, graph.places[-1]["south"])
+    assert [field.note.strip() for field in row if field.has("cell")] == entries
+
+
+class ListCounter:
+    def __init__(self, me, members):
+        self.place = members.index(me)
+        self.counts = [0] * len(members)
+
+    def increment(self):
+        self.counts[self.place] += 1
+
+    def merge(self, source):
+        self.counts = list(map(max, self.counts, source.counts))
+
+    def view(self):
+        return sum(self.counts)
+
+
+LISTS = Family(
+    title="G-Counter",
+    events=grammar("increment: replica; merge: source, destination"),
+    rule="merge",
+    versions={name: type(name, (ListCounter,), {}) for name in ("broken", "attempt", "fixed")},
+    law=lambda event, before, after: [],
+    private=("place",),
+)
+
+
+@pytest.mark.parametrize(
+    "schedule", ["increment a; increment b; a -> b", "increment a; a -> c; increment c; increment b; a -> b"]
+)
+def test_the_order_of_a_list_is_part_of_the_state(schedule):
+    graph = StateGraph(Trace(LISTS, "fixed", schedule))
+    assert len(set(graph.places[-1].values())) == len(graph.trace.replicas)
+    assert {graph.direction(move.start, move.end) for move in graph.moves} == {"up"}
+
+
+def test_only_a_list_that_is_declared_unordered_is_sorted():
+    schedule = "write a x; write b y; a -> c; b -> a; c -> b"
+    register = FAMILIES["mv_register"]
+    for family, equal in (register, True), (replace(register, unordered=()), False):
+        places = StateGraph(Trace(family, "fixed", schedule)).places[-1]
+        assert (places["a"] == places["b"]) == equal
