@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from bisect import bisect_left
 from collections import Counter
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from contextlib import suppress
 from functools import cached_property, partial, wraps
 from math import inf
 from typing import Any, Self, TypeVar, cast
@@ -13,7 +14,7 @@ from ..schedules.events import Event
 from ..schedules.writing import sentence
 from ..types import Family
 from ..types.family import Version
-from ..types.text import Text, misplaced, reversing_step
+from ..types.text import Text, misplaced, reversed_pairs, reversing_step
 from ..types.text_judge import Mistake
 from .clocks import stamped, wrong_clock
 from .network import Network
@@ -96,7 +97,7 @@ class ExplainedRun(Run):
         if self.judge:
             mistake = self.mistakes[k].get(name)
             if mistake and mistake.step:
-                yield self._wrong_order(name, mistake) or (mistake.step, self.cause_in_text(name, mistake))
+                yield self._cause_of_text(name, mistake)
             return
         shown, right = map(Counter, self.screens[k][name])
         for item in self.family.display.mistakes(shown, right):
@@ -139,7 +140,8 @@ class ExplainedRun(Run):
         elif self.is_known:
             if at := self.too_late(k, name, item, count):
                 violation = self._violation(at, element)
-                yield first_made(self, at, violation), violation[1]
+                first = at if at == k else _first_made(self, at, violation, new_mistakes(self))
+                yield first, violation[1]
             elif family.clocks:  # the rule and a clock would each be enough to cause it
                 yield from self.punctual.causes(k, name, item, count)
 
@@ -261,16 +263,12 @@ class ExplainedRun(Run):
         """Return whether the right texts after k events are those of the fixed version. Others can be right as well."""
         return self.right(k) == self.twin.right(k)
 
-    def _wrong_order(self, name: str, mistake: Mistake) -> Cause | None:
-        """If two screens have two letters in opposite orders, explain the order that is not that of RGA."""
-        if not self.has_ids or not mistake.pair or not mistake.other:
-            return None
-        ids = [letter.id for letter in mistake.pair]
-        for replica, step in (name, mistake.step), (mistake.other.replica, mistake.other.step):
-            states = [world[replica] for world in self.worlds[: step + 1]]
-            if cause := reversing_step(states, ids):
+    def _cause_of_text(self, name: str, mistake: Mistake) -> Cause:
+        if self.has_ids and mistake.pair and mistake.other:
+            texts = [(name, mistake.step), (mistake.other.replica, mistake.other.step)]
+            if cause := _wrong_order(self, texts, [letter.id for letter in mistake.pair]):
                 return cause
-        return None
+        return mistake.step, self.cause_in_text(name, mistake)
 
     def cause_in_text(self, name: str, mistake: Mistake) -> str:
         """Say how `place` made the text of `name` wrong, if it did; or else which condition the text violates.
@@ -285,35 +283,76 @@ class ExplainedRun(Run):
         return mistake.cause
 
 
-def first_made(run: ExplainedRun, at: int, violation: Violation) -> int:
-    """Return the step that first made a violation, if event `at` only repeats it; or else `at`."""
-    if len(run) > LONG or not run.is_known:
-        return at
+@remembered
+def new_mistakes(run: ExplainedRun) -> dict[int, str]:
+    """Return the steps that violate the invariant by a new mistake of their own, each with a sentence."""
+    found: dict[int, str] = {}
+    for at, violations in enumerate(run.violations):
+        for element, text in violations:
+            if cause := _reversal(run, at):
+                found.setdefault(*cause)
+            elif at not in found and _first_made(run, at, (element, text), found) == at:
+                if not found or not _is_unavoidable(run, at, element):
+                    found[at] = text
+    return found
+
+
+def _first_made(run: ExplainedRun, at: int, violation: Violation, mistakes: Iterable[int]) -> int:
+    """If event `at` only repeats a violation, return the one of the `mistakes` that first made it; or else `at`."""
     element, _ = violation
-    for earlier in range(at - 1, 0, -1):
-        if violation in run.violations[earlier]:
-            if element in _still_violated(run, earlier, at):
-                break
-            at = earlier
+    if not _can_repair(run):
+        return at
+    for earlier in mistakes:
+        if earlier < at and violation in run.violations[earlier]:
+            repaired = _violated_after_repair(run, earlier, len(run))
+            if at in repaired and element not in repaired[at]:
+                return earlier
     return at
 
 
+def _is_unavoidable(run: ExplainedRun, at: int, element: Any) -> bool:
+    """Return whether even the fixed rule would violate the invariant in event `at`, because of an earlier mistake."""
+    return _can_repair(run) and element in _violated_after_repair(run, at, at).get(at, ())
+
+
+def _can_repair(run: ExplainedRun) -> bool:
+    return run.is_known and len(run) <= LONG
+
+
 @remembered
-def _still_violated(run: ExplainedRun, repaired: int, at: int) -> list:
-    """Return the elements for which event `at` violates the invariant if only one earlier event uses the fixed rule."""
+def _violated_after_repair(run: ExplainedRun, repaired: int, last: int) -> dict[int, list]:
+    """Use the fixed rule in only one step. Return for each step up to `last` the elements with a violation."""
     network = run.branch(repaired - 1, run.family.fixed)
-    network.play(run.schedule[repaired - 1])
-    for name in run.replicas:
-        network.world[name].__class__ = run.version
     network.copies = True
-    try:
-        for event in run.schedule[repaired:at]:
+    found = {}
+    with suppress(Exception):  # a learner's rule need not be able to read what the fixed one has stored
+        for at in range(repaired, last + 1):
             before = network.world
-            network.play(event)
-        violations = run.family.violations(run.version, *network.last_step(before))
-    except Exception:  # a learner's rule need not be able to read what the fixed one has stored
-        violations = run.violations[at]
-    return [element for element, _ in violations]
+            network.play(run.schedule[at - 1])
+            violations = run.family.violations(run.version, *network.last_step(before))
+            found[at] = [element for element, _ in violations]
+            for name in run.replicas:
+                network.world[name].__class__ = run.version
+    return found
+
+
+def _reversal(run: ExplainedRun, at: int) -> Cause | None:
+    """If a merge leaves two texts with letters in opposite orders, explain the order that is not that of RGA."""
+    if not run.has_ids or not run.is_merge(at) or len(run) > LONG:
+        return None
+    _, me = run.parties(at)
+    for other, left, right in reversed_pairs(me, run.worlds[at - 1], run.worlds[at]):
+        return _wrong_order(run, [(me, at), (other, at - 1)], [left.id, right.id])
+    return None
+
+
+def _wrong_order(run: ExplainedRun, texts: Iterable[tuple[str, int]], ids: list[tuple]) -> Cause | None:
+    """Find the text, given as (replica, step), that has two letters in another order than RGA, and return the cause."""
+    for replica, step in texts:
+        states = [world[replica] for world in run.worlds[: step + 1]]
+        if cause := reversing_step(states, ids):
+            return cause
+    return None
 
 
 def _elements(events: Sequence[Event], kind: str) -> set[str]:

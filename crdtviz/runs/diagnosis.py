@@ -15,27 +15,31 @@ Each item that is wrong on a screen is examined on its own, here the missing foo
    repair it.
 2. Find the last step from which on the fixed rule would still have prevented that. From step 3 on, it comes too late.
    From step 2 on, it does not.
-3. Take the violation of the invariant in that step. An earlier step may have the same one. If the fixed rule in that
-   step alone would have prevented both, the later one only repeats it. So step 1 is at fault, and its violation is the
-   cause.
+3. Take the violation of the invariant in that step. Unless the step has turned the screen wrong itself, look for an
+   earlier one with the same violation. If the fixed rule in that step alone would have prevented both, the later one
+   only repeats it. So step 1 is at fault, and its violation is the cause.
 
 The rule is not always to blame. If the item is right with right clocks, the cause is a clock. If the fixed version gets
 it wrong as well, the cause is a step that is not safe, because it violates what that version assumes. In a text, the
 cause is the step that first put two letters into another order than the fixed rule does. What a user's own class stores
 is unknown, so it usually gets no cause. `causes.py` has the code for all this.
 
-While no screen is wrong, the faults are hidden. They are the steps so far that violate the invariant without repeating
-an earlier violation, that are not safe, or that will be the cause of a wrong screen later in the run.
+While no screen is wrong, these steps are hidden faults:
+
+- one that violates the invariant, unless it only repeats a violation, or even the fixed rule could not have avoided it;
+- one that will be the cause of a wrong screen later in the run;
+- one that is not safe, if the version has done what the fixed one does until then.
 """
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from math import inf
 from typing import NamedTuple
 
 from ..types.notation import Surprise
 from ..types.text_judge import Screen
-from .causes import first_made, remembered
+from .causes import new_mistakes, remembered
 from .run import LONG
 from .states import state_of
 from .trace import Trace
@@ -48,7 +52,8 @@ class Diagnosis(NamedTuple):
 
     status: "good"; "bad" if a screen is wrong; or "soon" if there is a fault that no screen shows.
     faults: the steps at fault, in order, each with its cause.
-    wrong: the replicas with a wrong screen. In a long run, only those for which this step has changed something.
+    wrong: the replicas with a wrong screen, each with its own share of the faults. In a long run, only those for which
+        this step has changed something.
     since: if a screen is wrong, the step since which there has always been one.
     remark: why a right result is right, if it may be surprising.
     converged: whether all replicas have received the same updates, and have equal states.
@@ -56,7 +61,7 @@ class Diagnosis(NamedTuple):
 
     status: str
     faults: dict[int, str]
-    wrong: tuple[str, ...] = ()
+    wrong: Mapping[str, dict[int, str]] = {}
     since: int = 0
     remark: str = ""
     converged: bool = False
@@ -72,7 +77,7 @@ def diagnose(trace: Trace, k: int, explain: bool) -> Diagnosis:
     """Return how a version did after k events. Without `explain`, only hidden unsafe steps count as faults."""
     if trace.wrong(k):
         return _wrong_screens(trace, k, explain)
-    hidden = _hidden_faults(trace, k) if explain else trace.unsafe
+    hidden = _hidden_faults(trace, k) if explain else _unsafe_steps(trace)
     if faults := {at: hidden[at] for at in sorted(hidden) if at <= k}:
         return Diagnosis("soon", faults)
     return Diagnosis("good", {}, remark=_remark(trace, k), converged=_has_converged(trace, k))
@@ -93,7 +98,7 @@ def contradicted_screen(trace: Trace, k: int, name: str) -> Screen | None:
     More than one order can be right. So a replica is told what to show only if the fixed version shows that.
     """
     mistake = trace.mistakes[k].get(name) if trace.judge else None
-    if not mistake or not mistake.other:
+    if not mistake or not mistake.other or not mistake.other.was_shown:
         return None
     _, right = trace.screens[k][name]
     return None if right == trace.twin.view(k, name) else mistake.other
@@ -105,8 +110,11 @@ def _wrong_screens(trace: Trace, k: int, explain: bool) -> Diagnosis:
         effort = EFFORT
         before, after = trace.screens[k - 1 : k + 1]
         names = [name for name in names if after[name] != before[name]]
-    faults = trace.why(k, replicas=names, effort=effort) if explain and names else {}
-    return Diagnosis("bad", faults, tuple(names), since=_wrong_since(trace)[k])
+
+    def causes(*replicas: str) -> dict[int, str]:
+        return trace.why(k, replicas=replicas, effort=effort) if explain and replicas else {}
+
+    return Diagnosis("bad", causes(*names), {name: causes(name) for name in names}, since=_wrong_since(trace)[k])
 
 
 @remembered
@@ -120,7 +128,7 @@ def _wrong_since(trace: Trace) -> list[int]:
 
 def _hidden_faults(trace: Trace, k: int) -> dict[int, str]:
     """Return the faults that no screen shows after k events, and some later ones."""
-    faults = trace.unsafe | _new_violations(trace)
+    faults = _unsafe_steps(trace) | new_mistakes(trace)
     if len(trace) > LONG:
         return faults
     for later in range(k + 1, len(trace) + 1):
@@ -130,14 +138,14 @@ def _hidden_faults(trace: Trace, k: int) -> dict[int, str]:
 
 
 @remembered
-def _new_violations(trace: Trace) -> dict[int, str]:
-    """Return the steps that violate the invariant in a new way, each with the first such violation."""
-    found: dict[int, str] = {}
-    for at, violations in enumerate(trace.violations):
-        for element, text in violations:
-            if at not in found and first_made(trace, at, (element, text)) == at:
-                found[at] = text
-    return found
+def _unsafe_steps(trace: Trace) -> dict[int, str]:
+    """Return the unsafe steps until a version differs from the fixed one. Another rule may need other assumptions."""
+    steps = {}
+    for at, cause in trace.unsafe.items():
+        if any(trace.violations[:at]) or trace.screens[at] != trace.twin.screens[at]:
+            break
+        steps[at] = cause
+    return steps
 
 
 def _remark(trace: Trace, k: int) -> str:

@@ -135,7 +135,9 @@ class Trace(FormerTrace, ExplainedRun):
         """Explain why the result of event k is right if it may be surprising; usually there is nothing to explain."""
         k = step_number(k, self.schedule)
         family = self.family
+        if not k or not family.surprises:
+            return []
         made = [stamped(event, family) for event in self.schedule[:k]]
-        if not k or not family.surprises or made[-1][0] not in family.events:
+        if made[-1][0] not in family.events and not family.rejoin:  # it knows nothing of resets and late states
             return []
         return [*family.surprises(made, self.twin.worlds[: k + 1])]

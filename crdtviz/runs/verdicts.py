@@ -40,12 +40,12 @@ def _wrong_verdict(trace: Trace, k: int, diagnosis: Diagnosis) -> Verdict:
     if not diagnosis.wrong:
         return Verdict("bad", f"Still wrong: {series(trace.wrong(k))}.")
     cause = "; ".join(f"in step {at} {text}" for at, text in diagnosis.faults.items())
-    return Verdict("bad", wrong_screens(trace, k, replicas=diagnosis.wrong), cause)
+    return Verdict("bad", wrong_screens(trace, k, replicas=list(diagnosis.wrong)), cause)
 
 
 def _hidden_verdict(trace: Trace, k: int, diagnosis: Diagnosis) -> Verdict:
     if k in diagnosis.faults:
-        problem = "this step is not safe" if k in trace.unsafe else "there is a mistake in this step"
+        problem = "this step is not safe in general" if k in trace.unsafe else "there is a mistake in this step"
         return Verdict("soon", f"The screens are right, but {problem}:", diagnosis.faults[k])
     mistakes = [at for at in diagnosis.faults if at not in trace.unsafe]
     unsafe = [at for at in diagnosis.faults if at in trace.unsafe]
@@ -53,7 +53,7 @@ def _hidden_verdict(trace: Trace, k: int, diagnosis: Diagnosis) -> Verdict:
     if mistakes:
         problems.append(steps_that(mistakes, "had a mistake", "had mistakes"))
     if unsafe:
-        problems.append(steps_that(unsafe, "was not safe", "were not safe"))
+        problems.append(steps_that(unsafe, "is not safe in general", "are not safe in general"))
     return Verdict("soon", f"The screens are right, although {series(problems)}.")
 
 

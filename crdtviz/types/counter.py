@@ -73,8 +73,10 @@ def reaches_a_new_high(event: Event, before: World, after: World) -> Iterator[tu
         return
     kind, me = event
     change = after[me].view() - before[me].view()
-    if change != (+1 if kind == "increment" else -1):
-        yield me, Message(f"{me}'s {kind} changes the number by {change}", "miscounted")
+    asked = +1 if kind == "increment" else -1
+    if change != asked:
+        by = f"+{change}" if change > 0 else change
+        yield me, Message(f"{me}'s {kind} changes the number by {by} instead of {asked:+}", "miscounted")
     for table in TABLES:
         known = {who: getattr(replica, table) for who, replica in before.items()}
         for name, new in getattr(after[me], table).items():
@@ -84,7 +86,7 @@ def reaches_a_new_high(event: Event, before: World, after: World) -> Iterator[tu
                 continue
             entry = f"{table}[{name}]"
             if me in ahead:
-                text = f"{me} lowers {entry} from {old} to {new}, but a merge keeps the higher number"
+                text = f"{me} lowers {entry} from {old} to {new}, but a merge keeps only the highest number"
                 yield name, Message(text, "lowered")
             else:
                 other = ahead[0]

@@ -115,7 +115,12 @@ def _names(replica: Any) -> dict[tuple | None, str]:
     """Return what a sentence calls each letter of a replica, by its id."""
     letters = _with_ids(replica.letters)
     characters = Counter(letter.character for letter in letters)
-    return {letter.id: called(letter, characters[letter.character]) for letter in letters}
+    deleted = {delete.target for delete in replica.deletes}
+    names: dict[tuple | None, str] = {}
+    for letter in letters:
+        name = called(letter, characters[letter.character])
+        names[letter.id] = f"the deleted {name}" if letter.id in deleted else name
+    return names
 
 
 def one_order(event: Event, before: World, after: World) -> Iterator[tuple]:
@@ -133,17 +138,23 @@ def one_order(event: Event, before: World, after: World) -> Iterator[tuple]:
 
 
 def reversals(me: str, before: World, after: World) -> Iterator[tuple]:
-    """Yield the letters that a merge has put in one order, while some replica has them in the opposite order."""
+    """Yield a violation for each of the `reversed_pairs`."""
+    for name, left, right in reversed_pairs(me, before, after):
+        kind = "same-neighbour" if left.after == right.after else "other-neighbour"
+        names = _names(after[me])
+        first, second = names[left.id], names[right.id]
+        yield left.letter, Message(f"{me} puts {first} before {second}, but {name} has {second} first", kind)
+
+
+def reversed_pairs(me: str, before: World, after: World) -> Iterator[tuple[str, Insert, Insert]]:
+    """Yield the letters that a merge has put in one order, after a replica that has them in the opposite order."""
     known = set(before[me].letters)
     for name, other in before.items():
         places = {letter: index for index, letter in enumerate(other.letters)}
         common = [letter for letter in after[me].letters if letter in places]
         for left, right in pairwise(common):
             if places[left] > places[right] and not {left, right} <= known:
-                kind = "same-neighbour" if left.after == right.after else "other-neighbour"
-                names = _names(after[me])
-                first, second = names[left.id], names[right.id]
-                yield left.letter, Message(f"{me} puts {first} before {second}, but {name} has {second} first", kind)
+                yield name, left, right
 
 
 def stores(replica: Any) -> Iterator[str]:
@@ -171,7 +182,7 @@ def misplaced(before: Any, after: Any) -> Iterator[tuple[Insert, str]]:
             after_parent = rga.right_of(new.after)
             if index < after_parent:
                 other = rga.letters[after_parent - 1]
-                where = f"before its parent {names[other.id]}"
+                where = f"before its parent, {names[other.id]}"
             else:
                 other = rga.letters[min(index, right_index)]
                 side, rank = ("before", "higher") if index < right_index else ("after", "lower")
@@ -179,7 +190,9 @@ def misplaced(before: Any, after: Any) -> Iterator[tuple[Insert, str]]:
                 where = f"{side} {names[other.id]}, which is a child of {parent} and has a {rank} id"
             call = f"place({shown(new.letter)})"
             if getattr(type(after), "place", None) is TextBroken.place:
-                yield other, f"{call} uses the sender's index {new.sender_index}, which is out of date"
+                tie = f"although {names[other.id]} was put there concurrently"
+                problem = tie if index == after_parent else "which is out of date"
+                yield other, f"{call} uses the sender's index {new.sender_index}, {problem}"
             else:
                 yield other, f"{call} puts {names[new.id]} {where}"
         rga.letters = letters

@@ -39,11 +39,12 @@ Letters = tuple[Letter, ...]
 
 
 class Screen(NamedTuple):
-    """The letters that a replica showed after a step."""
+    """The letters that a replica showed after a step or, if not `was_shown`, that its own edit should have given."""
 
     letters: Letters
     replica: str
     step: int
+    was_shown: bool = True
 
     @property
     def text(self) -> str:
@@ -143,6 +144,8 @@ class TextJudge:
                 asked = self.edit(update, event, text_before, text)
             correction = self.correct(name, asked, updates)
             if spelled(text) != spelled(asked):
+                if not correction.cause:
+                    self._note_order(Screen(asked, name, step, was_shown=False), updates)
                 correction = Correction(correction.right, f"{name}'s own edit does not do what was asked")
             elif correction.cause and name in fixed:
                 preferred = _letters(fixed[name])
@@ -173,9 +176,14 @@ class TextJudge:
         if screen.text != spelled(right):
             since = before.step if before and before.cause == cause else screen.step
             self.mistakes[screen.replica] = Mistake(spelled(right), cause, since, other, pair)
-        elif updates not in self.screens:
-            self.screens[updates] = screen._replace(letters=right)
-            letters = [letter for letter in right if letter in self.earlier]
+        else:
+            self._note_order(screen._replace(letters=right), updates)
+
+    def _note_order(self, screen: Screen, updates: frozenset) -> None:
+        """Note a right text, with which later ones have to agree."""
+        if updates not in self.screens:
+            self.screens[updates] = screen
+            letters = [letter for letter in screen.letters if letter in self.earlier]
             for place, letter in enumerate(letters):
                 self.earlier[letter] = self.earlier[letter].union(letters[:place])
 
@@ -239,7 +247,8 @@ class TextJudge:
         right = next(letter for letter in rest if letter in self.earlier[left] and letter in self.earlier)
         other = next(screen for screen in self.screens.values() if left in _after(right, screen.letters))
         first, second = self._called(left), self._called(right)
-        then = f"{other.replica} had {second} before {first} in step {other.step}"
+        had = "had" if other.was_shown else "asked for"
+        then = f"{other.replica} {had} {second} before {first} in step {other.step}"
         cause = Message(f"{name} has {first} before {second}, but {then}", "both-orders")
         return Correction(ordered, cause, other, (left, right))
 

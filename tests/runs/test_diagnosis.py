@@ -1,6 +1,7 @@
 """Which step is at fault and why, in schedules that a class may type. Phones, graph and timeline all say the same."""
 
 import time
+from collections import Counter
 from dataclasses import replace
 from random import random
 from uuid import uuid4
@@ -76,6 +77,41 @@ def test_the_same_mistake_made_anew_is_at_fault(family, schedule, step):
     assert list(last(trace).faults) == [step] and step in marked_steps(trace)
 
 
+def sums_vectors(self):
+    return dict(sum((Counter(vector) for _, vector in self.siblings), Counter()))
+
+
+@pytest.mark.parametrize(
+    ("family", "version", "schedule", "faults"),
+    [
+        ("counter", "attempt", "increment a; a -> b; decrement a; increment a", [3]),
+        ("mv_register", sums_vectors, "write a P; a -> b; write b Z; write a L; a -> b; write b C; write a Q", [6]),
+        (LWW, "attempt", "add a x at 1; a -> b; a -> c; rem c x at 2; b -> c; b -> a; c -> a", [5, 7]),
+    ],
+)
+def test_a_violation_that_follows_from_an_earlier_mistake_is_not_at_fault(family, version, schedule, faults):
+    assert list(last(Trace(family, version, schedule)).faults) == faults
+
+
+def test_a_second_mistake_that_happens_to_repair_the_screens_is_at_fault_too():
+    trace = Trace(LWW, "attempt", f"{MISSED}; a -> b")
+    assert last(trace).status == "soon" and list(last(trace).faults) == [4, 5] == marked_steps(trace)
+
+
+def test_a_merge_that_moves_only_its_source_is_not_said_to_put_the_receiver_above_it():
+    _, caption = last_words(Trace(LWW, "attempt", "add a x at 5; a -> b; rem b x at 3; a -> b"))
+    assert says(caption, "removal of x … a's copy") and "above" not in caption
+
+
+def test_a_merge_that_keeps_no_tombstone_is_blamed_for_the_removal_and_not_for_the_add():
+    def merge(self, source):
+        adds = self.adds | source.adds
+        self.adds = {element: time for element, time in adds.items() if time >= source.removes.get(element, 0)}
+
+    trace = Trace(LWW, merge, "add a x at 1; a -> b; rem a x at 2; a -> b; a -> b from step 1")
+    assert says(last(trace).faults[4], "ignores … x … removed")
+
+
 @pytest.mark.parametrize(
     ("schedule", "marked"),
     [
@@ -110,6 +146,8 @@ def test_a_merge_that_changes_its_source_unseen_is_blamed_for_the_wrong_screen(s
         (OR, "broken", "add omar lake; omar -> nora; add nora park", "omar's lake"),
         (OR, "broken", "add b x; add b y; add a z; rem a z; b -> a; add a w; rem b y; b -> a", "b's y"),
         (OR, "broken", "add a x; a -> b; reset a; add a y", "earlier add of x"),
+        (DELTA, "broken", "add a x; add a x; delta a b 2", "x with the dot (a, 1)"),
+        ("mv_register", "broken", "write a P; write b P; b -> a; write a Z", "a second P"),
         ("counter", "broken", "decrement a; increment b; a -> b", "b sets … a already has -1"),
     ],
 )
@@ -140,7 +178,8 @@ def test_an_early_acknowledgement_is_not_called_a_missing_one(schedule, name):
     (trace,) = player.traces
     label = " ".join(evidence(trace.schedule[-1], *trace.worlds[-2:]))
     careless = Trace(GC, lambda self, devices, reporters, departed: {self.me}, schedule)
-    for words in label, player.words()[-1], str(storage(trace, len(trace))), *last_words(careless):
+    assert says(label, f"too early: {name}") and "no ack" not in label
+    for words in player.words()[-1], str(storage(trace, len(trace))), *last_words(trace), *last_words(careless):
         assert says(words, f"{name} … does not cover the removal") and "no ack" not in words
 
 
@@ -201,6 +240,14 @@ def test_a_purge_before_the_member_left_is_still_the_fault_of_the_rule():
     assert (last(fixed).status, list(last(fixed).faults)) == ("soon", [6])
 
 
+def test_a_rule_that_waits_for_former_members_is_not_blamed_for_their_states():
+    def acknowledgers(self, devices, reporters, departed):
+        return devices | departed
+
+    trace = Trace(GC, acknowledgers, f"{REMOVED}; depart laptop; purge door; laptop -> door")
+    assert last(trace).status == "soon" and list(last(trace).faults) == [5]
+
+
 def test_only_the_menu_offers_the_state_of_a_former_member():
     trace = Trace(GC, "fixed", f"{REMOVED}; depart laptop")
     comes_back = "merge", "laptop", "door"
@@ -221,6 +268,11 @@ def test_a_reset_says_that_the_replica_takes_a_new_name(family, schedule):
     player = Player(family, schedule, versions="fixed")
     assert "new name" in player.words()[-1]
     assert Trace(family, "fixed", str(player)).schedule == player.schedule
+
+
+def test_a_reset_says_that_earlier_acknowledgements_no_longer_count():
+    trace = Trace(GC, "fixed", f"{REMOVED}; door -> laptop; ack laptop door; reset laptop")
+    assert all(says(words.lower(), "laptop … acknowledgements") for words in last_words(trace))
 
 
 @pytest.mark.parametrize("new_tag", [uuid4, lambda: uuid4().hex, random, time.time_ns])
@@ -246,7 +298,7 @@ def test_a_scrambled_word_is_wrong_although_it_has_equal_letters(schedule, seen,
 
 def test_equal_letters_in_another_order_look_right():
     trace = Trace("text", "attempt", "a inserts x at 0; b inserts x at 0; a -> b; b -> a")
-    assert last(trace).status == "soon" and says(last(trace).faults[4], "(1, b) … (1, a)")
+    assert last(trace).status == "soon" and says(last(trace).faults[3], "(1, a) … (1, b)")
 
 
 @pytest.mark.parametrize(
@@ -265,6 +317,18 @@ def test_a_text_that_agrees_with_the_fixed_version_is_not_told_to_change(schedul
     assert all("must agree" in words and "should" not in words.lower() for words in last_words(trace))
     assert "should" not in str(screen(trace, k, "ana", {}))
     assert Trace("text", "attempt", str(player)).schedule == trace.schedule
+
+
+def test_a_deleted_letter_in_the_wrong_place_is_the_fault_of_the_replica_that_differs_from_the_fixed_one():
+    trace = Trace("text", "attempt", "a inserts r at 0; b inserts f at 0; b deletes at 0; a -> b; b -> a")
+    assert list(last(trace).faults) == [4] and says(last(trace).faults[4], "r before the deleted f")
+
+
+def test_a_letter_that_is_not_where_it_was_typed_is_wrong_on_every_screen():
+    schedule = "a inserts ell at 0; a -> b; a inserts t at 0; b inserts s at 3; a -> b; b -> a"
+    trace = Trace("text", lambda self, new: len(self.letters), schedule)
+    assert trace.wrong(-1) == ["a", "b"] and trace.right(-1) == [["tells"], ["tells"]]
+    assert list(last(trace).faults) == [5, 7]
 
 
 def test_without_ids_the_later_of_two_opposite_orders_is_blamed():

@@ -63,7 +63,7 @@ def test_every_wrong_view_has_a_cause_and_the_fixed_version_no_alarm(family):
             "lww_element_set",
             "attempt",
             "add ana eggs 1\nrem ben eggs 2\nmerge ana ben\nmerge ben ana\nadd ben tea 1\nrem ana tea 2\nmerge ben ana",
-            {7: "ana's merge changes ben's copy, although ben does not merge: tea is now removed there"},
+            {7: "ana's merge writes the removal of tea into ben's copy"},
         ),
         (
             "tombstone_gc",
@@ -126,7 +126,7 @@ AbsorbsTheFirst = type("AbsorbsTheFirst", (DELTA.base,), {"absorbs": lambda self
         (LWW, Overwrites, "add a x 0\nmerge b a", ["a's merge forgets when x was last added"]),
         (LWW, forgets(int.__gt__), "add a x 4\nrem a x 5\nmerge a b", []),
         (LWW, forgets(int.__ge__), "add a x 5\nrem a x 5\nmerge a b", ["b's merge ignores that x was added"]),
-        (LWW, Empties, "add a x 1\nmerge a b", ["a … x is no longer added"]),
+        (LWW, Empties, "add a x 1\nmerge a b", ["erases the add of x from a"]),
         (OR, "broken", "add a x\nmerge a b\nrem a x\nadd b y", ["b's y … tag 1 … removed"]),
         (OR, "broken", "add a x\nadd b y", ["b's y … tag 1 … a's x"]),
         (OR, "attempt", "add d x\nadd b x\nadd a x\nadd c x", ["c's x … tag (x, 1) … earlier add of x"]),

@@ -328,7 +328,7 @@ def test_of_two_opposite_orders_the_one_that_differs_from_the_tree_is_blamed(sch
     trace = Trace("text", "broken", schedule, ["a", "b"])
     assert trace.wrong(len(trace)) == ["a"]
     ((step, cause),) = trace.why(len(trace)).items()
-    assert step == at_fault and says(cause, "index … out of date")
+    assert step == at_fault and says(cause, "sender's index")
 
 
 def test_a_rule_that_goes_too_far_is_told_which_letter_it_skips():
@@ -339,14 +339,16 @@ def test_a_rule_that_goes_too_far_is_told_which_letter_it_skips():
 
 def test_an_index_that_has_shifted_puts_a_letter_before_its_parent():
     (trace,) = Player(ask="what-ana-prints", versions={"yours": lambda self, new: new.sender_index}).traces
-    assert says(trace.why(7)[7], "place(s) … before its parent t")
+    assert says(trace.why(7)[7], "place(s) … before its parent … t")
 
 
-@pytest.mark.parametrize("question", ["what-ana-prints", "two-letters-one-place"])
-def test_the_cause_in_the_broken_version_is_its_index(question):
+@pytest.mark.parametrize(
+    ("question", "problem"), [("what-ana-prints", "out of date"), ("two-letters-one-place", "concurrently")]
+)
+def test_the_cause_in_the_broken_version_is_its_index(question, problem):
     (trace,) = Player(ask=question, versions=["broken"]).traces
     (cause,) = trace.why(-1).values()
-    assert says(cause, "index … out of date")
+    assert says(cause, f"index … {problem}")
 
 
 def test_the_tree_of_the_fixed_version_has_no_mark_also_after_a_reset():

@@ -87,11 +87,16 @@ def remark(graph: StateGraph, move: Move) -> str:
     return ""
 
 
+def _moves_source(graph: StateGraph, k: int) -> bool:
+    source, _ = graph.trace.parties(k)
+    return any(move.replica == source for move in graph.changes_in(k))
+
+
 def shape(graph: StateGraph, k: int) -> str:
-    """Describe what is unusual about step k in the graph, or return ""."""
+    """Describe what is unusual about the move in step k. Return "" if nothing is, or if the sender moves too."""
     trace, before, after = graph.trace, graph.places[k - 1], graph.places[k]
     source, at = trace.parties(k)
-    if not graph.exact:
+    if not graph.exact or _moves_source(graph, k):
         return ""
     direction = graph.direction(before[at], after[at])
     if direction in ("sideways", "down"):
@@ -109,17 +114,27 @@ def shape(graph: StateGraph, k: int) -> str:
     return ""
 
 
-def _faults(graph: StateGraph, diagnosis: Diagnosis) -> str:
-    """Describe the first step at fault, with what it looks like in the graph and its cause, and name the others."""
+def _first_fault(graph: StateGraph, diagnosis: Diagnosis) -> str:
+    """Describe the first step at fault: what it looks like in the graph, and its cause."""
     k = diagnosis.first_fault
     cause = diagnosis.faults.get(k, UNKNOWN_CAUSE)
-    source, _ = graph.trace.parties(k)
-    unusual = shape(graph, k)
-    if any(move.replica == source for move in graph.changes_in(k) if move.replica in diagnosis.wrong):
-        unusual = ""  # the cause is about two replicas, and the shape only about one
-    said = f"Step {k} {unusual}: {cause}." if unusual else f"In step {k}, {cause}."
-    if others := [at for at in diagnosis.faults if at != k]:
-        said += f" {capitalized(steps_that(others, 'is', 'are'))} also at fault."
+    source, at = graph.trace.parties(k)
+    spoiled = {name: causes[k] for name, causes in diagnosis.wrong.items() if k in causes}
+    if source in spoiled and spoiled.get(at, cause) != cause and _moves_source(graph, k):
+        return f"Step {k} wrongly moves {source}, and {spoiled[at]}."  # each of the two screens has its own cause
+    if unusual := shape(graph, k):
+        return f"Step {k} {unusual}: {cause}."
+    return f"In step {k}, {cause}."
+
+
+def _faults(graph: StateGraph, diagnosis: Diagnosis) -> str:
+    """Describe the first step at fault, and name the others."""
+    said = _first_fault(graph, diagnosis)
+    others = [at for at in diagnosis.faults if at != diagnosis.first_fault]
+    if mistakes := [at for at in others if at not in graph.trace.unsafe]:
+        said += f" {capitalized(steps_that(mistakes, 'is', 'are'))} also at fault."
+    if unsafe := [at for at in others if at in graph.trace.unsafe]:
+        said += f" {capitalized(steps_that(unsafe, 'is', 'are'))} not safe in general."
     return said
 
 
@@ -136,7 +151,7 @@ def _caption(graph: StateGraph, k: int, faults: bool) -> Caption:
         return Caption(status, right_screens(graph, k, diagnosis), 0, surprise)
     if status == "soon" and not faults:
         unsafe = steps_that(list(diagnosis.faults), "is", "are")
-        return Caption(status, f"No screen is wrong, but {unsafe} not safe.")
+        return Caption(status, f"No screen is wrong, but {unsafe} not safe in general.")
     result = corrections(graph.trace, k) if status == "bad" else "No screen is wrong."
     if faults and diagnosis.first_fault:
         return Caption(status, result, diagnosis.first_fault, _faults(graph, diagnosis))
@@ -175,6 +190,8 @@ def course(graph: StateGraph, k: int) -> str:
     """Say where step k leads in the graph, or return "" if the stored data cannot be compared."""
     if not graph.exact:
         return ""
+    if _moves_source(graph, k):
+        return f"Step {k} moves the sender."
     if unusual := shape(graph, k):
         return f"Step {k} {unusual}."
     moves = graph.changes_in(k)
@@ -196,7 +213,7 @@ def right_screens(graph: StateGraph, k: int, diagnosis: Diagnosis) -> str:
     trace = graph.trace
     purged = graph.exact and trace.schedule[k - 1][0] == "purge" and graph.places[k] != graph.places[k - 1]
     if purged and not trace.violations[k]:
-        return f"Step {k} goes down safely: all remaining replicas have received the removal."
+        return f"Step {k} rightly goes down: all remaining members have received the removal."
     if diagnosis.converged:
         return "The screens are right, and the replicas are in one box."
     if len(set(graph.places[k].values())) > 1:

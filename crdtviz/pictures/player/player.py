@@ -174,10 +174,13 @@ class Player(CellOutput):
         lines = []
         for k in range(1, len(self.schedule) + 1):
             said = [f"{name} shows {news}." for name in self.lanes if (news := self.news(k, name))]
-            said += self._purge_results(k)
+            purge_results = self._purge_results(k)
+            said += purge_results
             for who, status, text, cause in self.verdicts(k):
+                if status == "good" and (purge_results or not cause):
+                    continue
                 because = f"{'Because ' if status == 'bad' else ''}{cause}." if cause else ""
-                said += [f"{who}: {text} {because}".strip()] if status != "good" or cause else []
+                said.append(f"{who}: {text} {because}".strip())
             lines.append(isolate(f"{self.timeline.title(k)}. {' '.join(said)}".strip()))
         return lines
 

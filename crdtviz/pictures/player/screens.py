@@ -54,7 +54,8 @@ def screen(trace: Trace, k: int, name: str, order: Mapping[Any, int]) -> list[tu
     (seen, right), before = trace.screens[k][name], trace.screens[max(k - 1, 0)][name][0]
     if trace.family.display.is_value:
         if seen != right and (other := contradicted_screen(trace, k, name)):
-            return [(shown(seen), "value wrong"), (f"{other.replica} had {shown(other.text)}", "due")]
+            whose = f"step {other.step}" if other.replica == name else other.replica
+            return [(shown(seen), "value wrong"), (f"must agree with {whose}", "due")]
         return value_rows(seen, right, before)
     now, should, was = Counter(seen), Counter(right), Counter(before)
     rows = []

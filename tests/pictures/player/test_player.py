@@ -421,9 +421,9 @@ def test_each_new_fault_has_a_mark_and_a_cause_and_a_repeated_one_has_neither():
     schedule = "add ana pills; add ben litter; delta ben ana 1; ana -> ben; ana -> ben"
     player = Player("causal_context", schedule, ["ana", "ben"], "attempt")
     flags = [mark["flag"] for k in range(1, 6) for mark in player.step(k)["marks"]]
-    causes = {player.verdict(player.traces[0], k).cause for k in range(1, 5)}
-    assert flags == ["fault", "fault", "fault", "fault", ""] and not player.verdict(player.traces[0], 5).cause
-    assert len(causes) == 4 and all(cause.count("cloud") == 1 for cause in causes)
+    causes = [player.verdict(player.traces[0], k).cause for k in range(1, 6)]
+    assert flags == ["fault", "fault", "fault", "fault", ""]
+    assert len(set(causes)) == 5 and [cause.count("cloud") for cause in causes] == [1, 1, 1, 1, 0]
 
 
 def test_the_legend_of_an_operation_based_type_speaks_of_no_merge():
