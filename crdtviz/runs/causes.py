@@ -14,7 +14,7 @@ from ..schedules.events import Event
 from ..schedules.writing import sentence
 from ..types import Family
 from ..types.family import Version
-from ..types.text import Text, misplaced, reversed_pairs, reversing_step
+from ..types.text import Text, letters_with_ids, misplaced, reversed_pairs, reversing_step
 from ..types.text_judge import Mistake
 from .clocks import stamped, wrong_clock
 from .network import Network
@@ -95,9 +95,9 @@ class ExplainedRun(Run):
                 yield at, cause
                 return
         if self.judge:
-            mistake = self.mistakes[k].get(name)
-            if mistake and mistake.step:
-                yield self._cause_of_text(name, mistake)
+            for mistake in self._lasting_mistakes(k, name):
+                if mistake.step:
+                    yield self._cause_of_text(name, mistake)
             return
         shown, right = map(Counter, self.screens[k][name])
         for item in self.family.display.mistakes(shown, right):
@@ -262,6 +262,19 @@ class ExplainedRun(Run):
     def has_fixed_order(self, k: int) -> bool:
         """Return whether the right texts after k events are those of the fixed version. Others can be right as well."""
         return self.right(k) == self.twin.right(k)
+
+    def _lasting_mistakes(self, k: int, name: str) -> list[Mistake]:
+        """Return the mistake in a text, and earlier ones whose two letters it has shown in a wrong order ever since."""
+        if name not in self.mistakes[k]:
+            return []
+        found = [self.mistakes[k][name]]
+        if self.has_ids and len(self) <= LONG:
+            visible = set(letters_with_ids(self.worlds[k][name]))
+            while found[-1].step and (earlier := self.mistakes[found[-1].step - 1].get(name)):
+                if not earlier.pair or not visible.issuperset(earlier.pair):
+                    break
+                found.append(earlier)
+        return found
 
     def _cause_of_text(self, name: str, mistake: Mistake) -> Cause:
         if self.has_ids and mistake.pair and mistake.other:

@@ -93,15 +93,21 @@ def blamed_steps(trace: Trace) -> set[int]:
 
 
 def contradicted_screen(trace: Trace, k: int, name: str) -> Screen | None:
-    """Return the earlier screen whose order a wrong text contradicts, if that is all that can be said against it.
-
-    More than one order can be right. So a replica is told what to show only if the fixed version shows that.
-    """
+    """Return the earlier screen whose order a wrong text contradicts, if only its order is wrong."""
     mistake = trace.mistakes[k].get(name) if trace.judge else None
-    if not mistake or not mistake.other or not mistake.other.was_shown:
-        return None
+    if mistake and mistake.other and mistake.other.was_shown:
+        return mistake.other
+    return None
+
+
+def must_only_agree(trace: Trace, k: int, name: str) -> Screen | None:
+    """Return the `contradicted_screen` of a replica that cannot be told what to show, or None if it can.
+
+    More than one order can be right. So a replica is told to show another one only if the fixed version shows that.
+    """
+    other = contradicted_screen(trace, k, name)
     _, right = trace.screens[k][name]
-    return None if right == trace.twin.view(k, name) else mistake.other
+    return other if other and right != trace.twin.view(k, name) else None
 
 
 def _wrong_screens(trace: Trace, k: int, explain: bool) -> Diagnosis:
@@ -161,7 +167,7 @@ def _remark(trace: Trace, k: int) -> str:
             if isinstance(surprise, Surprise):
                 earlier.pop(surprise.element, None)
                 if at < k:
-                    earlier[surprise.element] = f"in step {at}, {surprise}"
+                    earlier[surprise.element] = f"{surprise} (see step {at})"
     return "; ".join([*earlier.values(), *sentences])
 
 

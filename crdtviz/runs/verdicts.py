@@ -8,10 +8,12 @@ from typing import NamedTuple
 
 from ..base.words import series
 from .clocks import sentence_with_clock
-from .diagnosis import Diagnosis, contradicted_screen, diagnose
+from .diagnosis import Diagnosis, contradicted_screen, diagnose, must_only_agree
 from .trace import Trace
 from .wording import contrast
 from .wording import items as items
+
+CORRECT = "Correct for this data type:"  # in front of a remark
 
 
 class Verdict(NamedTuple):
@@ -30,7 +32,7 @@ def verdict(trace: Trace, k: int, faults: bool = True) -> Verdict:
     if diagnosis.status == "soon":
         return _hidden_verdict(trace, k, diagnosis)
     if diagnosis.remark:
-        return Verdict("good", "Correct for this data type:", diagnosis.remark)
+        return Verdict("good", CORRECT, diagnosis.remark)
     if diagnosis.converged:
         return Verdict("good", "The screens are right, and the replicas have converged.")
     return Verdict("good", "The screens are right so far." if k < len(trace) else "The screens are right.")
@@ -94,11 +96,14 @@ def wrong_views(trace: Trace, k: int, replicas: Sequence = ()) -> list[WrongView
         seen, right = trace.screens[k][name]
         seen_text, right_text = contrast(seen, right)
         other = contradicted_screen(trace, k, name)
-        if other:
+        must_agree = bool(must_only_agree(trace, k, name))
+        if other and must_agree:
             right_text = f"{other.replica} had {items([other.text])} in step {other.step}"
+        elif other and trace.view(k, other.replica) == right:
+            right_text += f", like {other.replica}"
         elif right and Counter(right) <= Counter(seen):
             right_text = f"only {right_text}"
-        alike.setdefault((seen_text, right_text, bool(other)), []).append(name)
+        alike.setdefault((seen_text, right_text, must_agree), []).append(name)
     return [WrongView(names, *words) for words, names in alike.items()]
 
 

@@ -141,7 +141,7 @@ FAMILY = Family(
     promises={"grow-only": GrowOnly},
     picture=picture_of(tables),
     telling=True,
-    stores=Notation(stores, rows, "Cells: each replica's entry, {name} first. Blank: none. Grey: shared."),
+    stores=Notation(stores, rows, "Cells: each replica's entry, {name} first. Blank: no entry. Grey: shared."),
     signs={"increment": ("+", "1"), "decrement": ("\u2212", "1")},
     single=int,
 )

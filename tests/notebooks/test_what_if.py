@@ -52,6 +52,13 @@ def test_05_the_broken_version_waits_for_a_member_that_has_reported():
     assert [len(trace.worlds[-1]["door"].tombstones) for trace in traces] == [0, 1, 0]
 
 
+def test_05_the_laptop_brings_tom_back_in_all_three_versions():
+    walkthrough = execute(on_main_path(LESSONS[4], "Walkthrough(").source)
+    walkthrough.example.value = "The laptop comes back"
+    traces = walkthrough.player.traces
+    assert walkthrough.says.value == "" and ends(traces, "door") == [["tom"]] * 3 and at_fault(traces) == []
+
+
 def test_07_the_attempt_is_right_by_luck():
     traces = what_if("07", 1, 2, 3, 4, 5, "decrement south", 7)
     assert ends(traces, "north") == [[2], [3], [3]] and traces[1].violations[6]

@@ -161,7 +161,7 @@ def test_a_cause_names_the_right_owner(family, version, schedule, cause):
 def test_a_remove_that_lost_is_still_explained_at_the_last_step(version, time, remark, then):
     trace = Trace(LWW, version, f"add ana milk at 5; ana -> ben; rem ben milk at {time}; {then}")
     assert all(says(words, remark) for words in last_words(trace))
-    assert says(captions(StateGraph(trace))[3].fault.lower(), remark)
+    assert says(captions(StateGraph(trace))[3].fault, remark)
 
 
 def test_it_is_not_explained_again_once_the_element_has_changed():
@@ -272,7 +272,7 @@ def test_a_reset_says_that_the_replica_takes_a_new_name(family, schedule):
 
 def test_a_reset_says_that_earlier_acknowledgements_no_longer_count():
     trace = Trace(GC, "fixed", f"{REMOVED}; door -> laptop; ack laptop door; reset laptop")
-    assert all(says(words.lower(), "laptop … acknowledgements") for words in last_words(trace))
+    assert all(says(words, "laptop … acknowledgements") for words in last_words(trace))
 
 
 @pytest.mark.parametrize("new_tag", [uuid4, lambda: uuid4().hex, random, time.time_ns])
@@ -329,6 +329,18 @@ def test_a_letter_that_is_not_where_it_was_typed_is_wrong_on_every_screen():
     trace = Trace("text", lambda self, new: len(self.letters), schedule)
     assert trace.wrong(-1) == ["a", "b"] and trace.right(-1) == [["tells"], ["tells"]]
     assert list(last(trace).faults) == [5, 7]
+
+
+def test_a_text_that_differs_from_the_fixed_version_is_told_whom_to_agree_with():
+    player = Player("text", "ana inserts x at 0; ben inserts y at 0; ben -> ana; ana -> ben", versions="attempt")
+    assert all(says(words, "yx … like ana") for words in last_words(player.traces[0]))
+    assert Trace("text", "attempt", str(player)).schedule == player.schedule
+
+
+def test_a_text_with_two_misplaced_letters_has_two_causes():
+    edits = "ana inserts l at 3; ben inserts t at 3; cem inserts s at 0"
+    trace = Trace("text", "broken", f"ana inserts zoo at 0; ana -> ben; ana -> cem; {edits}; ana -> cem; ben -> cem")
+    assert list(last(trace).faults) == [9, 10]
 
 
 def test_without_ids_the_later_of_two_opposite_orders_is_blamed():

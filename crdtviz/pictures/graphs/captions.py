@@ -8,7 +8,7 @@ from typing import NamedTuple
 from ...base.words import capitalized, series
 from ...runs.diagnosis import Diagnosis, diagnose
 from ...runs.trace import Trace
-from ...runs.verdicts import corrections, items, steps_that, wrong_views
+from ...runs.verdicts import CORRECT, corrections, items, steps_that, wrong_views
 from ...schedules.writing import predicate, sentence
 from ...types.notation import initials
 from ...types.operations import sends_operations
@@ -147,7 +147,7 @@ def _caption(graph: StateGraph, k: int, faults: bool) -> Caption:
     diagnosis = diagnose(graph.trace, k, faults)
     status = diagnosis.status
     if status == "good":
-        surprise = f"{capitalized(diagnosis.remark)}." if diagnosis.remark else ""
+        surprise = f"{CORRECT} {diagnosis.remark}." if diagnosis.remark else ""
         return Caption(status, right_screens(graph, k, diagnosis), 0, surprise)
     if status == "soon" and not faults:
         unsafe = steps_that(list(diagnosis.faults), "is", "are")
@@ -213,7 +213,7 @@ def right_screens(graph: StateGraph, k: int, diagnosis: Diagnosis) -> str:
     trace = graph.trace
     purged = graph.exact and trace.schedule[k - 1][0] == "purge" and graph.places[k] != graph.places[k - 1]
     if purged and not trace.violations[k]:
-        return f"Step {k} rightly goes down: all remaining members have received the removal."
+        return f"Step {k} rightly goes down: no member's acknowledgement is missing."
     if diagnosis.converged:
         return "The screens are right, and the replicas are in one box."
     if len(set(graph.places[k].values())) > 1:

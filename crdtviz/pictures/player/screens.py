@@ -7,7 +7,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
 from ...base.words import amount, shown, visible
-from ...runs.diagnosis import contradicted_screen
+from ...runs.diagnosis import must_only_agree
 from ...runs.trace import Trace
 from ...schedules.events import Event
 from ...types.notation import Tombstone
@@ -53,7 +53,7 @@ def screen(trace: Trace, k: int, name: str, order: Mapping[Any, int]) -> list[tu
     """
     (seen, right), before = trace.screens[k][name], trace.screens[max(k - 1, 0)][name][0]
     if trace.family.display.is_value:
-        if seen != right and (other := contradicted_screen(trace, k, name)):
+        if seen != right and (other := must_only_agree(trace, k, name)):
             whose = f"step {other.step}" if other.replica == name else other.replica
             return [(shown(seen), "value wrong"), (f"must agree with {whose}", "due")]
         return value_rows(seen, right, before)
