@@ -14,7 +14,7 @@ from ..schedules.events import Event
 from ..schedules.writing import sentence
 from ..types import Family
 from ..types.family import Version
-from ..types.text import Text, letters_with_ids, misplaced, reversed_pairs, reversing_step
+from ..types.text import Text, misplaced, reversed_pairs, reversing_step, swapped_letters
 from ..types.text_judge import Mistake
 from .clocks import stamped, wrong_clock
 from .network import Network
@@ -95,9 +95,7 @@ class ExplainedRun(Run):
                 yield at, cause
                 return
         if self.judge:
-            for mistake in self._lasting_mistakes(k, name):
-                if mistake.step:
-                    yield self._cause_of_text(name, mistake)
+            yield from self._causes_of_text(k, name)
             return
         shown, right = map(Counter, self.screens[k][name])
         for item in self.family.display.mistakes(shown, right):
@@ -263,25 +261,24 @@ class ExplainedRun(Run):
         """Return whether the right texts after k events are those of the fixed version. Others can be right as well."""
         return self.right(k) == self.twin.right(k)
 
-    def _lasting_mistakes(self, k: int, name: str) -> list[Mistake]:
-        """Return the mistake in a text, and earlier ones whose two letters it has shown in a wrong order ever since."""
-        if name not in self.mistakes[k]:
+    def _causes_of_text(self, k: int, name: str) -> list[Cause]:
+        mistake = self.mistakes[k].get(name)
+        if not mistake or not mistake.step:
             return []
-        found = [self.mistakes[k][name]]
-        if self.has_ids and len(self) <= LONG:
-            visible = set(letters_with_ids(self.worlds[k][name]))
-            while found[-1].step and (earlier := self.mistakes[found[-1].step - 1].get(name)):
-                if not earlier.pair or not visible.issuperset(earlier.pair):
-                    break
-                found.append(earlier)
-        return found
+        return self._wrong_orders(k, name, mistake) or [(mistake.step, self.cause_in_text(name, mistake))]
 
-    def _cause_of_text(self, name: str, mistake: Mistake) -> Cause:
-        if self.has_ids and mistake.pair and mistake.other:
-            texts = [(name, mistake.step), (mistake.other.replica, mistake.other.step)]
-            if cause := _wrong_order(self, texts, [letter.id for letter in mistake.pair]):
-                return cause
-        return mistake.step, self.cause_in_text(name, mistake)
+    def _wrong_orders(self, k: int, name: str, mistake: Mistake) -> list[Cause]:
+        """Explain the letters that are not in the order of RGA, in a wrong text or in the one that it contradicts."""
+        if not self.has_ids or len(self) > LONG:
+            return []
+        replica = self.worlds[k][name]
+        causes = []
+        if self.screens[k][name][1] == self.twin.view(k, name):  # otherwise, another order than RGA can be right
+            causes = [_reversing_step(self, name, replica.me, ids) for ids in swapped_letters(replica)]
+        if not any(causes) and mistake.pair and mistake.other:
+            texts = [(name, k), (mistake.other.replica, mistake.other.step)]
+            causes = [_wrong_order(self, texts, [letter.id for letter in mistake.pair])]
+        return [cause for cause in causes if cause]
 
     def cause_in_text(self, name: str, mistake: Mistake) -> str:
         """Say how `place` made the text of `name` wrong, if it did; or else which condition the text violates.
@@ -361,10 +358,21 @@ def _reversal(run: ExplainedRun, at: int) -> Cause | None:
 
 def _wrong_order(run: ExplainedRun, texts: Iterable[tuple[str, int]], ids: list[tuple]) -> Cause | None:
     """Find the text, given as (replica, step), that has two letters in another order than RGA, and return the cause."""
-    for replica, step in texts:
-        states = [world[replica] for world in run.worlds[: step + 1]]
-        if cause := reversing_step(states, ids):
+    for name, step in texts:
+        if cause := _reversing_step(run, name, run.worlds[step][name].me, frozenset(ids)):
             return cause
+    return None
+
+
+@remembered
+def _reversing_step(run: ExplainedRun, name: str, identity: str, ids: frozenset) -> Cause | None:
+    """Return the `reversing_step` for two letters at a replica. Its identity changes when it is reset."""
+    states = []
+    for world in run.worlds:
+        replica = world[name]
+        states.append(replica)
+        if replica.me == identity and ids <= {letter.id for letter in replica.letters}:
+            return reversing_step(states, ids)
     return None
 
 

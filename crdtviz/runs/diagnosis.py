@@ -20,9 +20,9 @@ Each item that is wrong on a screen is examined on its own, here the missing foo
    only repeats it. So step 1 is at fault, and its violation is the cause.
 
 The rule is not always to blame. If the item is right with right clocks, the cause is a clock. If the fixed version gets
-it wrong as well, the cause is a step that is not safe, because it violates what that version assumes. In a text, the
-cause is the step that first put two letters into another order than the fixed rule does. What a user's own class stores
-is unknown, so it usually gets no cause. `causes.py` has the code for all this.
+it wrong as well, the cause is a step that is not safe, because it violates what that version assumes. In a text, two
+letters in another order than that of the fixed rule take the place of the item. What a user's own class stores is
+unknown, so it usually gets no cause. `causes.py` has the code for all this.
 
 While no screen is wrong, these steps are hidden faults:
 

@@ -188,31 +188,53 @@ def misplaced(before: Any, after: Any) -> Iterator[tuple[Insert, str]]:
                 side, rank = ("before", "higher") if index < right_index else ("after", "lower")
                 parent = names.get(other.after, "the start")
                 where = f"{side} {names[other.id]}, which is a child of {parent} and has a {rank} id"
-            call = f"place({shown(new.letter)})"
             if getattr(type(after), "place", None) is TextBroken.place:
                 tie = f"although {names[other.id]} was put there concurrently"
                 problem = tie if index == after_parent else "which is out of date"
-                yield other, f"{call} uses the sender's index {new.sender_index}, {problem}"
+                does = f"uses the sender's index {new.sender_index}, {problem}"
             else:
-                yield other, f"{call} puts {names[new.id]} {where}"
+                does = f"puts {names[new.id]} {where}"
+            order = _fixed_order(after)
+            belongs_first = order.index(new.id) < order.index(other.id)
+            if belongs_first != (index < letters.index(other)):  # in a scrambled text, RGA's own loop can go wrong
+                yield other, f"place({shown(new.letter)}) {does}"
         rga.letters = letters
+
+
+def _fixed_order(replica: Any, *, start: Sequence[Insert] = ()) -> list[tuple]:
+    """Return the ids of a replica's letters in the order of RGA, if it begins with some letters as they are."""
+    rga: Any = TextFixed("", ())  # type: ignore[no-untyped-call]
+    rga.letters = list(start)
+    rga.merge(replica)
+    return [letter.id for letter in rga.letters]
+
+
+def swapped_letters(replica: Any) -> Iterator[frozenset]:
+    """Yield pairs of ids: that of a visible letter, and that of the next one that RGA would put before it."""
+    rank = {letter_id: index for index, letter_id in enumerate(_fixed_order(replica))}
+    ids = [letter.id for letter in replica.visible()]
+    for index, left in enumerate(ids):
+        if right := next((later for later in ids[index:] if rank[later] < rank[left]), None):
+            yield frozenset((left, right))
 
 
 def reversing_step(states: Sequence[Any], ids: Collection[tuple]) -> tuple[int, str] | None:
     """If a replica has two letters in another order than RGA, return the step that caused this, and a sentence on it.
 
-    states: the replica after 0, 1, … steps.
+    That is the last step from which on RGA would still have put them right.
+
+    states: the replica after 0, 1, … steps, until it has both letters.
     """
 
-    def order(replica: Any) -> list[tuple]:
-        return [letter.id for letter in replica.letters if letter.id in ids]
+    def pair(order: Iterable[tuple]) -> list[tuple]:
+        return [one for one in order if one in ids]
 
-    rga: Any = TextFixed("", ())  # type: ignore[no-untyped-call]
-    rga.merge(states[-1])
-    if order(rga) == order(states[-1]):
+    last = states[-1]
+    right = pair(_fixed_order(last))
+    if pair(letter.id for letter in last.letters) == right:
         return None
     for k in range(len(states) - 1, 0, -1):
-        if len(order(states[k - 1])) < len(ids):  # once it has both letters, their order cannot change
+        if pair(_fixed_order(last, start=states[k - 1].letters)) == right:
             for _, cause in misplaced(states[k - 1], states[k]):
                 return k, cause
     return None

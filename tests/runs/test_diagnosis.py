@@ -109,7 +109,7 @@ def test_a_merge_that_keeps_no_tombstone_is_blamed_for_the_removal_and_not_for_t
         self.adds = {element: time for element, time in adds.items() if time >= source.removes.get(element, 0)}
 
     trace = Trace(LWW, merge, "add a x at 1; a -> b; rem a x at 2; a -> b; a -> b from step 1")
-    assert says(last(trace).faults[4], "ignores … x … removed")
+    assert says(last(trace).faults[4], "does not record … x … removed")
 
 
 @pytest.mark.parametrize(
@@ -270,6 +270,12 @@ def test_a_reset_says_that_the_replica_takes_a_new_name(family, schedule):
     assert Trace(family, "fixed", str(player)).schedule == player.schedule
 
 
+def test_a_purge_that_drops_one_of_two_tombstones_names_both():
+    schedule = "add a x; add a y; rem a x; a -> b; ack b a; rem a y; purge a"
+    _, caption = last_words(Trace(GC, "fixed", schedule))
+    assert says(caption, "goes down … for x … tombstone of y … stay")
+
+
 def test_a_reset_says_that_earlier_acknowledgements_no_longer_count():
     trace = Trace(GC, "fixed", f"{REMOVED}; door -> laptop; ack laptop door; reset laptop")
     assert all(says(words, "laptop … acknowledgements") for words in last_words(trace))
@@ -341,6 +347,20 @@ def test_a_text_with_two_misplaced_letters_has_two_causes():
     edits = "ana inserts l at 3; ben inserts t at 3; cem inserts s at 0"
     trace = Trace("text", "broken", f"ana inserts zoo at 0; ana -> ben; ana -> cem; {edits}; ana -> cem; ben -> cem")
     assert list(last(trace).faults) == [9, 10]
+
+
+def test_in_a_scrambled_text_no_right_placement_is_blamed():
+    trace = Trace("text", lambda self, new: 0, "a inserts up at 0; b inserts on at 0; a -> c; b -> c")
+    assert says(last(trace).wrong["c"][6], "n before its parent")
+
+
+def test_a_letter_that_was_misplaced_earlier_stays_a_cause():
+    def place(self, new):
+        higher = (index for index, old in enumerate(self.letters) if old.id > new.id)
+        return next(higher, len(self.letters))
+
+    trace = Trace("text", place, "a inserts mll at 0; a -> b; a inserts e at 1; b inserts u at 1; b -> a")
+    assert list(last(trace).wrong["a"]) == [5, 7]
 
 
 def test_without_ids_the_later_of_two_opposite_orders_is_blamed():

@@ -10,7 +10,7 @@ from ...runs.diagnosis import Diagnosis, diagnose
 from ...runs.trace import Trace
 from ...runs.verdicts import CORRECT, corrections, items, steps_that, wrong_views
 from ...schedules.writing import predicate, sentence
-from ...types.notation import initials
+from ...types.notation import Tombstone, initials
 from ...types.operations import sends_operations
 from .model import Move, StateGraph
 
@@ -211,14 +211,22 @@ def right_screens(graph: StateGraph, k: int, diagnosis: Diagnosis) -> str:
     if k == 0:
         return ""
     trace = graph.trace
-    purged = graph.exact and trace.schedule[k - 1][0] == "purge" and graph.places[k] != graph.places[k - 1]
-    if purged and not trace.violations[k]:
-        return f"Step {k} rightly goes down: no member's acknowledgement is missing."
+    if graph.exact and not trace.violations[k] and (purged := _purged_elements(trace, k)):
+        return f"Step {k} rightly goes down: no acknowledgement is missing for {items(purged)}."
     if diagnosis.converged:
         return "The screens are right, and the replicas are in one box."
     if len(set(graph.places[k].values())) > 1:
         return "Each screen is right for what that replica has received."
     return "The screens are right."
+
+
+def _purged_elements(trace: Trace, k: int) -> list[str]:
+    """Return the elements whose tombstones step k drops, if it is a purge."""
+    kind, at, *_ = trace.schedule[k - 1]
+    if kind != "purge":
+        return []
+    dropped = set(trace.beside(k - 1, at)) - set(trace.beside(k, at))
+    return sorted(stone.element for stone in dropped if isinstance(stone, Tombstone))
 
 
 def limitation(graph: StateGraph) -> str:
