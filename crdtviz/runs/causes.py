@@ -14,13 +14,13 @@ from ..schedules.events import Event
 from ..schedules.writing import sentence
 from ..types import Family
 from ..types.family import Version
-from ..types.text import Text, misplaced, reversed_pairs, reversing_step, swapped_letters
+from ..types.text import Text, adds_only_place, misplaced
 from ..types.text_judge import Mistake
 from .clocks import stamped, wrong_clock
+from .letter_order import Cause, LetterOrder
 from .network import Network
 from .run import LONG, Run, step_number
 
-Cause = tuple[int, str]  # the number of a step, and a sentence
 Violation = tuple[Any, str]  # an element, and a sentence
 Function = TypeVar("Function", bound=Callable[..., Any])
 
@@ -262,23 +262,19 @@ class ExplainedRun(Run):
         return self.right(k) == self.twin.right(k)
 
     def _causes_of_text(self, k: int, name: str) -> list[Cause]:
+        """Explain the letters that are not in the order of RGA, in a wrong text or in the one that it contradicts."""
         mistake = self.mistakes[k].get(name)
         if not mistake or not mistake.step:
             return []
-        return self._wrong_orders(k, name, mistake) or [(mistake.step, self.cause_in_text(name, mistake))]
-
-    def _wrong_orders(self, k: int, name: str, mistake: Mistake) -> list[Cause]:
-        """Explain the letters that are not in the order of RGA, in a wrong text or in the one that it contradicts."""
-        if not self.has_ids or len(self) > LONG:
-            return []
-        replica = self.worlds[k][name]
-        causes = []
-        if self.screens[k][name][1] == self.twin.view(k, name):  # otherwise, another order than RGA can be right
-            causes = [_reversing_step(self, name, replica.me, ids) for ids in swapped_letters(replica)]
-        if not any(causes) and mistake.pair and mistake.other:
-            texts = [(name, k), (mistake.other.replica, mistake.other.step)]
-            causes = [_wrong_order(self, texts, [letter.id for letter in mistake.pair])]
-        return [cause for cause in causes if cause]
+        causes: list[Cause] = []
+        if order := _letter_order(self):
+            _, right = self.screens[k][name]
+            causes += order.in_text(k, name, must_be_rga=right == self.twin.view(k, name))
+            if mistake.pair and mistake.other:
+                first, second = mistake.pair
+                texts = [(name, k), (mistake.other.replica, mistake.other.step)]
+                causes += order.in_one_of(texts, (first.id, second.id))
+        return causes or [(mistake.step, self.cause_in_text(name, mistake))]
 
     def cause_in_text(self, name: str, mistake: Mistake) -> str:
         """Say how `place` made the text of `name` wrong, if it did; or else which condition the text violates.
@@ -297,14 +293,26 @@ class ExplainedRun(Run):
 def new_mistakes(run: ExplainedRun) -> dict[int, str]:
     """Return the steps that violate the invariant by a new mistake of their own, each with a sentence."""
     found: dict[int, str] = {}
+    order = _letter_order(run)
     for at, violations in enumerate(run.violations):
+        source, name = run.parties(at)
+        if violations and order and source and (cause := order.in_merge(at, name)):
+            found.setdefault(*cause)
+            continue
         for element, text in violations:
-            if cause := _reversal(run, at):
-                found.setdefault(*cause)
-            elif at not in found and _first_made(run, at, (element, text), found) == at:
-                if not found or not _is_unavoidable(run, at, element):
-                    found[at] = text
+            is_new = _first_made(run, at, (element, text), found) == at
+            if is_new and not (found and _is_unavoidable(run, at, element)):
+                found[at] = text
+                break
     return found
+
+
+@remembered
+def _letter_order(run: ExplainedRun) -> LetterOrder | None:
+    """Return what explains the order of a text, if the run has one that can be compared with RGA."""
+    if run.has_ids and adds_only_place(run.version) and len(run) <= LONG:
+        return LetterOrder(run.worlds)
+    return None
 
 
 def _first_made(run: ExplainedRun, at: int, violation: Violation, mistakes: Iterable[int]) -> int:
@@ -344,36 +352,6 @@ def _violated_after_repair(run: ExplainedRun, repaired: int, last: int) -> dict[
             for name in run.replicas:
                 network.world[name].__class__ = run.version
     return found
-
-
-def _reversal(run: ExplainedRun, at: int) -> Cause | None:
-    """If a merge leaves two texts with letters in opposite orders, explain the order that is not that of RGA."""
-    if not run.has_ids or not run.is_merge(at) or len(run) > LONG:
-        return None
-    _, me = run.parties(at)
-    for other, left, right in reversed_pairs(me, run.worlds[at - 1], run.worlds[at]):
-        return _wrong_order(run, [(me, at), (other, at - 1)], [left.id, right.id])
-    return None
-
-
-def _wrong_order(run: ExplainedRun, texts: Iterable[tuple[str, int]], ids: list[tuple]) -> Cause | None:
-    """Find the text, given as (replica, step), that has two letters in another order than RGA, and return the cause."""
-    for name, step in texts:
-        if cause := _reversing_step(run, name, run.worlds[step][name].me, frozenset(ids)):
-            return cause
-    return None
-
-
-@remembered
-def _reversing_step(run: ExplainedRun, name: str, identity: str, ids: frozenset) -> Cause | None:
-    """Return the `reversing_step` for two letters at a replica. Its identity changes when it is reset."""
-    states = []
-    for world in run.worlds:
-        replica = world[name]
-        states.append(replica)
-        if replica.me == identity and ids <= {letter.id for letter in replica.letters}:
-            return reversing_step(states, ids)
-    return None
 
 
 def _elements(events: Sequence[Event], kind: str) -> set[str]:

@@ -1,7 +1,7 @@
 """Collaborative text. The fixed version is RGA, the Replicated Growable Array (Roh, Jeon, Kim and Lee, JPDC 2011)."""
 
 from collections import Counter
-from collections.abc import Collection, Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from itertools import islice, pairwise
 from typing import Any, NamedTuple
 
@@ -102,6 +102,11 @@ def has_letter_ids(version: type) -> bool:
     return overridden(version, Text).isdisjoint({"insert", "visible", "view"})
 
 
+def adds_only_place(version: type) -> bool:
+    """Return whether a class is a `Text` with any rule. Then it keeps all letters, and RGA can order them."""
+    return issubclass(version, Text) and overridden(version, Text) <= {"__init__"}
+
+
 def letters_with_ids(replica: Any) -> list[Letter]:
     """Return the letters that a replica shows."""
     return _with_ids(replica.visible())
@@ -194,50 +199,28 @@ def misplaced(before: Any, after: Any) -> Iterator[tuple[Insert, str]]:
                 does = f"uses the sender's index {new.sender_index}, {problem}"
             else:
                 does = f"puts {names[new.id]} {where}"
-            order = _fixed_order(after)
-            belongs_first = order.index(new.id) < order.index(other.id)
-            if belongs_first != (index < letters.index(other)):  # in a scrambled text, RGA's own loop can go wrong
+            if not adds_only_place(type(after)) or _is_own_mistake(new, other, letters, fixed_order(after)):
                 yield other, f"place({shown(new.letter)}) {does}"
         rga.letters = letters
 
 
-def _fixed_order(replica: Any, *, start: Sequence[Insert] = ()) -> list[tuple]:
+def _is_own_mistake(new: Insert, other: Insert, letters: list[Insert], order: list[tuple]) -> bool:
+    """Return whether a new letter is on the wrong side of another one, and not only because that is in a wrong place.
+
+    In a text that is already scrambled, even the loop of RGA can stop too early or too late.
+    """
+    is_first = letters.index(new) < letters.index(other)
+    belongs_first = order.index(new.id) < order.index(other.id)
+    belongs_before_parent = new.after is not None and order.index(other.id) < order.index(new.after)
+    return is_first != belongs_first and not belongs_before_parent
+
+
+def fixed_order(replica: Any, *, start: Sequence[Insert] = ()) -> list[tuple]:
     """Return the ids of a replica's letters in the order of RGA, if it begins with some letters as they are."""
     rga: Any = TextFixed("", ())  # type: ignore[no-untyped-call]
     rga.letters = list(start)
     rga.merge(replica)
     return [letter.id for letter in rga.letters]
-
-
-def swapped_letters(replica: Any) -> Iterator[frozenset]:
-    """Yield pairs of ids: that of a visible letter, and that of the next one that RGA would put before it."""
-    rank = {letter_id: index for index, letter_id in enumerate(_fixed_order(replica))}
-    ids = [letter.id for letter in replica.visible()]
-    for index, left in enumerate(ids):
-        if right := next((later for later in ids[index:] if rank[later] < rank[left]), None):
-            yield frozenset((left, right))
-
-
-def reversing_step(states: Sequence[Any], ids: Collection[tuple]) -> tuple[int, str] | None:
-    """If a replica has two letters in another order than RGA, return the step that caused this, and a sentence on it.
-
-    That is the last step from which on RGA would still have put them right.
-
-    states: the replica after 0, 1, … steps, until it has both letters.
-    """
-
-    def pair(order: Iterable[tuple]) -> list[tuple]:
-        return [one for one in order if one in ids]
-
-    last = states[-1]
-    right = pair(_fixed_order(last))
-    if pair(letter.id for letter in last.letters) == right:
-        return None
-    for k in range(len(states) - 1, 0, -1):
-        if pair(_fixed_order(last, start=states[k - 1].letters)) == right:
-            for _, cause in misplaced(states[k - 1], states[k]):
-                return k, cause
-    return None
 
 
 def last_decisive(worlds: Sequence[World], me: str) -> Insert | None:

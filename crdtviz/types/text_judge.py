@@ -143,14 +143,14 @@ class TextJudge:
                 (update,) = updates - updates_before
                 asked = self.edit(update, event, text_before, text)
             correction = self.correct(name, asked, updates)
+            if correction.cause and name in fixed:
+                preferred = _letters(fixed[name])
+                if self.is_certainly_right(preferred, updates):
+                    correction = correction._replace(right=preferred)
             if spelled(text) != spelled(asked):
                 if not correction.cause:
                     self._note_order(Screen(asked, name, step, was_shown=False), updates)
                 correction = Correction(correction.right, f"{name}'s own edit does not do what was asked")
-            elif correction.cause and name in fixed:
-                preferred = _letters(fixed[name])
-                if self.is_certainly_right(preferred, updates):
-                    correction = correction._replace(right=preferred)
             self.record(Screen(text, name, step), updates, correction)
 
     def edit(self, update: tuple, event: Event, before: Letters, after: Letters) -> Letters:

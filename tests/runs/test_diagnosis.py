@@ -21,7 +21,7 @@ from crdtviz.runs.possible import following
 from crdtviz.runs.verdicts import verdict
 from crdtviz.schedules import grammar
 from crdtviz.search.trial import Subject, Trial
-from crdtviz.types.text import TextAttempt
+from crdtviz.types.text import Text, TextAttempt, TextBroken, TextFixed
 from crdtviz.types.tombstone_gc import evidence
 from crdtviz.widgets.next_steps import next_steps
 from tests import says
@@ -361,6 +361,32 @@ def test_a_letter_that_was_misplaced_earlier_stays_a_cause():
 
     trace = Trace("text", place, "a inserts mll at 0; a -> b; a inserts e at 1; b inserts u at 1; b -> a")
     assert list(last(trace).wrong["a"]) == [5, 7]
+
+
+def test_a_second_misplaced_letter_is_corrected_to_what_was_typed():
+    trace = Trace("text", lambda self, new: len(self.letters), "ana inserts see at 0; ana inserts me at 0")
+    assert trace.right(-1) == [["mesee"]]
+
+
+def test_a_replica_that_contradicts_another_is_also_blamed_for_its_own_order():
+    edits = "a inserts x at 0; b inserts y at 0; c inserts z at 0"
+    trace = Trace("text", "attempt", f"{edits}; a -> b; c -> b; b -> a; b -> c")
+    assert list(last(trace).wrong["c"]) == [4, 7]
+
+
+@pytest.mark.parametrize("base", [Text, TextFixed])
+def test_a_text_that_drops_deleted_letters_is_explained_without_their_tree(base):
+    class Purges(base):
+        place = TextBroken.place
+
+        def delete(self, position):
+            super().delete(position)
+            self.letters = self.visible()
+
+    schedule = "ana inserts cat at 0; ana -> ben; ana deletes at 0; ana inserts h at 0; ben inserts s at 3"
+    schedule += "; ben -> ana"
+    player = Player("text", schedule, versions=Purges, graph=True)
+    assert player.html() and last(player.traces[0]).faults
 
 
 def test_without_ids_the_later_of_two_opposite_orders_is_blamed():

@@ -41,7 +41,7 @@ LENIENT = """
     pictures/player/player pictures/player/screens pictures/timeline
 """
 STRICT = """
-    runs/world runs/network runs/run runs/possible runs/trace runs/causes
+    runs/world runs/network runs/run runs/possible runs/trace runs/causes runs/letter_order
     search/twins search/spaces search/exhaustive search/random_runs search/stopping search/hunt
 """
 LENIENT, STRICT = ([f"crdtviz/{name}.py" for name in names.split()] for names in (LENIENT, STRICT))

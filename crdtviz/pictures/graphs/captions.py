@@ -132,7 +132,8 @@ def _faults(graph: StateGraph, diagnosis: Diagnosis) -> str:
     said = _first_fault(graph, diagnosis)
     others = [at for at in diagnosis.faults if at != diagnosis.first_fault]
     if mistakes := [at for at in others if at not in graph.trace.unsafe]:
-        said += f" {capitalized(steps_that(mistakes, 'is', 'are'))} also at fault."
+        words = ("is a cause too", "are causes too") if diagnosis.wrong else ("is also at fault", "are also at fault")
+        said += f" {capitalized(steps_that(mistakes, *words))}."
     if unsafe := [at for at in others if at in graph.trace.unsafe]:
         said += f" {capitalized(steps_that(unsafe, 'is', 'are'))} not safe in general."
     return said
