@@ -273,7 +273,8 @@ class ExplainedRun(Run):
             if mistake.pair and mistake.other:
                 first, second = mistake.pair
                 texts = [(name, k), (mistake.other.replica, mistake.other.step)]
-                causes += order.in_one_of(texts, (first.id, second.id))
+                if first.character != second.character or not causes:
+                    causes += order.in_one_of(texts, (first.id, second.id))
         return causes or [(mistake.step, self.cause_in_text(name, mistake))]
 
     def cause_in_text(self, name: str, mistake: Mistake) -> str:

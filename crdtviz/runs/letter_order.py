@@ -65,13 +65,14 @@ def _only(pair: Pair, ids: Iterable[tuple]) -> list[tuple]:
 
 
 def _swapped_letters(replica: Any) -> Iterator[Pair]:
-    """Yield visible letters, each with the next one that RGA would put before it."""
+    """Yield visible letters, each with the next one that RGA would put before it, and that looks different."""
     rank = {letter_id: index for index, letter_id in enumerate(fixed_order(replica))}
-    ids = [letter.id for letter in replica.visible()]
-    for index, left in enumerate(ids):
-        earlier = (right for right in ids[index:] if rank[right] < rank[left])
-        if right := next(earlier, None):
-            yield left, right
+    letters = replica.visible()
+    for index, left in enumerate(letters):
+        for right in letters[index:]:
+            if rank[right.id] < rank[left.id] and right.letter != left.letter:
+                yield left.id, right.id
+                break
 
 
 def _reversing_step(states: Sequence[Any], pair: Pair) -> Cause | None:

@@ -389,6 +389,12 @@ def test_a_text_that_drops_deleted_letters_is_explained_without_their_tree(base)
     assert player.html() and last(player.traces[0]).faults
 
 
+def test_a_swap_of_two_equal_letters_is_no_cause_of_a_wrong_text():
+    edits = "ana inserts e at 1; ben inserts e at 2; ben inserts r at 1"
+    trace = Trace("text", "broken", f"ana inserts fed at 0; ana -> ben; {edits}; ana -> ben; ben -> ana")
+    assert last(trace).status == "bad" and list(last(trace).faults) == [8]
+
+
 def test_without_ids_the_later_of_two_opposite_orders_is_blamed():
     own_view = type("OwnView", (TextAttempt,), {"view": lambda self: "".join(map(str, self.letters))})
     trace = Trace("text", own_view, "a inserts x at 0; b inserts y at 0; a -> b; b -> a")

@@ -123,7 +123,7 @@ AbsorbsTheFirst = type("AbsorbsTheFirst", (DELTA.base,), {"absorbs": lambda self
     ("family", "version", "schedule", "said"),
     [
         (LWW, "broken", "rem b x 0\nmerge b a", ["a's merge ignores that x was removed"]),
-        (LWW, Overwrites, "add a x 0\nmerge b a", ["a's merge forgets when x was last added"]),
+        (LWW, Overwrites, "add a x 0\nmerge b a", ["a's merge forgets that x was added"]),
         (LWW, forgets(int.__gt__), "add a x 4\nrem a x 5\nmerge a b", []),
         (LWW, forgets(int.__ge__), "add a x 5\nrem a x 5\nmerge a b", ["b's merge ignores that x was added"]),
         (LWW, Empties, "add a x 1\nmerge a b", ["erases the add of x from a"]),
@@ -207,7 +207,7 @@ AbsorbsTheFirst = type("AbsorbsTheFirst", (DELTA.base,), {"absorbs": lambda self
             DELTA,
             "attempt",
             "add d x\nadd b x\nadd a x\nadd c x\nmerge d b\nmerge b a\nmerge a c\nmerge c e",
-            [f"e leaves … {name}'s x … no gap" for name in "abcd"],
+            [f"e leaves … {name}'s x … no earlier dot" for name in "abcd"],
         ),
     ],
 )
