@@ -259,6 +259,8 @@ class ExplainedRun(Run):
 
     def has_fixed_order(self, k: int) -> bool:
         """Return whether the right texts after k events are those of the fixed version. Others can be right as well."""
+        if self.judge:
+            return self.right(k) == list(self.fixed_texts[k].values())
         return self.right(k) == self.twin.right(k)
 
     def _causes_of_text(self, k: int, name: str) -> list[Cause]:
@@ -269,7 +271,7 @@ class ExplainedRun(Run):
         causes: list[Cause] = []
         if order := _letter_order(self):
             _, right = self.screens[k][name]
-            causes += order.in_text(k, name, must_be_rga=right == self.twin.view(k, name))
+            causes += order.in_text(k, name, must_be_rga=right == self.fixed_texts[k][name])
             if mistake.pair and mistake.other:
                 first, second = mistake.pair
                 texts = [(name, k), (mistake.other.replica, mistake.other.step)]
@@ -311,7 +313,7 @@ def new_mistakes(run: ExplainedRun) -> dict[int, str]:
 @remembered
 def _letter_order(run: ExplainedRun) -> LetterOrder | None:
     """Return what explains the order of a text, if the run has one that can be compared with RGA."""
-    if run.has_ids and adds_only_place(run.version) and len(run) <= LONG:
+    if run.has_ids and adds_only_place(run.version):
         return LetterOrder(run.worlds)
     return None
 

@@ -107,7 +107,7 @@ def must_only_agree(trace: Trace, k: int, name: str) -> Screen | None:
     """
     other = contradicted_screen(trace, k, name)
     _, right = trace.screens[k][name]
-    return other if other and right != trace.twin.view(k, name) else None
+    return other if other and right != trace.fixed_texts[k][name] else None
 
 
 def _wrong_screens(trace: Trace, k: int, explain: bool) -> Diagnosis:

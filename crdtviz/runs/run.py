@@ -99,7 +99,9 @@ class Run:
         self.seen: dict[str, list] = {}  # what each replica shows now
         self.expected: dict[str, list] = {}  # what it shows in the model
         self.judge = family.display.judge() if family.display.judge else None
-        self.has_ids = bool(self.judge) and has_letter_ids(version)  # which tell equal letters apart
+        # Ids tell equal letters apart. To test their order too would slow down long runs, and the search's random ones.
+        self.has_ids = bool(self.judge) and 0 < len(planned) <= LONG and has_letter_ids(version)
+        self.fixed_texts: list[dict[str, list]] = []  # with a judge: the views of the model after k events
         self.mistakes: list[dict[str, Mistake]] = []  # that this judge has found after k events, by replica
         self.worlds: list[World] = []
         self.screens: list[dict[str, tuple[list, list]]] = []  # after k events: name -> (shown state, right state)
@@ -180,6 +182,7 @@ class Run:
             expected = {name: letters_with_ids(self.model[name]) for name in self.replicas}
         judge.follow(len(self), event, received, seen, expected)
         self.mistakes.append(judge.mistakes.copy())
+        self.fixed_texts.append(self.expected.copy())
         right = self.seen.copy()
         for name, mistake in judge.mistakes.items():
             right[name] = self.family.display.read(mistake.right)

@@ -8,6 +8,7 @@ from __future__ import annotations
 import re
 import unicodedata
 from collections.abc import Sequence
+from functools import lru_cache
 from itertools import pairwise
 from typing import Literal, NamedTuple
 
@@ -60,7 +61,12 @@ class Token(NamedTuple):
             return self.text.lower()
         if self.sort == "quoted":
             return ""
-        return next((arrow for arrow, ways in ARROWS.items() if re.fullmatch(ways, self.text)), self.text.lower())
+        return _keyword_of_mark(self.text)
+
+
+@lru_cache(maxsize=100)  # a long line has the same few marks very often
+def _keyword_of_mark(text: str) -> str:
+    return next((arrow for arrow, ways in ARROWS.items() if re.fullmatch(ways, text)), text.lower())
 
 
 class Line(NamedTuple):

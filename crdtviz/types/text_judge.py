@@ -4,9 +4,10 @@ The conditions follow the weak list specification of Attiya and others ("Specifi
 text editing", PODC 2016): a local edit does what was asked; a replica shows exactly the letters that it has received,
 except those whose delete it has received; equal updates give equal text; and no two letters are seen in both orders.
 
-A subclass of `Text` has ids that tell equal letters apart. Of any other class, only the screens are known, so a letter
-is recognized by its character. If one was typed more than once, its order is not tested, and its number only within the
-bounds that follow from the updates. Most schedules of the search use each character only once.
+A subclass of `Text` has ids that tell equal letters apart. Of any other class, and in long or random runs, only the
+screens are used, so a letter is recognized by its character. If one was typed more than once, its order is not tested,
+and its number only within the bounds that follow from the updates. Most schedules of the search use each character
+only once.
 
 If two letters are seen in both orders, the later screen counts as wrong, although the fault can be in the earlier one.
 The right text is one that agrees with the earlier screens, if possible that of the fixed version. If they had x before
