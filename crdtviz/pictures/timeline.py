@@ -81,7 +81,12 @@ def _turned_wrong(trace: Trace, k: int) -> list[str]:
     """Return the replicas whose screens have a mistake after k events that they did not have before."""
     if k == 0:
         return trace.wrong(k)
-    return [name for name in trace.wrong(k) if mistakes(trace, k, name) - mistakes(trace, k - 1, name)]
+    names = []
+    for name in trace.wrong(k):
+        earlier = mistakes(trace, k - 1, name)
+        if mistakes(trace, k, name) - earlier:
+            names.append(name)
+    return names
 
 
 def most_serious(flags: Sequence[str]) -> str:

@@ -34,7 +34,8 @@ class RecordingNetwork(Network):
             self.calls.setdefault(len(self.schedule), []).append(call)
             return result
 
-        self._recorder = type(version.__name__, (version,), {self.family.rule: recorded, "__slots__": ()})
+        attributes = {self.family.rule: recorded, "__slots__": ()}
+        self._recorder = type(version.__name__, (version,), attributes)
 
     def _call(self, event: Event, called: list, given: list, rest: list) -> None:
         watched = [self.world[name] for name in called] if self._recorder else []

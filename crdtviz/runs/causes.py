@@ -30,7 +30,7 @@ def remembered(function: Function) -> Function:
 
     @wraps(function)
     def call(run: ExplainedRun, *arguments: Any) -> Any:
-        key = function.__name__, *arguments
+        key = function.__qualname__, *arguments
         if key not in run.findings:
             run.findings[key] = function(run, *arguments)
         return run.findings[key]
@@ -41,7 +41,13 @@ def remembered(function: Function) -> Function:
 class ExplainedRun(Run):
     """The part of a Trace that says `why` a screen is wrong."""
 
-    def __init__(self, family: Family, version: type, replicas: Sequence[str], planned: Sequence[Event]) -> None:
+    def __init__(
+        self,
+        family: Family,
+        version: type,
+        replicas: Sequence[str],
+        planned: Sequence[Event],
+    ) -> None:
         super().__init__(family, version, replicas, planned, copies=True)
         self.repairs: dict[int, Network] = {}  # runs with the fixed rule, by the first event that uses it
         self.clock_runs: dict[tuple, Self] = {}  # by the clocks that are still wrong
@@ -101,7 +107,7 @@ class ExplainedRun(Run):
         for item in self.family.display.mistakes(shown, right):
             if self.effort <= effort:
                 since = k if len(self) > LONG else self._wrong_since(k, name, item)
-                yield from self._listed_causes(since, name, item, right[item])
+                yield from self._remembered_causes(since, name, item)
 
     def _wrong_since(self, k: int, name: str, item: Any) -> int:
         """Return the step since which an item has been wrong on a screen in the same way as after k events."""
@@ -114,10 +120,17 @@ class ExplainedRun(Run):
         return k
 
     @remembered
-    def _listed_causes(self, k: int, name: str, item: Any, count: int) -> list[Cause]:
-        return list(self.causes(k, name, item, count))
+    def _remembered_causes(self, k: int, name: str, item: Any) -> list[Cause]:
+        _, right = self.screens[k][name]
+        return list(self.causes(k, name, item, right.count(item)))
 
-    def causes(self, k: int, name: str, item: Any, count: int) -> Iterator[Cause]:
+    def causes(
+        self,
+        k: int,
+        name: str,
+        item: Any,
+        count: int,
+    ) -> Iterator[Cause]:
         """Yield why `name` does not show an item `count` times after k events."""
         family = self.family
         element = family.element(item)
@@ -238,7 +251,8 @@ class ExplainedRun(Run):
     def _brings_removed_element(self, k: int) -> bool:
         """Return whether the state that event k merges still has an element that some replica has removed."""
         sender = self.schedule[k - 1][1]
-        updates = [self.schedule[step - 1] for step in self.received_steps(self.source_step(k), sender)]
+        steps = self.received_steps(self.source_step(k), sender)
+        updates = [self.schedule[step - 1] for step in steps]
         held = _elements(updates, "add") - _elements(updates, "rem")
         return bool(held & _elements(self.schedule[:k], "rem"))
 
@@ -251,7 +265,8 @@ class ExplainedRun(Run):
 
         for at in reversed(self.unsafe):
             _, receiver = self.parties(at)
-            if at <= k and is_back(k, name) and is_back(at, receiver) and not is_back(at - 1, receiver):
+            brings_it_back = is_back(at, receiver) and not is_back(at - 1, receiver)
+            if at <= k and brings_it_back and is_back(k, name):
                 return at
         return 0
 

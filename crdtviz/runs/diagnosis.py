@@ -52,9 +52,9 @@ class Diagnosis(NamedTuple):
 
     status: "good"; "bad" if a screen is wrong; or "soon" if there is a fault that no screen shows.
     faults: the steps at fault, in order, each with its cause.
-    wrong: the replicas with a wrong screen, each with its own share of the faults. In a long run, only those for which
+    wrong: the replicas with a wrong screen, each with the faults that cause it. In a long run, only those for which
         this step has changed something.
-    since: if a screen is wrong, the step since which there has always been one.
+    since: if a screen is wrong, the step after which the screens were never all right again.
     remark: why a right result is right, if it may be surprising.
     converged: whether all replicas have received the same updates, and have equal states.
     """
@@ -120,12 +120,14 @@ def _wrong_screens(trace: Trace, k: int, explain: bool) -> Diagnosis:
     def causes(*replicas: str) -> dict[int, str]:
         return trace.why(k, replicas=replicas, effort=effort) if explain and replicas else {}
 
-    return Diagnosis("bad", causes(*names), {name: causes(name) for name in names}, since=_wrong_since(trace)[k])
+    faults = causes(*names)
+    by_replica = {name: causes(name) for name in names}
+    return Diagnosis("bad", faults, by_replica, since=_wrong_since(trace)[k])
 
 
 @remembered
 def _wrong_since(trace: Trace) -> list[int]:
-    """Return for each step the first one since which some screen has always been wrong."""
+    """Return `Diagnosis.since` for each step."""
     since = [0]
     for k in range(1, len(trace) + 1):
         since.append(since[-1] if trace.wrong(k - 1) else k)
@@ -148,14 +150,15 @@ def _unsafe_steps(trace: Trace) -> dict[int, str]:
     """Return the unsafe steps until a version differs from the fixed one. Another rule may need other assumptions."""
     steps = {}
     for at, cause in trace.unsafe.items():
-        if any(trace.violations[:at]) or trace.screens[at] != trace.twin.screens[at]:
+        has_other_screens = trace.screens[at] != trace.twin.screens[at]
+        if has_other_screens or any(trace.violations[:at]):
             break
         steps[at] = cause
     return steps
 
 
 def _remark(trace: Trace, k: int) -> str:
-    """Explain the surprising results of step k. The last step also has those of elements that nobody changed since."""
+    """Explain the surprising results of step k. At the last step, repeat the earlier ones that still hold."""
     sentences = trace.surprises(k)
     if k < len(trace) or k > LONG:
         return "; ".join(sentences)
@@ -180,5 +183,6 @@ def _has_converged(trace: Trace, k: int) -> bool:
         return same_updates
     if not same_updates and not trace.family.purging:  # a purge counts as an update, but need not be sent
         return False
-    first, *others = (state_of(trace.worlds[k][name], trace.family) for name in trace.replicas)
+    world = trace.worlds[k]
+    first, *others = (state_of(world[name], trace.family) for name in trace.replicas)
     return all(other == first for other in others)

@@ -10,6 +10,7 @@ from ..types.text import fixed_order, misplaced, reversed_pairs
 
 Cause = tuple[int, str]  # the number of a step, and a sentence
 Pair = tuple[tuple, tuple]  # the ids of two letters
+Texts = Iterable[tuple[str, int]]  # each as a replica and a step
 
 
 class LetterOrder:
@@ -22,26 +23,34 @@ class LetterOrder:
     def in_text(self, k: int, name: str, must_be_rga: bool) -> Iterator[Cause]:
         """Explain the visible letters that a replica has in another order than RGA after k events.
 
-        Unless it `must_be_rga`, an order counts only if some replica has the opposite one at the end of the run.
+        Unless `must_be_rga` is true, an order counts only if some replica has the opposite one at the end of the run.
         """
-        for left, right in _swapped_letters(self._worlds[k][name]):
-            orders = (_only((left, right), _ids(other)) for other in self._worlds[-1].values())
-            if must_be_rga or [right, left] in orders:
-                yield from self.in_one_of([(name, k)], (left, right))
+        for pair in _swapped_letters(self._worlds[k][name]):
+            if must_be_rga or self._is_reversed_elsewhere(pair):
+                yield from self.in_one_of([(name, k)], pair)
+
+    def _is_reversed_elsewhere(self, pair: Pair) -> bool:
+        left, right = pair
+        replicas = self._worlds[-1].values()
+        return any(_only(pair, _ids(replica)) == [right, left] for replica in replicas)
 
     def in_merge(self, k: int, name: str) -> Cause | None:
         """Explain two letters that event k, a merge at `name`, has put in the opposite order to another replica."""
-        for other, left, right in reversed_pairs(name, self._worlds[k - 1], self._worlds[k]):
-            return next(self.in_one_of([(name, k), (other, k - 1)], (left.id, right.id)), None)
+        before, after = self._worlds[k - 1 : k + 1]
+        for other, left, right in reversed_pairs(name, before, after):
+            texts = [(name, k), (other, k - 1)]
+            causes = self.in_one_of(texts, (left.id, right.id))
+            return next(causes, None)
         return None
 
-    def in_one_of(self, texts: Iterable[tuple[str, int]], pair: Pair) -> Iterator[Cause]:
-        """Explain each text, given as (replica, step), that has two letters in another order than RGA."""
+    def in_one_of(self, texts: Texts, pair: Pair) -> Iterator[Cause]:
+        """Explain each text that has two letters in another order than RGA."""
         for name, k in texts:
             identity = self._worlds[k][name].me  # it changes when the replica is reset
             key = identity, frozenset(pair)
             if key not in self._causes:
-                self._causes[key] = _reversing_step(self._states_until(name, identity, pair), pair)
+                states = self._states_until(name, identity, pair)
+                self._causes[key] = _reversing_step(states, pair)
             if cause := self._causes[key]:
                 yield cause
 
@@ -49,8 +58,9 @@ class LetterOrder:
         """Return a replica after 0, 1, … events, until it has two letters."""
         states = []
         for world in self._worlds:
-            states.append(world[name])
-            if world[name].me == identity and len(_only(pair, _ids(world[name]))) == len(pair):
+            replica = world[name]
+            states.append(replica)
+            if replica.me == identity and set(pair) <= set(_ids(replica)):
                 break
         return states
 

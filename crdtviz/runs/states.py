@@ -36,8 +36,11 @@ def states(trace: Trace) -> list[dict[str, str]]:
 
 def state_of(replica: Any, family: Family) -> dict[str, str]:
     """Return what a replica of one of our versions stores, without what merges never copy."""
-    attributes = vars(replica).items()
-    return {key: attribute_text(key, held, family) for key, held in attributes if key not in family.private}
+    state = {}
+    for key, held in vars(replica).items():
+        if key not in family.private:
+            state[key] = attribute_text(key, held, family)
+    return state
 
 
 def attribute_text(key: str, held: Any, family: Family) -> str:

@@ -66,7 +66,10 @@ class Token(NamedTuple):
 
 @lru_cache(maxsize=100)  # a long line has the same few marks very often
 def _keyword_of_mark(text: str) -> str:
-    return next((arrow for arrow, ways in ARROWS.items() if re.fullmatch(ways, text)), text.lower())
+    for arrow, ways in ARROWS.items():
+        if re.fullmatch(ways, text):
+            return arrow
+    return text.lower()
 
 
 class Line(NamedTuple):

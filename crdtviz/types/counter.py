@@ -81,7 +81,9 @@ def reaches_a_new_high(event: Event, before: World, after: World) -> Iterator[tu
         known = {who: getattr(replica, table) for who, replica in before.items()}
         for name, new in getattr(after[me], table).items():
             old = known[me].get(name)
-            ahead = [who for who in known if name in known[who] and (old is None or known[who][name] >= new)]
+            ahead = [who for who in known if name in known[who]]
+            if old is not None:
+                ahead = [who for who in ahead if known[who][name] >= new]
             if new == old or not ahead:
                 continue
             entry = f"{table}[{name}]"

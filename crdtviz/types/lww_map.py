@@ -118,7 +118,9 @@ def overruled(schedule, worlds):
         if lost[3] != won[3] and lost not in replaced(element, won, worlds):
             later = f"{called(element, won)} is later ({won[0]} > {lost[0]})"
             effect = f"{later}, so {called(element, lost)} has no effect"
-            yield Surprise(effect if won[0] > lost[0] else tie(element, won, lost, replica), element)
+            if won[0] <= lost[0]:
+                effect = tie(element, won, lost, replica)
+            yield Surprise(effect, element)
 
 
 def replaced(element, entry, worlds):

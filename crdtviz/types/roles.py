@@ -75,7 +75,13 @@ def call_method(replica: Replica, kind: str, arguments: Sequence, family: Family
     return getattr(replica, kind)(*arguments)
 
 
-def refusal(event: Event, world: World, family: Family, *, from_departed: bool = False) -> str | None:
+def refusal(
+    event: Event,
+    world: World,
+    family: Family,
+    *,
+    from_departed: bool = False,
+) -> str | None:
     """Return why `event` cannot happen next, or None if it can. `world` holds the replicas of the fixed version.
 
     from_departed: whether the state of a replica that has left may still arrive. Searches and games do not try that.

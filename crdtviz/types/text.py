@@ -151,7 +151,11 @@ def reversals(me: str, before: World, after: World) -> Iterator[tuple]:
         yield left.letter, Message(f"{me} puts {first} before {second}, but {name} has {second} first", kind)
 
 
-def reversed_pairs(me: str, before: World, after: World) -> Iterator[tuple[str, Insert, Insert]]:
+def reversed_pairs(
+    me: str,
+    before: World,
+    after: World,
+) -> Iterator[tuple[str, Insert, Insert]]:
     """Yield the letters that a merge has put in one order, after a replica that has them in the opposite order."""
     known = set(before[me].letters)
     for name, other in before.items():
@@ -204,15 +208,22 @@ def misplaced(before: Any, after: Any) -> Iterator[tuple[Insert, str]]:
         rga.letters = letters
 
 
-def _is_own_mistake(new: Insert, other: Insert, letters: list[Insert], order: list[tuple]) -> bool:
+def _is_own_mistake(
+    new: Insert,
+    other: Insert,
+    letters: list[Insert],
+    order: list[tuple],
+) -> bool:
     """Return whether a new letter is on the wrong side of another one, and not only because that is in a wrong place.
 
     In a text that is already scrambled, even the loop of RGA can stop too early or too late.
     """
+    rank = order.index(other.id)
+    if new.after and rank < order.index(new.after):
+        return False  # the other letter belongs before the parent of the new one
     is_first = letters.index(new) < letters.index(other)
-    belongs_first = order.index(new.id) < order.index(other.id)
-    belongs_before_parent = new.after is not None and order.index(other.id) < order.index(new.after)
-    return is_first != belongs_first and not belongs_before_parent
+    belongs_first = order.index(new.id) < rank
+    return is_first != belongs_first
 
 
 def fixed_order(replica: Any, *, start: Sequence[Insert] = ()) -> list[tuple]:

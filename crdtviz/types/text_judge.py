@@ -190,7 +190,8 @@ class TextJudge:
 
     def is_certainly_right(self, text: Letters, updates: frozenset) -> bool:
         """Return whether a replica with some updates may show a text, and the order of all its letters is tested."""
-        return not self.correct("", text, updates).cause and self.earlier.keys() >= set(text)
+        correction = self.correct("", text, updates)
+        return not correction.cause and self.earlier.keys() >= set(text)
 
     def correct(self, name: str, text: Letters, updates: frozenset) -> Correction:
         """Return a right text for some updates, and what is wrong with `text`. If it is right, return only it."""
@@ -246,7 +247,8 @@ class TextJudge:
         left = next(letter for letter, other in zip(text, ordered) if letter != other)
         rest = _after(left, text)
         right = next(letter for letter in rest if letter in self.earlier[left] and letter in self.earlier)
-        other = next(screen for screen in self.screens.values() if left in _after(right, screen.letters))
+        screens = self.screens.values()
+        other = next(screen for screen in screens if left in _after(right, screen.letters))
         first, second = self._called(left), self._called(right)
         had = "had" if other.was_shown else "asked for"
         then = f"{other.replica} {had} {second} before {first} in step {other.step}"

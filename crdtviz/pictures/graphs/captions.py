@@ -119,9 +119,11 @@ def _first_fault(graph: StateGraph, diagnosis: Diagnosis) -> str:
     k = diagnosis.first_fault
     cause = diagnosis.faults.get(k, UNKNOWN_CAUSE)
     source, at = graph.trace.parties(k)
-    spoiled = {name: causes[k] for name, causes in diagnosis.wrong.items() if k in causes}
-    if source in spoiled and spoiled.get(at, cause) != cause and _moves_source(graph, k):
-        return f"Step {k} wrongly moves {source}, and {spoiled[at]}."  # each of the two screens has its own cause
+    senders_faults = diagnosis.wrong.get(source or "", {})
+    if k in senders_faults and _moves_source(graph, k):
+        receivers_cause = diagnosis.wrong.get(at, {}).get(k, cause)
+        if receivers_cause != cause:  # each of the two screens has its own cause
+            return f"Step {k} wrongly moves {source}, and {receivers_cause}."
     if unusual := shape(graph, k):
         return f"Step {k} {unusual}: {cause}."
     return f"In step {k}, {cause}."
@@ -226,7 +228,8 @@ def _purged_elements(trace: Trace, k: int) -> list[str]:
     kind, at, *_ = trace.schedule[k - 1]
     if kind != "purge":
         return []
-    dropped = set(trace.beside(k - 1, at)) - set(trace.beside(k, at))
+    before = set(trace.beside(k - 1, at))
+    dropped = before.difference(trace.beside(k, at))
     return sorted(stone.element for stone in dropped if isinstance(stone, Tombstone))
 
 

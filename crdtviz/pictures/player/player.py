@@ -47,6 +47,12 @@ def phone_rows(steps: Sequence[dict]) -> int:
     return min(max(most, 2), 6)
 
 
+def _matters(trace: Trace, k: int) -> bool:
+    """Return whether step k changes a screen, or is at fault."""
+    before, after = trace.screens[k - 1], trace.screens[k]
+    return before != after or k in blamed_steps(trace)
+
+
 class Player(CellOutput):
     """A page that steps through a schedule and shows what each replica displays, for several versions side by side.
 
@@ -215,7 +221,7 @@ class Player(CellOutput):
         """Return all that the page shows after k events."""
         k = step_number(k, self.schedule)
         column = self.timeline.column(k)
-        changed = any(k in blamed_steps(trace) or trace.screens[k] != trace.screens[k - 1] for trace in self.traces)
+        changed = any(_matters(trace, k) for trace in self.traces)
         title = column["event"]
         if column["lost"]:
             title += f"; the message to {column['missed_by']} gets lost"
