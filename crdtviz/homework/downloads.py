@@ -24,7 +24,7 @@ from .systems import (
 )
 
 MEGABYTES, FILES = 4000, 200_000  # in the archives that hold the whole class
-NO_STUDENT = "it is no program, and its name does not say whose it is"
+NO_STUDENT = "it is not a program, and its name does not say whose it is"
 REPLACED = "it was handed in again later"
 
 
@@ -67,7 +67,7 @@ class Download:
         elif source.is_dir():
             self.read(source, "", 0)
         else:
-            raise ScheduleError(f"{source} is no folder; name the folder or the archive with the submissions")
+            raise ScheduleError(f"{source} is not a folder; name the folder or the archive with the submissions")
         self.keep_latest_on_gradescope()
         self.submissions = sorted(self.found.values(), key=_alphabetical)
         if not self.submissions:

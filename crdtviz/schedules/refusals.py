@@ -105,7 +105,7 @@ def bad_part(code: str, reader: Reader) -> str:
 
 def about_clocks(events: Grammar) -> str:
     """Say how to give a replica a wrong clock."""
-    advice = "a wrong clock is no step: put # before the line, and use --clocks phone=+1h (in Python, clocks=)"
+    advice = "a wrong clock is not a step: put # before the line, and use --clocks phone=+1h (in Python, clocks=)"
     if any("timestamp" in roles for roles in events.values()):
         return f"{advice}, or write the times that this clock shows into the steps"
     return f"{advice} with a data type that has times, such as lww_map"

@@ -74,7 +74,7 @@ def check_names(
     if merging and changes and all(told[at][2] in merging and told[at][1] not in merging for at in changes):
         kind, item, replica = told[changes[0]][:3]
         remedy = f"the replica comes first, as in {kind} {short(replica)} {short(item)}"
-        raise located(where(changes[0]), f"{short(replica)} takes part in merges, so it is no item; {remedy}")
+        raise located(where(changes[0]), f"{short(replica)} takes part in merges, so it cannot be an item; {remedy}")
     if pair := doubtful({name: len(uses[name]) for name in uses}, idle):
         what = f"{short(pair[0])} and {short(pair[1])} may be the same replica"
         remedy = "use one spelling, or list all replicas yourself, as in --replicas a,b (in Python, replicas=)"

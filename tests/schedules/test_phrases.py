@@ -134,7 +134,7 @@ def test_what_the_forms_of_other_data_types_read(family, text, events):
         ("merge(a, it)", "not"),
         ("merge(=, a)", "not"),
         ("merge(a, bb", "not"),
-        ("op,device,food,drink\nadd,ana,tea,x", '"drink", "food" … no known column … element'),
+        ("op,device,food,drink\nadd,ana,tea,x", 'column … "drink", "food" … element'),
         ("op,device,time\nadd,ana,5", "needs … replica … element"),
     ],
 )
