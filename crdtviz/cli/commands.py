@@ -72,13 +72,13 @@ def do_check(options: argparse.Namespace) -> tuple[str, int]:
     version = version_of(options)
     results = run_cases(options.family, version, options.variant)
     cases = [observation(case, result) for case, result in results]
-    parts = [] if options.variant else marks(options.family, version)
+    parts = [] if options.variant else marks(options.family, version, options.seconds)
     passed = all(one["passed"] for one in (*cases, *parts))
     if options.json:
         return as_json({"observations": cases + parts, "passed": passed}), 0 if passed else 1
     failed = [case for case in cases if not case["passed"]]
     (name,) = named(version)
-    lines = [f"✓ {name} passes." if passed else f"✗ {name} does not pass."]
+    lines = [_verdict(name, [*cases, *parts])]
     if cases:
         lines.append(f"{'✗' if failed else '✓'} {len(cases) - len(failed)} of {len(cases)} published cases pass")
     for (case, result), difference in zip(results, differences(results)):
@@ -89,13 +89,28 @@ def do_check(options: argparse.Namespace) -> tuple[str, int]:
             break
     for part in parts:
         lines += _lines_of_part(part)
+    if any(part.get("unfinished") for part in parts):
+        lines.append(f"Each stage had {amount(options.seconds, 'second')}; --seconds sets another limit.")
     return "\n".join(lines), 0 if passed else 1
+
+
+def _verdict(name: str, results: list[dict[str, Any]]) -> str:
+    """Say whether a version passes all cases and searches, fails one, or has reached a limit."""
+    open_results = [result for result in results if not result["passed"]]
+    if not open_results:
+        return f"✓ {name} passes."
+    if all(result.get("unfinished") for result in open_results):
+        return f"? The check of {name} is not finished, and has found no mistake so far."
+    return f"✗ {name} does not pass."
 
 
 def _lines_of_part(part: dict[str, Any]) -> list[str]:
     """Describe one part of the result of `marks`."""
     earned, possible = part["points"]
-    score = f"{'✓' if part['passed'] else '✗'} {earned} of"
+    mark = "✓" if part["passed"] else "✗"
+    if part.get("unfinished"):
+        mark = "?"
+    score = f"{mark} {earned} of"
     if isinstance(part["actual"], int):
         heading = f"{score} {possible} random schedules pass"
         details = [part["note"]]

@@ -9,7 +9,7 @@ from typing import Any, NoReturn
 from .. import __version__
 from ..base.errors import ScheduleError
 from ..base.words import capitalized, short
-from ..homework import exam
+from ..homework import exam, score
 from ..runs.laws import LAWS
 from ..schedules.clocks import parse_clocks
 from ..types import KNOWN
@@ -56,6 +56,8 @@ def check_arguments(command: Parser) -> None:
         help="only one variant of the published cases, as a table with a column for each of our versions and for yours "
         "(the default if you name no version)",
     )
+    says = "the time limit for each stage of the search (default: %(default)s)"
+    command.add_argument("--seconds", type=count, metavar="S", default=score.SECONDS, help=says)
     add_shared(command, "--json")
 
 

@@ -21,25 +21,29 @@ from ..types import Family, find
 from ..types.family import Version
 from ..types.operations import without_log
 
+SECONDS = 20  # for each stage
+
 
 def marks(
     family: str,
     version: Version,
-    seconds: float = 20,
+    seconds: float = SECONDS,
 ) -> list[dict[str, Any]]:
     """Score a version or a class of your own in the search of `seek` and on random schedules.
 
     Returns a list of dictionaries with the keys check, actual, expected, passed, note and points, which are (earned,
     possible). A complete search without a find earns 5 points; otherwise, one for each length up to which every
     schedule of its first stage passes, at most 4. A random schedule earns one if it passes.
-    Each stage may take `seconds`.
+    Each stage may take `seconds`. A part that reached a limit before it found a mistake has `"unfinished": True`.
     """
     data_type, report = find(family), []
     version = data_type.version(version)
     data_type = data_type.for_version(version)
 
-    def part(check: str, actual: Any, expected: Any, *points: int, note: str = "") -> None:
+    def part(check: str, actual: Any, expected: Any, *points: int, note: str = "", unfinished: bool = False) -> None:
         result = {"check": check, "actual": actual, "expected": expected, "passed": actual == expected}
+        if unfinished:
+            result["unfinished"] = True
         report.append({**result, "points": points, "note": note})
 
     for law in ("shows", "own" if data_type.knows(version) else "agrees"):
@@ -47,28 +51,32 @@ def marks(
             judge = Judge(family, version, law, seconds=seconds)
             found = judge.verdict()
             passed = judge.tally.done
+            unfinished = found.outcome is Outcome.UNFINISHED
         except ScheduleError as error:
-            found, passed = Found(None, 0, (), str(error)), 0
+            found, passed, unfinished = Found(None, 0, (), str(error)), 0, False
         wrong = None if found.outcome is Outcome.PASSED else str(found)
         check = "the search finds no mistake" if law == "shows" else LAWS[law]
-        part(check, wrong, None, min(passed, 4) if wrong else 5, 5, note=found.note)
+        earned = min(passed, 4) if wrong else 5
+        part(check, wrong, None, earned, 5, note=found.note, unfinished=unfinished)
         if found.law in STORAGE_LAWS:
             break  # the next search would find the same
         if not wrong and not data_type.knows(version):
             break  # if every state is right, replicas with the same updates show the same
-    right, subject, names = 0, Subject(data_type, version, "shows"), ("a", "b", "c")
+    right = tried = 0
+    subject, names = Subject(data_type, version, "shows"), ("a", "b", "c")
 
     def try_random_schedules() -> None:
-        nonlocal right
+        nonlocal right, tried
         # copies take time, and make no difference for a class that has passed the search
         copies = not report[0]["passed"]
         for schedule in random_schedules(data_type, names, ("x", "y")):
             right += not failure(subject, Case(schedule, names), copies)
+            tried += 1
 
-    unfinished = ""
-    if guarded(try_random_schedules, seconds=seconds).timed_out:
-        unfinished = "The time limit was reached before all were tried."
-    part(f"{LAWS['shows']} (random schedules)", right, STORIES, right, STORIES, note=unfinished)
+    timed_out = guarded(try_random_schedules, seconds=seconds).timed_out
+    note = "The time limit was reached before all were tried." if timed_out else ""
+    check = f"{LAWS['shows']} (random schedules)"
+    part(check, right, STORIES, right, STORIES, note=note, unfinished=timed_out and right == tried)
     if data_type.bounded:
         wrong = growth(data_type, version, seconds=seconds)
         part("what a replica stores does not grow with each step", wrong, None, int(not wrong), 1)
