@@ -2,5 +2,6 @@
 
 `errors` checks input, `words` writes values as text, and `messages` gives a text a kind. `guard` runs users' code, with
 the time limit and the captured output of `limits` (`browser`: on the web site). `tracebacks` describes its errors,
-`copies` copies its objects, and `callbacks` calls its functions. `aliases` accepts former names of arguments.
+`copies` copies its objects, `callbacks` calls its functions, and `surroundings` notices when it reads the clock or
+uses chance. `aliases` accepts former names of arguments.
 """

@@ -41,6 +41,12 @@ def kinds(text: str) -> set[str]:
     return {kind for _, kind in parts(text) if kind}
 
 
+def with_backticks(text: str, *unwanted: str) -> str:
+    """Return a text with its parts of the kind "code" between backticks, and without those of some other kinds."""
+    kept = [(part, kind) for part, kind in parts(text) if kind not in unwanted]
+    return "".join(f"`{part}`" if kind == "code" else part for part, kind in kept)
+
+
 def without_kinds(text: str, *unwanted: str) -> str:
     """Return a text without its parts of some kinds."""
     return "".join(part for part, kind in parts(text) if kind not in unwanted).strip()

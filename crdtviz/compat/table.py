@@ -101,7 +101,7 @@ FORMER = {
     "terminal": "cli.terminal",
     "twins": "astray=search.twins.shows_wrong_view search.twins",
     "types.family": "shown=base.words.shown inside=base.words.inside",
-    "user_classes": "search.user_classes search.advice",
+    "user_classes": "search.user_classes search.advice CLOCKS=base.surroundings.CLOCKS",
     "verdicts": "runs.verdicts",
     "widgets": "folded=widgets.source.folded",
     "widgets.failed_tests": "records.failed_tests",

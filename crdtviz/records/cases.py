@@ -13,7 +13,7 @@ from ..runs.trace import Trace
 from ..runs.world import views
 from ..types import Family, find, without_network
 from ..types.family import Version
-from ..types.subclasses import inherits_storage, overridden
+from ..types.subclasses import kind_of, overridden
 from .arguments import check_arguments
 
 RECORDS = {  # family -> name of its record, in the order of the lessons
@@ -138,7 +138,7 @@ def run_cases(
 
 def _takes_states(family: Family, version: type) -> bool:
     """Return whether a version can answer cases that give it states: it has our attributes, and the code they test."""
-    if not inherits_storage(version, family.base, family.updates):
+    if not kind_of(family, version).has_our_storage:
         return False
     caller_of_rule = "stable" if family.purging else "merge"
     return hasattr(version, family.rule) or caller_of_rule in overridden(version, family.base)

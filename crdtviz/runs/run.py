@@ -15,7 +15,7 @@ from ..schedules.writing import plot, sentence
 from ..types import Family
 from ..types.replica import World
 from ..types.roles import gone, refusal
-from ..types.subclasses import inherits_storage
+from ..types.subclasses import kind_of
 from ..types.text import has_letter_ids, letters_with_ids
 from ..types.text_judge import Mistake, TextJudge
 from .laws import LAWS, Knowledge, diverged
@@ -79,13 +79,14 @@ class Run:
     ) -> None:
         self.family = family
         self.version = version
-        self.is_known = family.knows(version)  # whether it is the data type's own class, with any rule
+        kind = kind_of(family, version)
+        self.is_known = kind.is_explained
         self.replicas = tuple(replicas)
         self.members = self.replicas  # the names that each replica is told
         if not family.rejoin and not self.is_known:
             # a user's class may have room only for the names that it gets at the start
             self.members += tuple(identities(planned))
-        elif family.rejoin and identities(planned) and not inherits_storage(version, family.base, family.updates):
+        elif family.rejoin and identities(planned) and not kind.has_our_storage:
             what = f"{version.__name__} cannot be reset in this data type, because its other replicas have to know"
             raise ScheduleError(f"{what}; let the replica depart instead")
         self.network = self._network_class(family, {}, planned, copies, self.members)

@@ -1,4 +1,4 @@
-"""Mistakes in how a class stores its data, which the screens of a Trace do not show.
+"""Mistakes in how a class stores its data or makes its ids, which the screens of a Trace do not show.
 
 Each function takes a finished run with copies, such as a Trace, and describes the mistake or returns "".
 """
@@ -8,9 +8,11 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 
 from ..base.copies import stored_size
-from ..base.guard import guarded
+from ..base.guard import Case, guarded
+from ..base.surroundings import Use, stopped_clock, uses
 from ..base.tracebacks import describe
 from ..schedules.events import Event
+from ..types import Family
 from .run import Run, UsersCode
 from .wording import contrast
 
@@ -50,6 +52,28 @@ def needs_views(trace: Run) -> str:
             seen, right = contrast(*run.screens[k][name])
             return f"{without}, {name} shows {seen} instead of {right} after step {k}."
     return f"{without}, step {len(run)} stops: {describe(result.error)}" if result.failed else ""
+
+
+def clock_readings(family: Family, version: type, case: Case) -> list[Use]:
+    """List where a class reads the clock in a case, until the end or the first error."""
+    run = Run(family, version, case.replicas, case.schedule)
+    return uses(lambda: guarded(run.run_schedule))["clock"]
+
+
+def needs_different_times(trace: Run) -> str:
+    """Run the schedule again with a clock that stands still, and describe the first wrong screen."""
+    readings = clock_readings(trace.family, trace.version, trace.case)
+    if not readings:
+        return ""
+    run = Run(trace.family, trace.version, trace.replicas, trace.schedule, copies=True)
+    with stopped_clock(readings):
+        guarded(run.run_schedule, seconds=1)  # a class may wait until the clock goes on
+    for k in range(len(run.screens)):
+        for name in run.wrong(k):
+            seen, right = contrast(*run.screens[k][name])
+            cause = f"Two replicas can read the same time from their clocks ({readings[0].line})."
+            return f"{cause} If they do, {name} shows {seen} instead of {right} after step {k}."
+    return ""
 
 
 def repeated_merge(trace: Run) -> str:
@@ -118,4 +142,10 @@ def endless_growth(trace: Run, repetition: Callable[[int], Sequence[Event]]) -> 
     return f"what {name} stores is still growing after {done:,} repetitions"
 
 
-STORAGE_LAWS = {"isolated": shared_memory, "unwatched": needs_views, "repeats": repeated_merge, "frees": nothing_freed}
+STORAGE_LAWS = {
+    "isolated": shared_memory,
+    "unwatched": needs_views,
+    "simultaneous": needs_different_times,
+    "repeats": repeated_merge,
+    "frees": nothing_freed,
+}

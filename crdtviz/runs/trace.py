@@ -122,10 +122,10 @@ class Trace(FormerTrace, ExplainedRun):
     def fails(self, law: str = "shows") -> bool:
         """Return whether the version ever violates `law`: "shows", "own" or "agrees", as in `hunt`.
 
-        Four more laws are about how data is stored. "isolated": the views are the same if replicas are not copied
-        between events. "unwatched": they stay right if `view` is not called between events. "repeats": repeating the
-        last merge does not make a state grow without end. "frees": neither does repeating the steps from the last add
-        to a final purge.
+        Five more laws are about how data is made and stored. "isolated": the views are the same if replicas are not
+        copied between events. "unwatched": they stay right if `view` is not called between events. "simultaneous":
+        they stay right if every reading of the clock gives the same time. "repeats": repeating the last merge does not
+        make a state grow without end. "frees": neither does repeating the steps from the last add to a final purge.
         """
         if pick(law, [*LAWS, *STORAGE_LAWS], "law") in STORAGE_LAWS:
             return bool(in_time(self.seconds, STORAGE_LAWS[law], self))

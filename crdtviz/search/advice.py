@@ -6,30 +6,24 @@ Some advice has a kind, so that the Workshop and homework feedback can leave it 
 
 from __future__ import annotations
 
-import gc
-import sys
-import time
 from collections.abc import Collection, Iterator, Sequence
-from datetime import date, datetime
 from functools import partial
 from itertools import pairwise
-from traceback import StackSummary
-from typing import Any
 
 from ..base.guard import Case, Outcome, guarded, users_call
 from ..base.messages import Message, combined, kinds, without_kinds
-from ..base.tracebacks import place
 from ..base.words import series
 from ..runs.merge_laws import violated_law
 from ..runs.network import Network
 from ..runs.possible import first_schedule, following
-from ..runs.storage import STORAGE_LAWS
+from ..runs.storage import STORAGE_LAWS, clock_readings
 from ..runs.trace import Trace
 from ..runs.world import call_parts, new_world
 from ..schedules.events import Event
 from ..schedules.writing import sentence
 from ..types import KNOWN, Family, find, name_of_type
 from ..types.operations import Logged
+from ..types.subclasses import kind_of
 from .found import Found
 from .simplify import arguments, circumstances
 from .swarm import Names, more_replicas, short_runs
@@ -59,8 +53,6 @@ CAUSAL = (
     "once, and after all updates that its sender had. But in this data type, deltas can arrive in any order, and twice."
 )
 SECONDS = 5  # for all experiments; what is not confirmed by then is not said
-CLOCKS: set[Any] = {time.time, time.time_ns, time.monotonic, time.monotonic_ns, time.perf_counter, time.perf_counter_ns}
-CLOCKS |= {datetime.now, datetime.utcnow, datetime.today, date.today}
 
 
 def with_advice(
@@ -78,7 +70,7 @@ def with_advice(
     if found.outcome is Outcome.ENDLESS_LOOP:  # each experiment would wait for it
         return found
     family, case = subject.family, found.case
-    own = not family.knows(subject.version)
+    own = kind_of(family, subject.version).needs_full_search
     notes: list[str] = []
 
     def experiment() -> None:
@@ -95,6 +87,8 @@ def with_advice(
             notes.append(violated_property(trace))
             if own:
                 notes.append(other_reason(trace, "" if any(notes) else intended(trace)))
+            elif subject.version not in family.versions.values():
+                notes.append(right_elsewhere(trace))
 
     guarded(users_call, experiment, seconds=min(seconds, SECONDS))  # whatever goes wrong, the find must not get lost
     advice = without_event(family, found.schedule[-1][0])
@@ -210,7 +204,7 @@ def shared_state(
                     return SHARING.format(event=sentence(event), name=others[0])
         return ""
 
-    if family.knows(version):
+    if not kind_of(family, version).needs_full_search:
         return ""
     return guarded(warning, seconds=1).value or ""
 
@@ -221,13 +215,8 @@ def other_reason(trace: Trace, note: str) -> str:
     clock = clock_use(family, version, schedule, replicas)
     if clock and not trace.judge and depends_on_real_time(trace):  # in a text, time may decide the order
         return clock
-    if family.clocks and trace.fails() and not trace.punctual.fails():
-        clocks = trace.why(len(trace)).values()
-        return f"Without the wrong clock, this would be right ({' and '.join(clocks)})."
-    for name in other_semantics(trace):
-        if passes(Subject(find(name), version, "shows"), trace.case):
-            remedy = f"test {version.__name__} as that data type to see whether all else is"
-            return Message(f"In {name}, this would be right: {remedy}.", "other-type")
+    if elsewhere := right_elsewhere(trace):
+        return elsewhere
     if has_no_effect(trace):
         what = f"When {sentence(schedule[-1])}, nothing changes in {schedule[-1][1]}. "
         return combined(what, Message(f"{IGNORED}.", "package"))
@@ -236,6 +225,18 @@ def other_reason(trace: Trace, note: str) -> str:
         alike = f"{version.__name__} cannot tell the updates of {series(replicas[:2])} apart"
         return combined(f"{alike}: use the replica's name, `me`, to identify who made each.", note, separator=" ")
     return note
+
+
+def right_elsewhere(trace: Trace) -> str:
+    """Say so if a run would be right with right clocks, or with other semantics; or return ""."""
+    if trace.family.clocks and trace.fails() and not trace.punctual.fails():
+        clocks = trace.why(len(trace)).values()
+        return f"Without the wrong clock, this would be right ({' and '.join(clocks)})."
+    for name in other_semantics(trace):
+        if passes(Subject(find(name), trace.version, "shows"), trace.case):
+            remedy = f"test {trace.version.__name__} as that data type to see whether all else is"
+            return Message(f"In {name}, this would be right: {remedy}.", "other-type")
+    return ""
 
 
 def has_no_effect(trace: Trace) -> bool:
@@ -296,38 +297,12 @@ def same_identity(family: Family, version: type, replicas: Sequence[str]) -> boo
     return changes(family, version, case)[2:] == [[], [], [first]]
 
 
-def clock_line(
-    family: Family,
-    version: type,
-    schedule: Sequence[Event],
-    replicas: Sequence[str],
-) -> str:
-    """Return the line in which a class reads the clock during a schedule, or else ""."""
-    lines: list[str] = []
-
-    def watch(frame: Any, kind: str, called: Any) -> None:
-        if kind == "c_call" and called in CLOCKS:
-            lines.extend(map(place, StackSummary.extract([(frame, frame.f_lineno)])))
-
-    if sys.getprofile():  # a profiler is running, and could not be restored
-        return ""
-    collects = gc.isenabled()
-    gc.disable()  # other packages may look at the clock while it collects garbage
-    sys.setprofile(watch)
-    try:
-        guarded(Trace, family, version, schedule, replicas)
-    finally:
-        sys.setprofile(None)
-        if collects:
-            gc.enable()
-    return next(filter(None, lines), "")
-
-
 def clock_use(family: Family, version: type, schedule: Sequence[Event], replicas: Sequence[str]) -> str:
-    """Return a message that names this line, with a remedy; or else ""."""
-    where = clock_line(family, version, schedule, replicas)
-    if not where:
+    """Return a message that names the line in which a class reads the clock during a schedule, and a remedy; or ""."""
+    readings = clock_readings(family, version, Case(schedule, replicas))
+    if not readings:
         return ""
+    where = readings[0].line
     if family.timed:
         remedy = "use `timestamp` instead; in a package, replace the clock with unittest.mock.patch"
     else:

@@ -16,8 +16,9 @@ from ..runs.clocks import with_clocks
 from ..runs.laws import LAWS
 from ..schedules.reading import check_replicas
 from ..types import Family, find
-from ..types.family import Version, has_invariant
+from ..types.family import Version
 from ..types.operations import Logged
+from ..types.subclasses import kind_of
 from .exhaustive import Progress, deepest, shortest
 from .found import Found, nothing_found
 from .reliance import reliance
@@ -87,11 +88,13 @@ def hunt(
     if found.outcome is not Outcome.PASSED:
         return found
     names = bounds(family, replicas, elements)
-    tried = f"(Tried with {names}.)" if issubclass(version, Logged) else f"(Tried with {names}, without late states.)"
+    if not issubclass(version, Logged) or "repeated" in version.network:
+        names += ", without late states"
+    tried = f"(Tried with {names}.)"
     if unbounded:
         steps = amount(found.most, "step")
         schedules = amount(found.tried, "schedule")
-        tried = f"{schedules} with {names} were tried, which covers every such schedule of up to {steps}."
+        tried = f"{schedules} were tried with {names}. That covers every such schedule of up to {steps}."
     relies = "" if "reliance" in omit_advice else reliance(subject, replicas, elements, found.most)
     return found._replace(note=combined(tried, found.note, relies, separator=" "))
 
@@ -122,7 +125,7 @@ def try_all(
 
 def check_law(family: Family, version: type, law: str) -> None:
     """Raise ScheduleError unless a version can be tested for a law."""
-    if pick(law, LAWS, "law") == "own" and not has_invariant(family, version):
+    if pick(law, LAWS, "law") == "own" and not kind_of(family, version).has_invariant:
         raise ScheduleError(f'{version.__name__} has no known invariant; use the law "shows" or "agrees"')
 
 

@@ -9,17 +9,18 @@ from typing import NamedTuple
 
 from ..base.callbacks import with_four_arguments
 from ..base.errors import check_seconds
-from ..base.guard import Case, Outcome, guarded
+from ..base.guard import Case, Outcome, guarded, users_call
 from ..base.limits import now
 from ..base.messages import combined
 from ..base.words import amount, series
 from ..runs.possible import first_schedule
+from ..runs.storage import clock_readings
 from ..schedules.events import Event
 from ..schedules.reading import check_replicas
 from ..types import Family, find
 from ..types.family import Version
 from ..types.operations import Logged
-from ..types.subclasses import overridden
+from ..types.subclasses import kind_of
 from .exhaustive import Progress, shortest
 from .found import Found, nothing_found
 from .hunt import bounds, check_law, try_all
@@ -34,6 +35,7 @@ from .swarm import (
     AlphabetRun,
     BurstRun,
     CountingRun,
+    EarlyPurgeRun,
     Names,
     OfflineRun,
     PurgeRun,
@@ -56,12 +58,14 @@ BURSTS = {12: 16, 70: 6, 270: 1}  # by the number of adds or writes in a row
 OFFLINE = 100  # runs, on a network that reorders operations
 TYPED = 120  # letters in a row at one place of a text
 PURGES = {10: 100}  # by the number of steps before the purge
+EARLY_PURGES = {4: 60}  # the same, if an element is removed before every member has it
 COUNT = 12  # how far one replica counts, in one more run for each group of names
 SITUATIONS = 5000  # after the first stage, schedules are not extended once they lead to more different situations
 SECONDS = 60  # for each stage, unless a limit is given
 REPEATED = 10  # short runs whose merges are repeated
 UNWATCHED = 10  # short runs in which `view` is called only on copies
 RANDOM = "A random schedule, reduced to the steps it needs, breaks it"  # … after 8 steps:
+NO_LATE_STATES = "Only the random schedules include late states. In the others, a merge gets the current state."
 
 
 class FarEnough(Exception):
@@ -108,6 +112,7 @@ class Judge:
         self.version, self.law = find(family).version(version), law
         self.family = find(family).for_version(self.version)
         self.subject = Subject(self.family, self.version, law)
+        self._kind = kind_of(self.family, self.version)
         self.replicas = check_replicas(replicas or ("a", "b"))
         self.elements = check_replicas(elements or ("x", "y"), "elements")
         check_law(self.family, self.version, law)
@@ -149,6 +154,8 @@ class Judge:
             else:
                 finished.append(found.note or stage.tries)
         notes = [f"Tried: {'; '.join(finished)}."] if finished else []
+        if finished and self._has_late_states():
+            notes.append(NO_LATE_STATES)
         if self.family.purging:
             notes.append(f"The search assumes that {self.family.purging.assumption}.")
         if not unfinished and "reliance" not in self.omit_advice:
@@ -167,11 +174,13 @@ class Judge:
         elif self.family.edits:  # each letter adds positions
             wide, deep = WIDE - 1, SHORT
         yield self.exhaustive(self.law, self.replicas, self.elements, SHORT)
+        if self._may_tag_with_time():
+            yield Stage("two adds at the same time", self._simultaneous_adds)
         if len(self.three) > len(self.replicas):
             yield self.exhaustive(self.law, self.three, one, wide, "With three replicas, a schedule breaks it")
         if deep > SHORT:
             yield self.exhaustive(self.law, two, one, deep, "A longer schedule breaks it")
-        if self.law == "shows" and self.family.knows(self.version):
+        if self.law == "shows" and self._kind.is_explained:
             how = "Every screen is right in the short schedules. But there is a mistake that no screen shows,"
             hidden = self.exhaustive("own", two, one, deep, how)
             yield hidden._replace(tries="the same for mistakes that no screen shows")
@@ -180,14 +189,14 @@ class Judge:
             yield self.continued(start, self.three, "a removal")
         if self.family.edits and "reordered" in self.faults:
             yield self.continued(first_schedule(self.family, two), two, "a shared letter")
-        if self._needs_conflicts():
+        if self._is_add_wins_set() and self._kind.needs_full_search and len(self.three) == 3:
             for adds, steps in AFTER_CONFLICT.items():
                 yield self._after_conflict(adds, steps)
         # before the long runs, in which a state that doubles with each merge would fill the memory
         if "repeated" in self.faults:
             yield Stage("whether repeated merges make a state grow", self.repeated_merges)
         yield Stage(self.describe_runs(), self.random_runs)
-        if self.law == "shows" and not self.family.knows(self.version):
+        if self.law == "shows" and self._kind.needs_full_search:
             yield Stage("some without calls of view between the steps", self.without_views)
         if purging and self.law == "shows" and self.names.elements[1:]:
             yield Stage("whether purges free memory", self.repeated_purges)
@@ -234,7 +243,7 @@ class Judge:
         allows: Callable[[Path], bool] | None = None,
         progress: Progress | None = None,
     ) -> Stage:
-        """Return a stage that tries all ways to go on from some events. `after` says what these are.
+        """Return a stage that tries every sequence of a few more steps after some events. `after` says what these are.
 
         family, allows, progress: as for `shortest`; they can narrow the search.
         """
@@ -244,7 +253,7 @@ class Judge:
         tally = Tally()
 
         def tries(length: int) -> str:
-            return f"all ways to go on for {length} steps after {after}"
+            return f"all sequences of {amount(length, 'more step')} after {after}"
 
         def search() -> Found:
             try:
@@ -259,13 +268,24 @@ class Judge:
 
         return Stage(tries(most), search)
 
-    def _needs_conflicts(self) -> bool:
-        """Return whether this is a whole class for a set in which a wrong merge can stay hidden until a remove."""
-        family = self.family
-        if family.knows(self.version) and not overridden(self.version, family.base):
+    def _is_add_wins_set(self) -> bool:
+        """Return whether this is a set in which a wrong add or merge can stay hidden until a remove."""
+        has_plain_add = self.family.events.get("add") == ("replica", "element")
+        return has_plain_add and bool(self.family.removal)
+
+    def _remove_of_one_add(self) -> Case:
+        """Return the shortest case in which a set goes wrong if two replicas make the same tag."""
+        first, second = self.three[:2]
+        element = self.elements[0]
+        adds = [("add", first, element), ("add", second, element)]
+        return Case((*adds, ("rem", first, element), ("merge", first, second)), (first, second))
+
+    def _may_tag_with_time(self) -> bool:
+        """Return whether this is a set that reads the clock, and is tested for what it shows."""
+        if self.law != "shows" or not self._is_add_wins_set() or len(self.three) < 2:
             return False
-        has_plain_add = family.events.get("add") == ("replica", "element")
-        return has_plain_add and bool(family.removal) and len(self.three) == 3
+        scope = self.family, self.version, self._remove_of_one_add()
+        return bool(guarded(users_call, clock_readings, *scope, seconds=1).value)
 
     def _after_conflict(self, adds: int, steps: int) -> Stage:
         """Return a stage that begins with two concurrent adds. To get far, it allows few more, and no deltas."""
@@ -314,6 +334,13 @@ class Judge:
 
     # The searches of the other stages
 
+    def _simultaneous_adds(self) -> Found:
+        case = self._remove_of_one_add()
+        self.tally.tried += 1
+        if violates(self.subject, "simultaneous", case):
+            return self.find(case, "simultaneous", "If two replicas read the same time, it goes wrong")
+        return self.nothing
+
     def repeated_merges(self) -> Found:
         for trial in short_runs(self.subject, Names([self.three], [self.elements]), REPEATED):
             self.tally.tried += 1
@@ -344,23 +371,30 @@ class Judge:
 
     def runs(self) -> list[tuple[type[RandomRun], int]]:
         """List the kind and the length of each random run."""
-        times = 1 if self.family.knows(self.version) else 2
+        times = 2 if self._kind.needs_full_search else 1
         runs: list = [(CountingRun, COUNT)] * len(self.names.replicas)
         for kind, numbers in ((RandomRun, RUNS), (PurgeRun, PURGES if self.family.purging else {}), (BurstRun, BURSTS)):
             for length, number in numbers.items():
                 # the fixed version of a project goes through the whole history for each view
                 if not self.family.bounded or length < 50:
                     runs += [(kind, length)] * number * times
+        if self.family.purging and len(self.three) == 3:
+            for length, number in EARLY_PURGES.items():
+                runs += [(EarlyPurgeRun, length)] * number * times
         if "reordered" in self.faults:
             runs += [(OfflineRun, 80)] * OFFLINE
-        if self.family.edits and not self.family.knows(self.version):
+        if self.family.edits and self._kind.needs_full_search:
             runs += [(TypingRun, TYPED)] * len(PLACES)
             runs.append((AlphabetRun, len(BEYOND_ASCII)))
         return runs
 
+    def _has_late_states(self) -> bool:
+        """Return whether a state can arrive after newer ones."""
+        return len(self.three) > 1 and "merge" in self.family.events and "repeated" in self.faults
+
     def describe_runs(self) -> str:
         features = [f"up to {amount(max(map(len, self.names.replicas)), 'replica')}"]
-        if len(self.three) > 1 and "merge" in self.family.events and "repeated" in self.faults:
+        if self._has_late_states():
             features.append("late states")
         if self.names.replicas[1:] or self.names.elements[1:]:
             features.append("similar names")

@@ -4,19 +4,31 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from ..base.guard import guarded
+from ..base.copies import Freezer
+from ..base.guard import guarded, users_call
 from ..base.messages import Message, combined
+from ..base.surroundings import uses
 from ..base.words import amount
 from ..runs.deliveries import network_name
-from ..runs.possible import first_schedule
 from ..runs.trace import Trace
 from ..schedules.writing import plot
 from ..types.operations import NETWORKS, Logged, assumption, original
-from .advice import SECONDS, clock_line, shared_state
+from .advice import SECONDS, shared_state
 from .exhaustive import shortest
-from .trial import Subject
+from .random_runs import random_schedules
+from .trial import Subject, Trial
 
 SHORT = 4  # on another network, every schedule of up to so many steps is tried
+SOURCES = {  # the remarks on what a class uses, after its name
+    "clock": "reads the clock ({line}), and wrong clocks were not tried. A real clock can stand still or go back.",
+    "chance": "uses random numbers ({line}). A random id is safe only if it is too long to repeat, like a UUID.",
+    "id": "uses `id` ({line}). An address in memory is not unique: it is used again, also on other machines.",
+    "hash": "uses `hash` ({line}). Different values can have the same hash, and that of a text depends on the machine.",
+}
+GLOBAL = (
+    "stores different data when the same steps are run again, so it depends on something outside its replica, such as "
+    "a global variable. All replicas share that in this test, but real ones would each have their own."
+)
 
 
 def reliance(
@@ -25,7 +37,10 @@ def reliance(
     elements: Sequence[str],
     passed: int,
 ) -> Message:
-    """Return the remarks on a pass. Those that say what the class needs from the network have the kind "network".
+    """Return the remarks on a pass.
+
+    Those that say what the class needs from the network have the kind "network", and those on what it takes from
+    outside its replica have the kind "outside".
 
     passed: the length up to which every schedule has passed. A longer one might fail on the present network too.
     """
@@ -35,12 +50,31 @@ def reliance(
         if issubclass(version, Logged) and network not in version.network and len(replicas) > 1:
             most = min(passed, SHORT)
             notes.append(on_network(subject, network, replicas[:2], elements[:1], most))
-    if not family.knows(version):
-        simplest = first_schedule(family, replicas, elements)
-        if line := clock_line(family, version, simplest, replicas):
-            notes.append(f"{version.__name__} reads the clock ({line}), and wrong clocks were not tried.")
+    if version not in family.versions.values():
+        notes += guarded(users_call, outside_sources, subject, replicas, elements, seconds=1).value or []
     notes.append(shared_state(family, version, replicas, elements))
     return combined(*notes, separator=" ")
+
+
+def outside_sources(subject: Subject, replicas: Sequence[str], elements: Sequence[str]) -> list[Message]:
+    """Say what a class takes from outside its replica in a random schedule. The search cannot vary these sources."""
+    schedule = next(random_schedules(subject.family, replicas, elements))
+    first = Trial(subject, replicas, schedule)
+    used = uses(lambda: first.run(filter(first.allows, schedule)))
+    remarks = []
+    for source, remark in SOURCES.items():
+        if used[source]:
+            remarks.append(remark.format(line=used[source][0].line))
+    if not any(used.values()) and _stores_other_data_again(first):
+        remarks.append(GLOBAL)
+    return [Message(f"{subject.version.__name__} {remark}", "outside") for remark in remarks]
+
+
+def _stores_other_data_again(first: Trial) -> bool:
+    """Return whether the replicas of a trial store other data if it is run again."""
+    second = Trial(first.subject, first.replicas, first.schedule).run(first.schedule)
+    freeze = Freezer().freeze
+    return freeze(first.network.world) != freeze(second.network.world)
 
 
 def on_network(

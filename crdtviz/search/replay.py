@@ -9,7 +9,10 @@ from ..base.copies import LiteralFreezer
 from ..base.errors import ScheduleError
 from ..base.guard import Case, Outcome, goes_wrong, guarded
 from ..base.messages import Message, combined
+from ..base.surroundings import stopped_clock
+from ..runs.storage import clock_readings
 from ..runs.trace import Trace
+from ..runs.verdicts import shown_steps
 from ..schedules.events import Event
 from ..schedules.writing import plot, worded
 from ..types.operations import sends_operations
@@ -62,7 +65,11 @@ def report(
         if trace.judge and law == "shows" and not found.error:
             trace = with_fault_last(subject, trace)
         confirmed = found.at(trace.case)._replace(law=law, error="", line="")
-        return explained(confirmed, trace)
+        confirmed = explained(confirmed, trace)
+        if law == "simultaneous":  # its steps go wrong only with a stopped clock
+            with stopped_clock(clock_readings(family, version, case)):
+                return confirmed._replace(steps=(*shown_steps(subject.trace(case)),))
+        return confirmed
 
     if found.outcome is Outcome.ENDLESS_LOOP:
         check_copies(subject, case, found.error, seconds=LOOP_SECONDS)

@@ -290,6 +290,29 @@ class PurgeRun(RandomRun):
             yield "merge", behind, name
 
 
+class EarlyPurgeRun(RandomRun):
+    """A run in which an element is removed before all members have it. Then acks and merges come in any order."""
+
+    def events(self, length: int) -> Iterator[Event]:
+        chance = self.chance
+        remover, holder, *others = chance.sample(self.replicas, len(self.replicas))
+        yield from self.draw("add", [remover])
+        yield "merge", remover, holder
+        yield from self.draw("rem", [remover])
+        mixed: list[Event] = []
+        for _ in range(chance.randrange(length)):
+            mixed.append(("merge", *chance.sample(self.replicas, 2)))
+        for name in others:
+            mixed += [("ack", name, remover), ("merge", holder, name)]
+        chance.shuffle(mixed)
+        yield from mixed
+        yield "merge", remover, holder
+        yield "ack", holder, remover
+        yield "purge", remover
+        for name in others:
+            yield "merge", name, remover
+
+
 def short_runs(subject: Subject, names: Names, number: int) -> Iterator[Trial]:
     """Yield trials that are safe with any class: too short for a state to become huge, and without shared memory."""
     for seed in range(number):

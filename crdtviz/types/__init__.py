@@ -4,7 +4,7 @@
 `roles` says which arguments its events can have, and `purging` when it may forget a tombstone. `displays` reads and
 compares its views; `text_judge` judges those of a text, which has more than one right result. `looks` and `notation`
 say how pictures show it. `operations` wraps an operation-based class, so that it can be run like the others.
-`subclasses` tells what a user's subclass has changed.
+`subclasses` decides how much of a user's class is ours, and what follows from that.
 """
 
 import re

@@ -1,10 +1,61 @@
-"""Tell what a user's subclass of one of our classes has changed, without running it."""
+"""Decide how much of a class is ours, without running it, and what follows from that."""
 
 from __future__ import annotations
 
-from collections.abc import Collection
+from enum import Enum
 from inspect import isfunction, unwrap
 from typing import Any
+
+
+class Kind(Enum):
+    """How a class relates to that of its data type, whichever of our classes it inherits from."""
+
+    ONLY_RULE = "one of our versions, or a subclass that replaces at most the rule"
+    RULE_AND_MORE = "a subclass with a rule of its own, which replaces other methods too"
+    NO_RULE = "a subclass that does without the rule"
+    OTHER_METHODS = "a subclass that keeps the rule of one of our versions, and replaces other methods"
+    OWN_STORAGE = "any other class"
+
+    @property
+    def is_explained(self) -> bool:
+        """Whether it gets causes, hints and graphs of its stored data. All of these look for the mistake in the rule.
+
+        Any other class is judged and drawn by its views.
+        """
+        return self in (Kind.ONLY_RULE, Kind.RULE_AND_MORE)
+
+    @property
+    def has_invariant(self) -> bool:
+        """Whether the invariant of the data type applies."""
+        return self.is_explained or self is Kind.NO_RULE
+
+    @property
+    def has_our_storage(self) -> bool:
+        """Whether our attributes can be read and written, as a reset and some published cases do."""
+        return self is not Kind.OWN_STORAGE
+
+    @property
+    def needs_full_search(self) -> bool:
+        """Whether the search and its advice also have to look for mistakes outside the rule."""
+        return self is not Kind.ONLY_RULE
+
+
+def kind_of(family: Any, version: type) -> Kind:
+    """Return how a class relates to that of a `Family`."""
+    if version in family.versions.values():
+        return Kind.ONLY_RULE
+    if not issubclass(version, family.base):
+        return Kind.OWN_STORAGE
+    replaced = overridden(version, family.base)
+    if _replaces_storage(version, replaced, family.updates):
+        return Kind.OWN_STORAGE
+    if not hasattr(version, family.rule):
+        return Kind.NO_RULE
+    if not replaced:
+        return Kind.ONLY_RULE
+    if _inherits_our_rule(family, version):
+        return Kind.OTHER_METHODS
+    return Kind.RULE_AND_MORE
 
 
 def overridden(version: type, base: type) -> set[str]:
@@ -17,16 +68,18 @@ def overridden(version: type, base: type) -> set[str]:
     return names
 
 
-def inherits_storage(version: Any, base: Any, updates: Collection[str]) -> bool:
-    """Return whether a class is a subclass of `base` that keeps its data in the same attributes."""
-    if not issubclass(version, base):
-        return False
-    if version.__init__ is base.__init__ and getattr(version, "view", None) is getattr(base, "view", None):
-        return True  # the usual case, which a search asks about in every step
-    own = overridden(version, base)
-    if "view" in own and own & {"__init__", *updates}:
-        return False
-    if own > {"__init__"}:
+def _replaces_storage(version: Any, replaced: set[str], updates: list[str]) -> bool:
+    """Return whether a subclass that has `replaced` some methods keeps its data in other attributes."""
+    if "view" in replaced and replaced & {"__init__", *updates}:
+        return True
+    if replaced > {"__init__"}:
         code = getattr(unwrap(version.__init__), "__code__", None)
-        return code is not None and "__init__" in code.co_names  # it calls that of `base`
-    return True
+        return code is None or "__init__" not in code.co_names  # it does not call ours
+    return False
+
+
+def _inherits_our_rule(family: Any, version: type) -> bool:
+    """Return whether a subclass gets its rule from one of our versions."""
+    owner = next(parent for parent in version.__mro__ if family.rule in vars(parent))
+    ours = [*family.versions.values(), *family.promises.values()]
+    return any(issubclass(our_version, owner) for our_version in ours)

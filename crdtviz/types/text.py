@@ -11,7 +11,7 @@ from ..schedules.events import Event, grammar
 from .family import Family, previous
 from .notation import Branch, Field, Notation, Row, initials, lane
 from .replica import World
-from .subclasses import inherits_storage, overridden
+from .subclasses import kind_of, overridden
 from .text_judge import Letter, called
 
 
@@ -97,7 +97,7 @@ class TextFixed(Text):
 
 def has_letter_ids(version: type) -> bool:
     """Return whether a class is a `Text` that still makes its own ids, and shows its visible letters."""
-    if not inherits_storage(version, Text, ("insert", "delete")):
+    if not kind_of(FAMILY, version).has_our_storage:
         return False
     return overridden(version, Text).isdisjoint({"insert", "visible", "view"})
 

@@ -6,7 +6,7 @@ import re
 from difflib import get_close_matches
 
 from ..base.guard import Outcome, guarded, users_call
-from ..base.messages import kinds, parts
+from ..base.messages import kinds, with_backticks
 from ..base.words import series, short, steps
 from ..runs.merge_laws import violated_law
 from ..runs.storage import STORAGE_LAWS
@@ -19,6 +19,7 @@ from ..types.operations import Logged, without_log
 
 UNFINISHED = "The search could not finish, so your code may still be wrong."
 INTERRUPTED = "The search was interrupted, so your code may still be wrong."
+SAME_TIME = "In the steps below, the clock stands still."
 SHARED = "Your replicas behave differently from copies of them: they share data, or a copy leaves something out."
 
 
@@ -44,8 +45,7 @@ def endless(what: str, line: str) -> str:
 
 
 def _with_code(message: str) -> str:
-    texts = [f"`{text}`" if kind == "code" else text for text, kind in parts(message) if kind != "stopped"]
-    return "".join(texts)
+    return with_backticks(message, "stopped")
 
 
 def stopped(found: Found) -> str:

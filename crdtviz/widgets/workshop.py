@@ -13,13 +13,14 @@ from markupsafe import Markup
 from ..base.errors import ScheduleError
 from ..base.guard import Case, Outcome, guarded, origin_of, users_call
 from ..base.messages import combined, message_of, parts, without_kinds
+from ..base.surroundings import stopped_clock
 from ..base.tracebacks import describe, loop_line
 from ..base.words import capitalized, short
 from ..pictures.timeline import STEPS
 from ..records.cases import run_cases
 from ..records.failed_tests import examples, introduction
 from ..runs.prints import prints
-from ..runs.storage import STORAGE_LAWS
+from ..runs.storage import STORAGE_LAWS, clock_readings
 from ..runs.trace import Trace
 from ..runs.verdicts import shown_step
 from ..schedules.reading import check_replicas, read_schedule
@@ -44,6 +45,7 @@ from .symptoms import faults, misfit, missing_self, returned, unusual
 from .watchdog import Stuck, Watchdog
 
 EXAMPLE = 10  # steps of the run that shows what the code prints, if there is no counterexample and no story
+ON_CARD = "network", "outside"  # the kinds of remarks on a pass that are not folded
 
 
 @contextmanager
@@ -212,19 +214,10 @@ class Workshop:
         if any(result.timed_out for _, result in cases):
             seconds = min(seconds, 3)  # it does not end there either
         found = self.search(version, replicas, elements, seconds)
-        family = find(self.family)
-        if found.schedule is not None:
-            self._case = found.case
-        if found.outcome is Outcome.ENDLESS_LOOP:
-            self.hints = list(LOOP_HINTS)
-        elif found.schedule is not None and family.knows(version):
-            self.hints = self.hints_for(version, found, elements, needs=unusual(family, found, replicas))
-        if found.outcome is Outcome.PASSED:
-            self.report_pass(version, found, len(cases))
-        elif found.outcome is Outcome.VIOLATION:
-            self.report_violation(version, found, replicas)
+        if found.law == "simultaneous":
+            self._report_same_time(version, found, replicas, elements)
         else:
-            report_stop(self.report, found)
+            self._report_search(version, found, replicas, elements, len(cases))
         if found.schedule is not None and cases and not failing:
             self.report.missed = f"All {len(cases)} tests pass, but they miss this mistake."
         errors = [result.error for _, result in failing if result.outcome is Outcome.ERROR]
@@ -233,6 +226,38 @@ class Workshop:
         self.report.hints = self.hints
         self.mark = solved(self.exercise(version), now=self.solved)
         self.said = self.score + self.report.summary()
+
+    def _report_search(
+        self,
+        version: type,
+        found: Found,
+        replicas: Sequence[str],
+        elements: Sequence[str],
+        tests: int,
+    ) -> None:
+        """Report the result of the search, and choose the hints."""
+        family = find(self.family)
+        if found.schedule is not None:
+            self._case = found.case
+        if found.outcome is Outcome.ENDLESS_LOOP:
+            self.hints = list(LOOP_HINTS)
+        elif found.schedule is not None and family.knows(version):
+            self.hints = self.hints_for(version, found, elements, needs=unusual(family, found, replicas))
+        if found.outcome is Outcome.PASSED:
+            self.report_pass(version, found, tests)
+        elif found.outcome is Outcome.VIOLATION:
+            self.report_violation(version, found, replicas)
+        else:
+            report_stop(self.report, found)
+
+    def _report_same_time(self, version: type, found: Found, replicas: Sequence[str], elements: Sequence[str]) -> None:
+        """Report a counterexample in which two replicas read the same time. Its player runs with a stopped clock."""
+        readings = clock_readings(find(self.family).for_version(version), version, found.case)
+        with stopped_clock(readings):
+            self._report_search(version, found._replace(law="shows"), replicas, elements, 0)
+        self.report.reason = found.result
+        self.report.remarks.append(reasons.SAME_TIME)
+        self._case = Case()  # a walkthrough has a running clock, and would show no mistake
 
     def search(
         self,
@@ -278,7 +303,7 @@ class Workshop:
     def report_pass(self, version: type, found: Found, tests: int) -> None:
         """Report a search that ran to its end and found nothing."""
         report = self.report
-        report.more[TRIED] = without_kinds(found.note, "network")
+        report.more[TRIED] = without_kinds(found.note, *ON_CARD)
         if report.failed:
             report.reason = f"Your code fails the test “{report.failed[0].name}”, which you can open below."
         elif mistake := replay_story(report, self.family, version):
@@ -287,7 +312,7 @@ class Workshop:
             all_tests = f"all {tests} tests pass, and " if tests else ""
             report.reason = capitalized(f"{all_tests}the search found no counterexample.")
             report.solved = True
-            report.remarks = [text for text, kind in parts(found.note) if kind == "network"]
+            report.remarks = [text for text, kind in parts(found.note) if kind in ON_CARD]
 
     def report_violation(self, version: type, found: Found, replicas: Sequence[str]) -> None:
         """Report a counterexample, in a player if one can show it."""

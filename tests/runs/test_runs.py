@@ -217,8 +217,8 @@ def test_what_the_last_event_did_against_the_law(family, version, schedule, said
 
 
 def test_a_class_of_somebody_elses_has_no_law_and_no_tombstones():
-    theirs = type("Theirs", (LWW.fixed,), {"merge": lambda self, source: None})
-    assert not any(Trace(LWW, theirs, "add a x 1\nmerge a b", ["a", "b"]).violations)
+    theirs = type("Theirs", (LWW.versions["broken"],), {"view": lambda self: sorted(self.adds)})
+    assert not any(Trace(LWW, theirs, "add a x 1\nrem a x 2\nmerge a b", ["a", "b"]).violations)
     theirs = type("Theirs", (GC.fixed,), {"view": lambda self: [name for name in "zxwy" if name in self.live]})
     trace = Trace(GC, theirs, "add a x\nadd a z\nadd a w\nadd a y\nadd a v\nrem a v", ["a"])
     assert trace.drawn(6, "a") == ["w", "x", "y", "z"], "in order, whatever order they have"

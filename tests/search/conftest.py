@@ -42,6 +42,7 @@ def short_hunts(monkeypatch):
 def few_runs(monkeypatch):
     """Let the full search make only a few random runs of each kind."""
     numbers = {"RUNS": {12: 18, 30: 9}, "BURSTS": {12: 2, 70: 1}, "PURGES": {10: 9}, "OFFLINE": 5}
+    numbers["EARLY_PURGES"] = {4: 9}
     for name, number in numbers.items():
         monkeypatch.setattr(judge, name, number)
 

@@ -76,7 +76,7 @@ def test_everyday_classes_get_their_marks(family, file, points, tmp_path, capsys
 def test_a_search_after_a_conflict_says_how_far_it_came(monkeypatch, few_runs):
     monkeypatch.setattr("crdtviz.search.judge.SITUATIONS", 12)
     note = verify(*example("right_or_no_tombstones")).note
-    assert says(note, "2 steps after two concurrent adds") and "7 steps" not in note
+    assert says(note, "2 more steps after two concurrent adds") and "7 steps" not in note and "7 more" not in note
 
 
 class FailsInThrees(FAMILIES["or_set"].fixed):

@@ -139,7 +139,7 @@ def test_only_a_set_with_right_clocks_is_tried_at_time_0(family, clocks, times):
             seen.add(timestamp)
             super().set(element, value, timestamp)
 
-    hunt(family, Records, replicas=["a"], elements=["x"], max_events=3, clocks=clocks)
+    hunt(family, Records, replicas=["a"], elements=["x"], max_events=3, clocks=clocks, omit_advice=["reliance"])
     assert seen == times
 
 

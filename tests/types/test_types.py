@@ -165,7 +165,7 @@ def test_a_family_is_found_by_its_name_and_may_promise_something_else():
     assert find(other) is other and find("lww_element_set") is FAMILIES["lww_element_set"]
     trace = Trace(other, "fixed", "add a x 1\nrem a x 1", ["a"])
     assert trace.view(2, "a") == [] and other.versions["broken"] is find("lww_element_set").versions["broken"]
-    assert other.knows(other.fixed) and not other.knows(type("Theirs", (other.fixed,), {}))
+    assert other.knows(other.fixed) and other.knows(type("Theirs", (other.fixed,), {}))
     for odd in (7, ["or_set"]):
         with pytest.raises(ScheduleError, match="data type"):
             find(odd)

@@ -5,6 +5,7 @@ import time
 import pytest
 
 from crdtviz import Workshop, hunt
+from tests.search.conftest import few_runs, short_hunts, small_search  # noqa: F401
 
 
 @pytest.fixture(autouse=True)

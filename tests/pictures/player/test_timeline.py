@@ -102,7 +102,7 @@ def test_versions_that_store_different_things_stand_apart_if_that_is_open_to_see
 
 
 def test_what_is_stored_is_open_from_the_start_only_if_all_of_it_can_be_explained():
-    own = type("Own", (FAMILIES["or_set"].fixed,), {})
+    own = type("Own", (FAMILIES["or_set"].fixed,), {"view": lambda self: {name for name, _ in self.live}})
 
     def is_open(family, event, *versions):
         return " checked> What each one stores" in Player(family, event, PEOPLE, versions).html()
