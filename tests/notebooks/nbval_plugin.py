@@ -1,4 +1,4 @@
-"""Set up nbval: it ignores styles, and reports a changed output in a few lines.
+"""Set up nbval: it ignores styles, notices stripped outputs, and reports a changed output in a few lines.
 
 pyproject.toml loads this plugin. A conftest.py would have to be in the learners' folder.
 """
@@ -16,6 +16,8 @@ import pytest
 REPLACEMENTS = Path(__file__).with_name("nbval.cfg")
 MOST_LINES = 16  # of the difference in one cell
 REMEDY = "If this change is intended, run `make notebooks` to store it."
+REMEDY_IF_STRIPPED = "Run `make notebooks` to store it, and do not let a tool such as nbstripout remove it."
+FORMS = ("text/markdown", "text/plain", "text/html")  # a report shows the first one that has changed
 
 
 def pytest_configure(config: pytest.Config) -> None:
@@ -24,15 +26,30 @@ def pytest_configure(config: pytest.Config) -> None:
         config.option.nbval_sanitize_with = str(REPLACEMENTS)
 
 
+def pytest_itemcollected(item: Any) -> None:
+    """Give every cell an execution count. nbval compares nothing in a cell without one, and nbstripout removes it."""
+    if hasattr(item, "cell") and item.cell.execution_count is None:
+        item.cell.execution_count = 0
+
+
 @pytest.hookimpl(wrapper=True)
 def pytest_runtest_makereport(item: Any, call: pytest.CallInfo) -> Generator[None, Any, Any]:
     """Replace nbval's report on a changed output, which can contain whole pages of HTML."""
     report = yield
     if call.excinfo and getattr(item, "comparison_traceback", None):
-        if lines := _difference(item, "text/plain") or _difference(item, "text/html"):
-            *_, last_line = item.cell.source.strip().splitlines()
-            report.longrepr = "\n".join([f"The output has changed: {last_line}", *lines, REMEDY])
+        report.longrepr = _short_report(item) or report.longrepr
     return report
+
+
+def _short_report(item: Any) -> str:
+    """Return how the output of a cell differs from the stored one, or "" if the difference is in none of FORMS."""
+    _, _, last_line = item.cell.source.strip().rpartition("\n")
+    if not item.cell.outputs:
+        return f"No output is stored for: {last_line}\n{REMEDY_IF_STRIPPED}"
+    for form in FORMS:
+        if lines := _difference(item, form):
+            return "\n".join([f"The output has changed: {last_line}", *lines, REMEDY])
+    return ""
 
 
 def _difference(item: Any, form: str) -> list[str]:
@@ -51,5 +68,5 @@ def _lines(item: Any, outputs: list[dict], form: str) -> list[str]:
     for output in outputs:
         data = output.get("data", {"text/plain": output.get("text", "")})
         texts.append(item.sanitize(data.get(form, "")))
-    lines = re.split(r"\n|(?=<\w)", "\n".join(texts))
+    lines = re.split(r"\n|\\n|(?=<\w)", "\n".join(texts))  # the text form of a string has \n for each line break
     return [line for line in lines if line]

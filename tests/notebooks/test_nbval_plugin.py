@@ -1,0 +1,71 @@
+"""`make nbval` compares cells whose outputs were stripped too, and shows a changed output line by line."""
+
+import re
+from xml.etree import ElementTree
+
+import nbformat
+import pytest
+from nbformat.v4 import new_code_cell, new_notebook, new_output
+
+from crdtviz import program
+from crdtviz.types.or_set import OrSet
+from crdtviz.widgets.source import Program
+from tests import REPOSITORY, says
+from tests.notebooks.execute import EXERCISE, KERNELSPEC
+from tests.notebooks.test_nbval import nbval
+
+pytestmark = pytest.mark.slow
+IMPORTS = "from crdtviz import Player, program\nfrom crdtviz.types.or_set import OrFixed, OrSet\n"
+WRONG_TAG = "OrFixed.tag = lambda self, replica, element, counter: counter"
+POEM = "".join(f"line {number}\n" for number in range(200))
+
+
+def stored(code: str, forms: dict[str, str]) -> nbformat.NotebookNode:
+    return new_code_cell(code, execution_count=1, outputs=[new_output("display_data", forms)])
+
+
+def changed_program(code: str, shown: Program, old: str) -> nbformat.NotebookNode:
+    """A cell with a program, whose stored output has the word `former` in place of `old`."""
+    forms = {"text/plain": repr(shown), "text/markdown": shown._repr_markdown_()}
+    return stored(code, {form: text.replace(old, "former") for form, text in forms.items()})
+
+
+CELLS = {
+    "silent": new_code_cell(IMPORTS + WRONG_TAG),
+    "empty": new_code_cell(""),
+    "exercise": new_code_cell("print('Not yet')", metadata={"tags": [EXERCISE]}),
+    "stripped player": new_code_cell("Player('or_set', 'add ana milk', versions='fixed')"),
+    "stripped print": new_code_cell("print('Test passed.')"),
+    "stripped but counted": new_code_cell("1 + 1", execution_count=1),
+    "program": changed_program("program(OrSet)", program(OrSet), "def merge"),
+    "whole class": changed_program("program(OrSet.add, whole=OrSet)", program(OrSet.add, whole=OrSet), "def merge"),
+    "string": stored(f"poem = {POEM!r}\npoem", {"text/plain": repr(POEM.replace("line 77", "former"))}),
+}
+
+
+@pytest.fixture(scope="module")
+def reports(tmp_path_factory):
+    """What nbval reports for each of the cells, or "" if it passes."""
+    folder = tmp_path_factory.mktemp("nbval")
+    nbformat.write(new_notebook(cells=[*CELLS.values()], metadata={"kernelspec": KERNELSPEC}), folder / "cells.ipynb")
+    nbval("-c", REPOSITORY / "pyproject.toml", "--junit-xml", folder / "report.xml", folder / "cells.ipynb")
+    cases = ElementTree.parse(folder / "report.xml").iter("testcase")
+    return {name: case.findtext("failure", "") for name, case in zip(CELLS, cases, strict=True)}
+
+
+@pytest.mark.parametrize("name", ["stripped player", "stripped print", "stripped but counted"])
+def test_a_cell_whose_output_was_stripped_fails_with_the_remedy(reports, name):
+    assert says(reports[name], f"{CELLS[name].source} … make notebooks")
+    assert len(reports[name].splitlines()) <= 2
+
+
+@pytest.mark.parametrize("name", ["silent", "empty", "exercise"])
+def test_a_cell_that_has_nothing_to_store_passes(reports, name):
+    assert reports[name] == ""
+
+
+@pytest.mark.parametrize("name", ["program", "whole class", "string"])
+def test_a_changed_text_is_compared_line_by_line(reports, name):
+    (removed,) = re.findall(r"^-(?!--).*", reports[name], re.MULTILINE)
+    assert "former" in removed
+    assert max(map(len, reports[name].splitlines())) <= 130
