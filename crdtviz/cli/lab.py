@@ -5,10 +5,13 @@ from __future__ import annotations
 import os
 import shutil
 import subprocess
-from contextlib import closing
+from collections.abc import Iterator
+from contextlib import closing, contextmanager
 from importlib.metadata import distributions
 from pathlib import Path
+from typing import Any
 
+from ..base.words import series
 from .terminal import complain
 
 HERE = Path(__file__).parents[1]  # the package
@@ -30,27 +33,51 @@ COURSE = (
 # For Colab's sake, installing crdtviz does not upgrade ipywidgets 7. Whether JupyterLab 4 can display those widgets
 # depends on the version of jupyterlab_widgets.
 OLD_WIDGETS = "with ipywidgets 7, JupyterLab may not show games and playgrounds: run `pip install --upgrade ipywidgets`"
+UNTRUSTED = (
+    "Jupyter will show text in place of the pictures in {names}, because it does not trust changed lessons: "
+    "if the changes are your own, choose View > Activate Command Palette > Trust Notebook there"
+)
+
+
+@contextmanager
+def _notary() -> Iterator[Any]:
+    """Open Jupyter's store of signatures."""
+    from nbformat.sign import NotebookNotary
+
+    notary = NotebookNotary()
+    # nbformat 5.11 asks for `with notary`, which older versions do not support
+    with notary if hasattr(notary, "__enter__") else closing(notary.store):
+        yield notary
 
 
 def trust(path: Path) -> None:
     """Sign a notebook, so that JupyterLab shows its saved players before any cell has run."""
     from nbformat import NO_CONVERT, read
-    from nbformat.sign import NotebookNotary
 
-    notebook = read(path, as_version=NO_CONVERT)
-    notary = NotebookNotary()
-    # nbformat 5.11 asks for `with notary`, which older versions do not support
-    with notary if hasattr(notary, "__enter__") else closing(notary.store):
-        notary.sign(notebook)
+    with _notary() as notary:
+        notary.sign(read(path, as_version=NO_CONVERT))
+
+
+def _is_trusted(path: Path) -> bool:
+    """Return whether a notebook is signed as it is now."""
+    from nbformat.reader import reads
+
+    notebook = reads(path.read_text(encoding="utf-8"))
+    with _notary() as notary:
+        try:
+            return bool(notary.check_signature(notebook))
+        except UnicodeError:  # JSON can contain half of a character, and then has no signature
+            return False
 
 
 def lay_out(folder: Path) -> None:
-    """Copy the lessons that are missing in `folder`, sign the unchanged ones, and report damaged ones.
+    """Copy the lessons that are missing in `folder`, sign the unchanged ones, and report damaged or untrusted ones.
 
     No existing file is changed. A changed lesson may contain any script, so Jupyter decides whether to trust it.
     """
     folder.mkdir(parents=True, exist_ok=True)
     changed = _changed_in_git()
+    untrusted = []
     for original in sorted(LESSONS.glob("*.ipynb")):
         is_lesson = original.stem in COURSE
         if not _is_notebook(original):
@@ -62,18 +89,27 @@ def lay_out(folder: Path) -> None:
             shutil.copyfile(original, copy)
         if not _is_notebook(copy):
             _report_damage(copy, "run this command again")
-        elif is_lesson and original.name not in changed:
-            if copy.read_bytes() == original.read_bytes():
+        elif is_lesson:
+            if original.name not in changed and copy.read_bytes() == original.read_bytes():
                 trust(copy)
+            elif not _is_trusted(copy):
+                untrusted.append(copy.name)
+    if untrusted:
+        complain(UNTRUSTED.format(names=series(untrusted)))
 
 
 def _changed_in_git() -> list[str]:
-    """Return the names of the lessons that differ from the last commit. Without git, none are known to differ."""
+    """Return the names of the lessons whose content differs from the last commit. Without git, none are known."""
     if not (LESSONS.parent / ".git").exists() or not shutil.which("git"):
         return []
-    command = ["git", "diff", "--name-only", "--relative", "HEAD", "--"]
+    command = ["git", "diff", "--numstat", "--no-renames", "--relative", "HEAD", "--"]
     done = subprocess.run(command, cwd=LESSONS, capture_output=True)
-    return done.stdout.decode(errors="replace").splitlines()
+    changed = []
+    for line in done.stdout.splitlines():
+        added, removed, name = line.decode(errors="replace").split("\t")
+        if added != "0" or removed != "0":  # git also lists a file if only its mode has changed
+            changed.append(name)
+    return changed
 
 
 def _is_notebook(path: Path) -> bool:

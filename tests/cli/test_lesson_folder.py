@@ -87,11 +87,41 @@ def test_a_submission_in_place_of_a_lesson_is_not_signed_and_neither_is_its_copy
     assert is_trusted(clone / SECOND) and not is_trusted(clone / FIRST)
 
 
-def test_a_changed_lesson_that_was_signed_stays_trusted(clone):
+def test_a_changed_lesson_that_was_signed_stays_trusted(clone, capsys):
     write(clone / FIRST, "a new picture")
     trust(clone / FIRST)  # as `make notebooks` does
     lay_out(clone)
-    assert is_trusted(clone / FIRST)
+    assert capsys.readouterr().err == "" and is_trusted(clone / FIRST)
+
+
+@pytest.mark.parametrize("staged", [False, True])
+def test_only_the_content_of_a_lesson_counts_and_not_its_mode(clone, capsys, staged):
+    write(clone / SECOND, SCRIPT)
+    for name in (FIRST, SECOND):
+        (clone / name).chmod(0o755)
+    if staged:
+        git(clone, "add .")
+    lay_out(clone)
+    assert is_trusted(clone / FIRST) and not is_trusted(clone / SECOND)
+    assert FIRST not in capsys.readouterr().err
+
+
+@pytest.mark.parametrize("place", ["project/notebooks", "mine"])
+def test_one_line_names_the_lessons_that_are_not_trusted_and_the_remedy(clone, tmp_path, capsys, place):
+    folder = tmp_path / place
+    folder.mkdir(exist_ok=True)
+    for name in (FIRST, SECOND, "notes.ipynb"):
+        write(folder / name, SCRIPT)
+    lay_out(folder)
+    (line,) = capsys.readouterr().err.splitlines()
+    assert says(line, f"{FIRST} … {SECOND} … Trust Notebook") and "notes" not in line
+
+
+def test_a_lesson_that_cannot_be_signed_does_not_stop_the_others(clone, capsys):
+    half_an_emoji = (clone / FIRST).read_text().replace(FIRST, r"\ud83d")
+    (clone / FIRST).write_text(half_an_emoji)
+    lay_out(clone)
+    assert FIRST in capsys.readouterr().err and is_trusted(clone / SECOND)
 
 
 def test_a_clone_shows_its_pictures_where_git_is_not_installed(clone, monkeypatch):
