@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import ast
 import re
+from collections.abc import Container
 from contextlib import redirect_stdout
 from functools import cache
 from io import StringIO
@@ -14,10 +15,12 @@ from itertools import takewhile
 from typing import Any, NamedTuple
 
 import nbformat
+from IPython.core.inputtransformer2 import TransformerManager
 from markupsafe import Markup
 
 from crdtviz import Player, Walkthrough
 from crdtviz.base.words import capitalized
+from crdtviz.pictures.player.pages import says_correct
 from crdtviz.pictures.player.quiz import questions
 
 from .links import ROOT
@@ -28,6 +31,37 @@ EXERCISES = "nbval-ignore-output"  # the tag of cells in which learners write or
 ANCHOR = re.compile(r'<div id="[^"]*"></div>\n\n')  # before a heading that other lessons have too
 # Folded text, as (summary, answer)
 FOLDED = re.compile(r"<details><summary>(.*?)</summary>(.*?)</details>", re.DOTALL)
+VERDICT = re.compile(r"^Correct(?:[.!]+|$)")  # as a sentence of its own; slides and worksheets show a tick instead
+
+
+class Code(NamedTuple):
+    """What the code of a cell contains: the names of the functions and classes that it calls, and its strings."""
+
+    called: set[str]
+    strings: list[str]
+
+    def calls(self, *names: str) -> bool:
+        """Return whether the code calls any of these."""
+        return not self.called.isdisjoint(names)
+
+    def mentions(self, names: Container[str]) -> list[str]:
+        """Return the strings of the code that are among these names, in the order in which they are written."""
+        return [string for string in self.strings if string in names]
+
+
+@cache
+def read_code(code: str) -> Code:
+    """Return what the code of a cell contains, without running it. It may have IPython's magic commands."""
+    tree = ast.parse(TransformerManager().transform_cell(code))
+    called = set()
+    strings = {}  # by line and column
+    for node in ast.walk(tree):
+        if isinstance(node, ast.Call):
+            _, _, name = ast.unparse(node.func).rpartition(".")
+            called.add(name)
+        elif isinstance(node, ast.Constant) and isinstance(node.value, str):
+            strings[node.lineno, node.col_offset] = node.value
+    return Code(called, [strings[place] for place in sorted(strings)])
 
 
 class Piece(NamedTuple):
@@ -44,6 +78,10 @@ class Piece(NamedTuple):
     text: str
     code: str = ""
     html: str = ""
+
+    def calls(self, *names: str) -> bool:
+        """Return whether its cell calls any of these functions or classes."""
+        return read_code(self.code).calls(*names)
 
 
 class Section(NamedTuple):
@@ -66,8 +104,8 @@ def options(asked: dict[str, Any]) -> list[dict[str, Any]]:
     """Return the answers to a question: each with its letter, its box, the reply, and whether it is right."""
     boxes = asked.get("boxes") or [""] * len(asked["options"])
     return [
-        {"letter": letter, "text": text, "box": box, "right": said.startswith("Correct.")}
-        | {"reply": said.removeprefix("Correct.").strip()}
+        {"letter": letter, "text": text, "box": box, "right": says_correct(said)}
+        | {"reply": VERDICT.sub("", said).strip()}
         for letter, (text, said), box in zip("ABCDEFGH", asked["options"], boxes)
     ]
 
@@ -89,10 +127,12 @@ def pieces(cell: Any) -> list[Piece]:
     """Return the pieces of a code cell: each of its questions, or the cell itself."""
     code = cell.source
     html = "".join(as_html(output) for output in cell.outputs if "data" in output)
-    asked = [name for name in re.findall(r'"([^"\n]+)"', code) if name in questions()]
-    if asked and "Walkthrough(" not in code:  # a walkthrough names questions only to use their schedules
+    content = read_code(code)
+    asked = content.mentions(questions())
+    # A walkthrough names questions only to use their schedules.
+    if asked and content.calls("Player", "Quiz") and not content.calls("Walkthrough"):
         return [Piece("question" if "schedule" in questions()[name] else "quiz", name, code, html) for name in asked]
-    if re.search(r"\b(Laws|Dots)\(", code):
+    if content.calls("Laws", "Dots"):
         return [Piece("picture", code, code, html)]
     return [Piece("exercise" if EXERCISES in cell.metadata.get("tags", []) else "result", code, code, html)]
 

@@ -19,9 +19,9 @@ from markupsafe import Markup
 from crdtviz import Player
 from crdtviz.pictures.colours import REPLICAS
 from crdtviz.pictures.player.pages import environment, read_sheet
-from crdtviz.pictures.player.quiz import questions
 
 from ..shared import PAGE_STYLE
+from ..shared.lessons import lesson
 from ..shared.links import LESSONS, ROOT, remote
 from . import handouts
 from .browser_python import TOOLS
@@ -62,8 +62,8 @@ merge phone tablet
 
 def phones(name: str) -> dict[str, Any]:
     """Return what the replicas of a lesson's first scene show before its last event, which a question is about."""
-    source = (ROOT / "notebooks" / f"{name}.ipynb").read_text(encoding="utf-8")
-    scenes = [key for key, asked in questions().items() if "schedule" in asked and f'ask=\\"{key}\\"' in source]
+    sections = [*lesson(name).sections, lesson(name).further]
+    scenes = [piece.text for section in sections for piece in section.pieces if piece.kind == "question"]
     if not scenes:
         return {"yours": ["?"], "right": ["?"]}
     trace = Player(ask=scenes[0]).traces[0]

@@ -16,6 +16,7 @@ from nbformat.v4 import new_markdown_cell, new_notebook
 from crdtviz.pictures.player.pages import Unindent, read_sheet
 
 from ..shared import PAGE_STYLE
+from ..shared.lessons import read_code
 from ..shared.links import LESSONS, ROOT, on_binder, remote
 
 INDEX = """# Why replicated data goes wrong
@@ -64,7 +65,7 @@ def _without_repeated_styles(page: str) -> str:
     return page
 
 
-FILTERS = {"to_pages": to_pages}
+FILTERS = {"to_pages": to_pages, "read_code": read_code}
 
 
 def main(folder: Path, live: bool = False) -> None:

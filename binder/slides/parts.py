@@ -49,7 +49,7 @@ class Part(NamedTuple):
     def player(self) -> Player | None:
         """Return the player that follows the text after this piece, if one does."""
         result = self.result()
-        shown = run(result.code) if result and re.search(r"(Player|Walkthrough)\(", result.code) else None
+        shown = run(result.code) if result and result.calls("Player", "Walkthrough") else None
         return shown if isinstance(shown, Player) else None
 
 

@@ -23,7 +23,7 @@ from crdtviz.runs.trace import Trace
 from crdtviz.widgets.exercises import EXERCISES
 
 from ..shared import PAGE_STYLE
-from ..shared.lessons import FOLDED, WHY, Lesson, Piece, Section, cause, lesson, options, printed, run
+from ..shared.lessons import FOLDED, WHY, Lesson, Piece, Section, cause, lesson, options, printed, read_code, run
 from ..shared.links import LESSONS
 from .pdfs import write_pdfs
 
@@ -167,8 +167,9 @@ def deliveries(piece: Piece) -> Part:
 
 def exercise(piece: Piece) -> Part:
     """Return an exercise: a rule or a class to write, with the starter code, or the numbers of a vector."""
-    if found := re.search(r'Exercise\("(\w+)"', piece.code):
-        right = {check.given[0]: check.right for check in EXERCISES[found[1]]}
+    if piece.calls("Exercise"):
+        name, *_ = read_code(piece.code).mentions(EXERCISES)
+        right = {check.given[0]: check.right for check in EXERCISES[name]}
         return {"kind": "vector", "names": [*right], "answer": shown(right)}
     definitions = (ast.FunctionDef, ast.ClassDef)
     tried = next(node for node in ast.parse(piece.code).body if isinstance(node, definitions))
@@ -205,12 +206,12 @@ def without_editors(section: Section) -> list[Piece]:
     """Return the pieces of a section without its editors, and without the paragraph that says what to type there."""
     pieces: list[Piece] = []
     for piece in section.pieces:
-        if "Editors(" not in piece.code:
+        if not piece.calls("Editors"):
             pieces.append(piece)
             continue
         text, _, _ = pieces.pop().text.rpartition("\n\n")
-        if version := re.search(r'Editors\("(\w+)"', piece.code):
-            asked, answer = INSTEAD_OF_EDITORS[version[1]]
+        if versions := read_code(piece.code).mentions(INSTEAD_OF_EDITORS):
+            asked, answer = INSTEAD_OF_EDITORS[versions[0]]
             text += f"\n\n<details><summary>{asked}</summary>{answer}</details>"
         pieces.append(Piece("text", text))
     return pieces
@@ -221,9 +222,9 @@ def worksheet(lesson: Lesson) -> list[Part]:
     parts: list[Part] = []
     earlier: list[Any] = []
     for section in lesson.sections:
-        if any("BreakIt(" in piece.code for piece in section.pieces):  # it is played, not written
+        if any(piece.calls("BreakIt") for piece in section.pieces):  # it is played, not written
             continue
-        if any("Cases(" in piece.code for piece in section.pieces):  # it asks nothing, and its rows have to unfold
+        if any(piece.calls("Cases") for piece in section.pieces):  # it asks nothing, and its rows have to unfold
             continue
         if section.heading == WHY:  # it answers the questions before it
             parts.append({"kind": "new page"})
@@ -237,7 +238,7 @@ def worksheet(lesson: Lesson) -> list[Part]:
             elif piece.kind == "quiz":
                 asked = questions()[piece.text]
                 parts.append(asked | {"kind": "quiz", "options": options(asked)})
-            elif "Vectors(" in piece.code:  # it is played too, but the text around it is needed
+            elif piece.calls("Vectors"):  # it is played too, but the text around it is needed
                 continue
             elif piece.kind == "exercise":
                 parts.append(exercise(piece))
@@ -245,7 +246,7 @@ def worksheet(lesson: Lesson) -> list[Part]:
                 parts.append(deliveries(piece))
             elif piece.html.startswith("<img"):
                 parts.append({"kind": "figure", "image": Markup(piece.html)})
-            elif "print(" in piece.code or len(run(piece.code).traces) == 1:
+            elif piece.calls("print") or len(run(piece.code).traces) == 1:
                 parts.append(worked_example(piece))
             else:
                 parts.append(scene(piece))

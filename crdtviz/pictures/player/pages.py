@@ -95,8 +95,8 @@ def marked_up(text: str) -> Markup:
 
 
 def says_correct(reply: str) -> bool:
-    """Return whether a reply says that the answer is right."""
-    return reply.startswith("Correct") and not reply.startswith("Correction")
+    """Return whether a reply says that the answer is right: its first word is "Correct"."""
+    return bool(re.match(r"Correct\b", reply))
 
 
 def grouped(boxes: Iterable[tuple]) -> Iterator[tuple[str, Iterator[Field]]]:

@@ -51,9 +51,9 @@ class Quiz(CellOutput):
     >>> Quiz({"question": "Ben merges Ana's copy. Whose list can change?", "options": options})
 
     questions: each is {"question": text, "options": [(answer, reply), …]}, as in the `ask` of a Player, or the name of
-        a question of the lessons. The reply to a right answer begins with "Correct". To draw the options as a row of
-        boxes, in which a choice includes all boxes before it, add "boxes": a state for each option, "yes" (present),
-        "no" (missing) or "" (neither).
+        a question of the lessons. The reply to a right answer begins with the word "Correct". To draw the options as
+        a row of boxes, in which a choice includes all boxes before it, add "boxes": a state for each option, "yes"
+        (present), "no" (missing) or "" (neither).
     """
 
     def __init__(self, *questions: str | dict[str, Any]):
