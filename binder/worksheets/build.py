@@ -262,7 +262,7 @@ def main(folder: Path, paper: str = "a4") -> None:
     paper: "a4" or "letter", for the PDFs.
     """
     if paper.lower() not in PAPERS:
-        sys.exit(f"worksheets: {short(paper)} is no paper size here; write ARGS=letter, or nothing for A4")
+        sys.exit(f"worksheets: {short(paper)} is not a known paper size; write ARGS=letter, or nothing for A4")
     folder.mkdir(parents=True, exist_ok=True)
     css = Markup("".join(read_sheet(file) for file in (PAGE_STYLE, HERE / "worksheet.css")))
     lessons = [{"name": name, "lesson": lesson(name), "parts": worksheet(lesson(name))} for name in TAUGHT]

@@ -7,6 +7,7 @@ import datetime
 import gc
 import sys
 import time
+from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import ExitStack, contextmanager
 from traceback import StackSummary
@@ -18,7 +19,8 @@ from .tracebacks import place
 
 TIMERS = "time", "time_ns", "monotonic", "monotonic_ns", "perf_counter", "perf_counter_ns"  # of the module `time`
 CLOCKS: set[Any] = {getattr(time, name) for name in TIMERS}
-CLOCKS |= {datetime.datetime.now, datetime.datetime.utcnow, datetime.datetime.today, datetime.date.today}
+CLOCKS |= {datetime.datetime.now, datetime.datetime.utcnow}
+CLOCKS |= {datetime.datetime.today, datetime.date.today}
 # The modules that make random numbers, and the native functions at which all their calls end.
 RANDOM_MODULES = "random", "secrets", "uuid"
 RANDOM_SOURCES = {"random", "getrandbits", "urandom", "generate_time_safe", "UuidCreate"}
@@ -34,7 +36,7 @@ class Use(NamedTuple):
 
 def uses(action: Callable[[], object]) -> dict[str, list[Use]]:
     """Call a function, and return where a user's code used "clock", "chance", "id" or "hash" meanwhile."""
-    found: dict[str, list[Use]] = {"clock": [], "chance": [], "id": [], "hash": []}
+    found: dict[str, list[Use]] = defaultdict(list)
 
     def watch(frame: FrameType, event: str, called: Any) -> None:
         what = _source(called) if event == "c_call" else ""
@@ -103,7 +105,12 @@ def stopped_clock(readings: Iterable[Use]) -> Iterator[None]:
     namespaces = [reading.namespace for reading in readings]
     usual_import = builtins.__import__
 
-    def import_stopped(name: str, globals: Any = None, *arguments: Any, **options: Any) -> Any:
+    def import_stopped(
+        name: str,
+        globals: Any = None,
+        *arguments: Any,
+        **options: Any,
+    ) -> Any:
         module = usual_import(name, globals, *arguments, **options)
         is_watched = any(globals is namespace for namespace in namespaces)
         return _stopped(module) if is_watched else module

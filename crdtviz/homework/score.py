@@ -40,7 +40,14 @@ def marks(
     version = data_type.version(version)
     data_type = data_type.for_version(version)
 
-    def part(check: str, actual: Any, expected: Any, *points: int, note: str = "", unfinished: bool = False) -> None:
+    def part(
+        check: str,
+        actual: Any,
+        expected: Any,
+        *points: int,
+        note: str = "",
+        unfinished: bool = False,
+    ) -> None:
         result = {"check": check, "actual": actual, "expected": expected, "passed": actual == expected}
         if unfinished:
             result["unfinished"] = True

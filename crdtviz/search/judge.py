@@ -278,14 +278,15 @@ class Judge:
         first, second = self.three[:2]
         element = self.elements[0]
         adds = [("add", first, element), ("add", second, element)]
-        return Case((*adds, ("rem", first, element), ("merge", first, second)), (first, second))
+        schedule = *adds, ("rem", first, element), ("merge", first, second)
+        return Case(schedule, (first, second))
 
     def _may_tag_with_time(self) -> bool:
         """Return whether this is a set that reads the clock, and is tested for what it shows."""
         if self.law != "shows" or not self._is_add_wins_set() or len(self.three) < 2:
             return False
         scope = self.family, self.version, self._remove_of_one_add()
-        return bool(guarded(users_call, clock_readings, *scope, seconds=1).value)
+        return bool(guarded(users_call, clock_readings, *scope, seconds=self.time_limit()).value)
 
     def _after_conflict(self, adds: int, steps: int) -> Stage:
         """Return a stage that begins with two concurrent adds. To get far, it allows few more, and no deltas."""

@@ -51,12 +51,16 @@ def reliance(
             most = min(passed, SHORT)
             notes.append(on_network(subject, network, replicas[:2], elements[:1], most))
     if version not in family.versions.values():
-        notes += guarded(users_call, outside_sources, subject, replicas, elements, seconds=1).value or []
+        notes += guarded(users_call, outside_sources, subject, replicas, elements, seconds=SECONDS).value or []
     notes.append(shared_state(family, version, replicas, elements))
     return combined(*notes, separator=" ")
 
 
-def outside_sources(subject: Subject, replicas: Sequence[str], elements: Sequence[str]) -> list[Message]:
+def outside_sources(
+    subject: Subject,
+    replicas: Sequence[str],
+    elements: Sequence[str],
+) -> list[Message]:
     """Say what a class takes from outside its replica in a random schedule. The search cannot vary these sources."""
     schedule = next(random_schedules(subject.family, replicas, elements))
     first = Trial(subject, replicas, schedule)

@@ -250,7 +250,13 @@ class Workshop:
         else:
             report_stop(self.report, found)
 
-    def _report_same_time(self, version: type, found: Found, replicas: Sequence[str], elements: Sequence[str]) -> None:
+    def _report_same_time(
+        self,
+        version: type,
+        found: Found,
+        replicas: Sequence[str],
+        elements: Sequence[str],
+    ) -> None:
         """Report a counterexample in which two replicas read the same time. Its player runs with a stopped clock."""
         readings = clock_readings(find(self.family).for_version(version), version, found.case)
         with stopped_clock(readings):
