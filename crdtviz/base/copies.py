@@ -90,6 +90,13 @@ class LiteralFreezer(Freezer):
         self.pickler = type("LiteralFreezer", (self.pickler,), {"reducer_override": staticmethod(by_attributes)})
 
 
+class DataFreezer(Freezer):
+    """A Freezer only for comparing objects: it ignores which classes, functions, modules and locks they refer to."""
+
+    def place(self, held: Any) -> int | None:
+        return -1 if isinstance(held, SHARED) else super().place(held)
+
+
 def by_attributes(held: Any) -> Any:
     """Tell pickle to rebuild an object from its attributes, if it is a plain one with a `__getstate__` of its own."""
     kind: Any = type(held)

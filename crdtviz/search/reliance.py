@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from ..base.copies import Freezer
+from ..base.copies import DataFreezer
 from ..base.guard import guarded, users_call
 from ..base.messages import Message, combined
 from ..base.surroundings import uses
@@ -77,7 +77,7 @@ def outside_sources(
 def _stores_other_data_again(first: Trial) -> bool:
     """Return whether the replicas of a trial store other data if it is run again."""
     second = Trial(first.subject, first.replicas, first.schedule).run(first.schedule)
-    freeze = Freezer().freeze
+    freeze = DataFreezer().freeze
     return freeze(first.network.world) != freeze(second.network.world)
 
 

@@ -13,6 +13,7 @@ pytestmark = pytest.mark.slow
 def test_a_right_class_is_accepted(example):
     found = verify(example.family, example.load())
     assert says(found.note, "2 replicas … 3 replicas … random") and "share data" not in found.note
+    assert "global variable" not in found.note
 
 
 @pytest.mark.parametrize("example", WRONG, ids=lambda example: example.name)
