@@ -11,7 +11,7 @@ from ..base.guard import Result, guarded, users_call
 from ..base.tracebacks import describe
 from ..runs.trace import Trace
 from ..runs.world import views
-from ..types import Family, find, without_network
+from ..types import Family, find, name_of_type, without_network
 from ..types.family import Version
 from ..types.subclasses import kind_of, overridden
 from .arguments import check_arguments
@@ -45,11 +45,22 @@ def read(name: str) -> Any:
     return json.loads(files(__package__).joinpath(name).read_text(encoding="utf-8"))
 
 
-def fixtures(family: str) -> list[Fixture]:
+def name_in_records(family: str | Family) -> str:
+    """Return the name under which to look for a data type in RECORDS. The cases are the same on every network."""
+    if isinstance(family, str):
+        return without_network(family)
+    name = name_of_type(family)
+    if not name or find(name).events != family.events:  # a case may need any of the events
+        return ""
+    return without_network(name)
+
+
+def fixtures(family: str | Family) -> list[Fixture]:
     """Return all fixtures of a family, ordered by variant. Raises KeyError for an unknown family."""
-    record = read(RECORDS[family] + ".json")
+    name = name_in_records(family)
+    record = read(RECORDS[name] + ".json")
     return [
-        Fixture(record["record"], family, int(variant), **one)
+        Fixture(record["record"], name, int(variant), **one)
         for variant, cases in record["variants"].items()
         for one in cases
     ]
@@ -74,7 +85,7 @@ def purged(version: Any, tombstones: Any, acks: dict, members: Any, departed: An
 SOLVES: dict[str, Any] = {"causal_context": union, "tombstone_gc": purged}  # the other families run schedules
 
 
-def solve(family: str, version: Version, *arguments: Any) -> Any:
+def solve(family: str | Family, version: Version, *arguments: Any) -> Any:
     """Return the answer of a version to the arguments of a published case, as plain JSON data.
 
     Most families take a schedule and its replicas; the answer is what each replica shows at the end. Two families take
@@ -88,7 +99,7 @@ def solve(family: str, version: Version, *arguments: Any) -> Any:
     Raises ScheduleError for invalid arguments. Errors of your own class are passed on unchanged.
     """
     runner = find(family).version(version)
-    name = without_network(family) if isinstance(family, str) else family
+    name = name_in_records(family)
     check_arguments(name, arguments)
     if name in SOLVES:
         return SOLVES[name](runner, *arguments)
@@ -96,7 +107,7 @@ def solve(family: str, version: Version, *arguments: Any) -> Any:
     return trace.views(len(trace))
 
 
-def run_case(family: str, version: Version, case: Fixture) -> Result:
+def run_case(family: str | Family, version: Version, case: Fixture) -> Result:
     """Run a version on a case. An error may come from the class, or from what it has returned."""
     return guarded(users_call, solve, family, version, *case.args, seconds=SECONDS)
 
@@ -108,13 +119,13 @@ def as_answer(result: Result) -> Any:
     return describe(result.error) if result.failed else result.value
 
 
-def answer(family: str, version: Version, case: Fixture) -> Any:
+def answer(family: str | Family, version: Version, case: Fixture) -> Any:
     """Return the answer of a version to a case, or a text that says why there is none."""
     return as_answer(run_case(family, version, case))
 
 
 def run_cases(
-    family: str,
+    family: str | Family,
     version: Version,
     variant: int | None = None,
 ) -> list[tuple[Fixture, Result]]:
@@ -123,7 +134,7 @@ def run_cases(
     version = data_type.version(version)
     if variant is not None:
         pick(variant, VARIANTS, "variant")
-    name = without_network(family) if isinstance(family, str) else family
+    name = name_in_records(family)
     if name not in RECORDS or (name in SOLVES and not _takes_states(data_type, version)):
         return []
     results = []
@@ -145,7 +156,7 @@ def _takes_states(family: Family, version: type) -> bool:
 
 
 def answers(
-    family: str,
+    family: str | Family,
     version: Version,
     variant: int | None = None,
 ) -> list[dict[str, Any]]:

@@ -8,9 +8,9 @@ from typing import NamedTuple
 from ..base.errors import ScheduleError, pick
 from ..base.guard import guarded
 from ..pictures.player.pages import PAGES, CellOutput, render
-from ..types import find
+from ..types import Family, find
 from ..types.family import Versions, labelled_versions
-from .cases import RECORDS, VARIANTS, run_cases
+from .cases import RECORDS, VARIANTS, name_in_records, run_cases
 from .failed_tests import Difference, differences, expected_answer, steps_of
 
 
@@ -31,7 +31,7 @@ class Cases(CellOutput):
     >>> Cases("mv_register").passed
     [7, 6, 9]
 
-    family: one of the five data types that have a record, such as "or_set".
+    family: one of the five data types that have a record, such as "or_set", or its Family.
     versions: as for a Player: one, a list, or {label: version}. By default, "broken", "attempt" and "fixed".
     variant: 1 to 5. The record has each case with five sets of values.
 
@@ -41,15 +41,16 @@ class Cases(CellOutput):
 
     def __init__(
         self,
-        family: str,
+        family: str | Family,
         versions: Versions = ("broken", "attempt", "fixed"),
         *,
         variant: int = 1,
     ):
-        if family not in list(RECORDS):
-            find(family)  # it reports an unknown name
+        data_type = find(family)
+        name = name_in_records(family)
+        if name not in RECORDS:
             raise ScheduleError(f"this data type has no published cases; use one of {', '.join(RECORDS)}")
-        self.title = f"The published cases of {RECORDS[family]}, variant {pick(variant, VARIANTS, 'variant')}"
+        self.title = f"The published cases of {RECORDS[name]}, variant {pick(variant, VARIANTS, 'variant')}"
         labelled = labelled_versions(versions)
         if not labelled:
             raise ScheduleError('versions: name at least one, for example ["broken"]')
@@ -57,7 +58,6 @@ class Cases(CellOutput):
         for label, version in labelled:
             results = guarded(run_cases, family, version, variant, quiet=True).value
             if not results:
-                data_type = find(family)
                 remedy = f"pass a function {data_type.rule}, or a subclass of {data_type.base.__name__}"
                 raise ScheduleError(f"{label} cannot run these cases, because they are states of our class; {remedy}")
             columns.append(differences(results))

@@ -7,7 +7,7 @@ from typing import Any, NamedTuple
 
 from ..base.words import series
 from ..pictures.player.quiz import questions
-from ..records.cases import RECORDS, SOLVES, fixtures
+from ..records.cases import RECORDS, SOLVES, fixtures, name_in_records
 from ..records.table import Cases
 from ..runs.arrows import with_arrows
 from ..schedules.reading import named_replicas, read_schedule
@@ -51,17 +51,18 @@ def further_example(schedule: Any, family: Family) -> Example:
     return example(schedule, named_replicas(schedule, family.events), family)
 
 
-def published_examples(name: str | Family, versions: Versions) -> Iterator[tuple[str, Example]]:
+def published_examples(data_type: str | Family, versions: Versions) -> Iterator[tuple[str, Example]]:
     """Yield the examples for the first variant of a data type's published cases, with their labels.
 
     If a case is a schedule, its label names the `versions` that fail it.
     """
-    if not isinstance(name, str) or name not in RECORDS:
+    name = name_in_records(data_type)
+    if name not in RECORDS:
         return
-    family = find(name)
+    family = find(data_type)
     cases = [case for case in fixtures(name) if case.variant == 1]
     if name not in SOLVES:
-        table = Cases(name, versions)
+        table = Cases(family, versions)
         for case, row in zip(cases, table.rows):
             failing = [label for label, difference in zip(table.versions, row.cells) if difference]
             result = f" (✗ {', '.join(failing)})" if failing else ""

@@ -1,12 +1,15 @@
 """The table of a record says what the record says."""
 
+from dataclasses import replace
+
 import pytest
 
-from crdtviz import Cases, ScheduleError
+from crdtviz import FAMILIES, Cases, ScheduleError, Walkthrough, solve
 from crdtviz.__main__ import main
 from crdtviz.base.guard import Outcome, Result
 from crdtviz.records.cases import RECORDS, VARIANTS, fixtures
 from crdtviz.records.failed_tests import answers
+from crdtviz.types import find
 from tests import says
 
 
@@ -53,6 +56,33 @@ def test_own_rules_have_columns_also_if_they_fail(monkeypatch):
 def test_what_has_no_table_is_refused(arguments, message):
     with pytest.raises(ScheduleError, match=message):
         Cases(*arguments)
+
+
+@pytest.mark.parametrize("name", ["or_set", "tombstone_gc", "causal_context:repeated"])
+def test_a_family_has_the_cases_of_its_name(name):
+    family = find(name)
+    assert str(Cases(family)) == str(Cases(name))
+    case = fixtures(family)[0]
+    assert solve(family, "fixed", *case.args) == case.expected
+
+
+def test_a_walkthrough_of_a_family_offers_its_cases():
+    by_name = Walkthrough("or_set", "add a x")
+    by_family = Walkthrough(FAMILIES["or_set"], "add a x")
+    assert by_family._examples == by_name._examples
+
+
+@pytest.mark.parametrize(
+    "family",
+    [
+        FAMILIES["counter"],
+        find("lww_element_set:remove-wins"),
+        replace(FAMILIES["or_set"], events={"add": ("replica", "element")}),
+    ],
+)
+def test_a_family_with_other_results_or_events_has_no_cases(family):
+    with pytest.raises(ScheduleError, match="no published cases"):
+        Cases(family)
 
 
 def test_the_command_prints_the_same_table(capsys):
