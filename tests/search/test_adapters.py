@@ -15,6 +15,7 @@ from crdtviz.search.adapters import write_adapter
 from crdtviz.search.user_classes import lacking
 from crdtviz.types import FAMILIES, find
 from tests import says
+from tests.types.test_own_types import flag
 
 
 class Prices:
@@ -34,17 +35,43 @@ class Prices:
         return sorted((element, value) for element, (_, value) in self.table.items())
 
 
+class Peak:
+    """The highest temperature that anybody has measured: a data type whose view is a float."""
+
+    def __init__(self, me, members):
+        self.peak = 0.0
+
+    def warm(self):
+        self.peak += 0.5
+
+    def merge(self, source):
+        self.peak = max(self.peak, source.peak)
+
+    def view(self):
+        return self.peak
+
+
+def new_type(base, events):
+    versions = {name: type(name, (base,), {}) for name in ("broken", "attempt", "fixed")}
+    return replace(FAMILIES["or_set"], events=grammar(events), versions=versions, law=lambda event, before, after: [])
+
+
+NEW_TYPES = {
+    "prices": new_type(Prices, "price: replica, element, value, timestamp; merge: source, destination"),
+    "peak": new_type(Peak, "warm: replica; merge: source, destination"),
+    "switch": flag(),
+}
+
+
 @pytest.fixture(autouse=True)
 def folder(tmp_path, monkeypatch):
-    """An empty folder to write into, and a new data type."""
+    """An empty folder to write into, and new data types."""
     monkeypatch.chdir(tmp_path)
-    events = grammar("price: replica, element, value, timestamp; merge: source, destination")
-    versions = {name: type(name, (Prices,), {}) for name in ("broken", "attempt", "fixed")}
-    family = replace(FAMILIES["or_set"], events=events, versions=versions, law=lambda event, before, after: [])
-    monkeypatch.setitem(FAMILIES, "prices", family)
+    for name, family in NEW_TYPES.items():
+        monkeypatch.setitem(FAMILIES, name, family)
 
 
-@pytest.mark.parametrize("family", [*FAMILIES, "lww_element_set:remove-wins", "mv_register:once", "prices"])
+@pytest.mark.parametrize("family", [*FAMILIES, "lww_element_set:remove-wins", "mv_register:once", *NEW_TYPES])
 def test_an_adapter_needs_only_its_package(family, capsys):
     assert main(["new", family, "theirs.py"]) == 0
     assert f"hunt {family} theirs.py:Theirs" in capsys.readouterr().out
@@ -64,6 +91,12 @@ def test_an_adapter_needs_only_its_package(family, capsys):
             return self.view().items()
 
         def __int__(self):
+            return self.view()
+
+        def __bool__(self):
+            return self.view()
+
+        def __float__(self):
             return self.view()
 
         def __str__(self):
