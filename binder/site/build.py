@@ -81,7 +81,7 @@ def write_start_page(folder: Path) -> None:
     for name in LESSONS:
         title = handouts.title_of(nbformat.read(ROOT / "notebooks" / f"{name}.ipynb", as_version=4))
         part = first if name < SECOND_PART else second
-        part.append({"name": name, "title": title, "situation": situations.get(name), "phones": phones(name)})
+        part.append({"name": name, "title": title, "situation": situations.get(name, ""), "phones": phones(name)})
     player = Player(
         "or_set",
         COMES_BACK,

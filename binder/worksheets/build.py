@@ -30,7 +30,7 @@ from .pdfs import write_pdfs
 HERE = Path(__file__).parent
 PAGES = environment(HERE)
 PAGES.filters["markdown"] = lambda text: Markup(markdown2html(text))
-TAUGHT = [name for name in LESSONS if name[:2] not in ("00", "06")]  # those with a rule to fix
+TAUGHT = [name for name in LESSONS if name[:2] in ("01", "02", "03", "04", "05", "07", "08")]  # those with a sheet
 PAPERS = {"a4": "A4", "letter": "Letter"}
 ASKED = ("vote", "quiz", "why", "vector", "deliveries", "rule", "scene")  # the kinds of parts that have a number
 ARRIVALS = (2, 4, 1, 3)  # the order in which the deltas arrive on paper
@@ -74,7 +74,7 @@ def paragraph(text: str) -> str:
     """Return a paragraph up to where it tells what to press."""
     if text.startswith(("**To do:**", "Next: ")):
         return ""
-    text = re.sub(r"^\*Lesson \d+ of \d+, [^.]*\. It", "*This sheet", text)
+    text = re.sub(r"^\*Lesson \d+, [^.]*\. It", "*This sheet", text)
     sentences = re.split(r"(?<=[.?!)]) +", text)
     end = next((place for place, one in enumerate(sentences) if ON_SCREEN.search(one)), len(sentences))
     return " ".join(sentences[:end])

@@ -3,13 +3,13 @@
 import pytest
 from playwright.sync_api import expect
 
-from binder.shared.links import LESSONS
+from tests.notebooks.execute import CORE
 
 pytestmark = pytest.mark.slow
 ENOUGH = 200  # pixels of a player's height: its question or its buttons, and its timeline
 
 
-@pytest.mark.parametrize("name", [name for name in LESSONS if name != "08_text"])
+@pytest.mark.parametrize("name", [path.stem for path in CORE if path.stem != "08_text"])
 def test_the_first_player_is_in_view_without_scrolling(tab, name):
     tab.switch(name, width=1366, height=768, kernel=False)
     # JupyterLab starts with the list of files open, which makes the lines of text shorter.

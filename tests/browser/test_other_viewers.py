@@ -10,7 +10,7 @@ from crdtviz import Player, Workshop
 from crdtviz.pictures.player.quiz import questions
 from tests.browser.test_older_browsers import unreadable
 from tests.cases import slow_except
-from tests.notebooks.test_lessons import EVERY
+from tests.notebooks.execute import CORE
 
 DARK = "html { color-scheme: dark; background: #1f1f1f; color: #ccc } code { color: #d7ba7d; background: #333 }"
 # What Bootstrap 4 and 5 do to elements and class names that our pages have, or had
@@ -32,7 +32,7 @@ SANITIZE = """([allowed, attributes]) => {
         if (!allowed.includes(element.localName)) element.replaceWith(...element.childNodes);
     }
 }"""
-each_lesson = pytest.mark.parametrize("path", slow_except(EVERY, EVERY[1]), ids=lambda path: path.stem)
+each_lesson = pytest.mark.parametrize("path", slow_except(CORE, CORE[1]), ids=lambda path: path.stem)
 with_and_without_hidden = pytest.mark.parametrize("kept", [["hidden"], []], ids=["hidden stays", "hidden is removed"])
 
 

@@ -25,6 +25,8 @@ from crdtviz.widgets.walkthrough import WIDGET_VIEW
 from tests import REPOSITORY
 
 NOTEBOOKS = REPOSITORY / "notebooks"
+EVERY = sorted(NOTEBOOKS.glob("*.ipynb"))
+CORE = sorted(NOTEBOOKS.glob("0[0-8]_*.ipynb"))  # these share one form; any other lesson only has to work
 RESULTS = Path(__file__).with_name("exercises.ipynb")  # stores what the lessons leave out
 KERNELSPEC = {"display_name": "Python 3 (ipykernel)", "language": "python", "name": "python3"}
 # No `version`: a patch release of Python is no change to a notebook.

@@ -7,9 +7,8 @@ import pytest
 
 from binder.shared.lessons import lesson
 from crdtviz.pictures.player.quiz import questions
-from tests.notebooks.execute import NOTEBOOKS
+from tests.notebooks.execute import CORE, EVERY, NOTEBOOKS
 
-EVERY = sorted(NOTEBOOKS.glob("*.ipynb"))
 LONGEST = 30  # words in a sentence
 LIMIT = 550_000  # bytes of a notebook; lesson 04 stores two pictures of the dots besides its players and its figure
 # About 1,200 words are the aim. A lesson that teaches more, as 07 and 08 do, states more minutes: sentences that are
@@ -40,7 +39,7 @@ def sentences(text):
     return [part for block in blocks for part in re.split(r"(?<=[.?!:;])[\s*_”\"]+", block.replace("\n", " ")) if part]
 
 
-@pytest.mark.parametrize("path", EVERY, ids=lambda path: path.stem)
+@pytest.mark.parametrize("path", CORE, ids=lambda path: path.stem)
 def test_no_sentence_is_longer_than_a_breath(path):
     text = "\n\n".join(cell.source for cell in cells(path, "markdown"))
     long = [sentence for sentence in sentences(text) if len(sentence.split()) > LONGEST]
@@ -61,7 +60,7 @@ def test_links_lead_somewhere(path):
                 assert heading.replace("-", " ") in re.findall(r"^#+ (.*)$", theirs, flags=re.M), target
 
 
-@pytest.mark.parametrize("path", EVERY, ids=lambda path: path.stem)
+@pytest.mark.parametrize("path", CORE, ids=lambda path: path.stem)
 def test_a_notebook_loads_over_a_slow_network(path):
     assert path.stat().st_size < LIMIT
 
@@ -83,7 +82,7 @@ def reading(path):
     return "\n".join(texts)
 
 
-@pytest.mark.parametrize("path", EVERY, ids=lambda path: path.stem)
+@pytest.mark.parametrize("path", CORE, ids=lambda path: path.stem)
 def test_the_main_path_is_short(path):
     words = len(re.findall(r"\S*\w\S*", reading(path)))
     players = sum("Player(" in piece.code or "Walkthrough(" in piece.code for piece in main_path(path))
@@ -92,7 +91,7 @@ def test_the_main_path_is_short(path):
 
 @pytest.mark.parametrize("term", TERMS)
 def test_a_term_is_introduced_in_bold_before_it_is_used_and_is_in_the_glossary(term):
-    course = re.sub(r"\[[^]]*\]\([^)]*\)", "", "\n".join(map(reading, EVERY)))  # links name later lessons
+    course = re.sub(r"\[[^]]*\]\([^)]*\)", "", "\n".join(map(reading, CORE)))  # links name later lessons
     first = re.search(rf"\b{term}", course, flags=re.I)
     assert course[: first.start()].count("**") % 2 == 1, course[first.start() - 60 : first.end() + 60]
     (glossary,) = [cell.source for cell in cells(NOTEBOOKS / "07_counter.ipynb", "markdown") if cell.id == "glossary"]

@@ -8,9 +8,8 @@ import pytest
 
 from crdtviz import Player
 from crdtviz.pictures.player.quiz import questions
-from tests.notebooks.execute import NOTEBOOKS
+from tests.notebooks.execute import CORE, EVERY
 
-EVERY = sorted(NOTEBOOKS.glob("*.ipynb"))
 VOTES = {name: asked for name, asked in questions().items() if "schedule" in asked}
 
 
@@ -35,7 +34,7 @@ def test_votes_have_their_right_answers_at_different_places():
     assert {0, 1, 2} == {*places} and max(places.values()) <= len(VOTES) / 2
 
 
-@pytest.mark.parametrize("path", EVERY, ids=lambda path: path.stem)
+@pytest.mark.parametrize("path", CORE, ids=lambda path: path.stem)
 def test_the_votes_of_a_lesson_differ_in_their_right_place(path):
     asked = re.findall(r'ask="(.*?)"', "\n".join(sources(path)))
     assert len({right(VOTES[name]) for name in asked}) == min(len(asked), 3)
@@ -52,7 +51,7 @@ def test_each_question_is_asked_once():
     assert [name for name in asked if name in questions()] == current
 
 
-@pytest.mark.parametrize("path", EVERY, ids=lambda path: path.stem)
+@pytest.mark.parametrize("path", CORE, ids=lambda path: path.stem)
 def test_no_answer_can_be_read_in_code(path):
     """Some viewers show the code of folded cells."""
     for source in sources(path):

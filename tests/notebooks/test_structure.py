@@ -8,9 +8,10 @@ import pytest
 from binder.shared.lessons import lesson, printed, run
 from crdtviz import Player
 from crdtviz.pictures.player.quiz import questions
-from tests.notebooks.test_lessons import EVERY, WITH_VERSIONS, prose
+from tests.notebooks.execute import CORE
+from tests.notebooks.test_lessons import WITH_VERSIONS, prose
 
-each_notebook = pytest.mark.parametrize("path", EVERY, ids=lambda path: path.stem)
+each_notebook = pytest.mark.parametrize("path", CORE, ids=lambda path: path.stem)
 each_lesson = pytest.mark.parametrize("path", WITH_VERSIONS, ids=lambda path: path.stem)
 
 SHOWS = re.compile(r"\b(Player|Walkthrough|Cases|Quiz|Laws|Dots|draw_merge_graph|program|Markdown)\(")

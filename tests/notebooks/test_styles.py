@@ -7,14 +7,13 @@ from nbval.plugin import get_sanitize_patterns
 
 from binder.shared.lessons import execute
 from crdtviz.widgets.walkthrough import Walkthrough, _page
-from tests.notebooks.execute import EXERCISE
+from tests.notebooks.execute import CORE, EXERCISE
 from tests.notebooks.nbval_plugin import REPLACEMENTS
-from tests.notebooks.test_lessons import EVERY
 
 
 def stored_pages():
     """Yield the name, the code and the HTML of each cell that stores a page."""
-    for path in EVERY:
+    for path in CORE:
         starters = ""  # a picture can show the class of an earlier exercise
         for cell in nbformat.read(path, as_version=4).cells:
             if EXERCISE in cell.metadata.get("tags", []):

@@ -16,6 +16,7 @@ from PIL import Image
 import crdtviz
 from crdtviz.cli.entry import main
 from tests import README, REPOSITORY
+from tests.notebooks.execute import CORE, EVERY
 from tests.tools import pictures
 
 BLOCK = re.compile(r"^```(python|console)\n(.*?)^```$", re.DOTALL | re.MULTILINE)
@@ -152,9 +153,9 @@ def test_links_between_the_pages_lead_somewhere(page):
 
 
 @pytest.mark.parametrize("page", ["README.md", "notebooks/00_start_here.ipynb"])
-def test_the_tables_of_lessons_have_every_lesson_in_order(page):
+def test_the_tables_of_lessons_have_every_core_lesson_and_are_in_order(page):
     rows = re.findall(r'^[ "]*\| [^|]*\b(0[1-9]_\w+)', read(page), re.MULTILINE)
-    assert rows == sorted(path.stem for path in (REPOSITORY / "notebooks").glob("0[1-9]_*.ipynb"))
+    assert rows == [path.stem for path in EVERY[1:] if path in CORE or path.stem in rows]
 
 
 def test_the_code_layout_has_every_folder_in_the_order_of_the_contract():
