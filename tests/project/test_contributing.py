@@ -3,12 +3,18 @@
 import re
 import subprocess
 import sys
+from functools import partial
+from inspect import getsource
 from shutil import copyfile
 
+import nbformat
 import pytest
+from nbformat.v4 import new_code_cell, new_markdown_cell, new_notebook
 
 from tests import REPOSITORY
+from tests.notebooks.execute import EVERY
 from tests.project.test_setup import files
+from tests.types.test_own_types import Flag, FlagAttempt, FlagBroken, FlagFixed, flag, own_tag
 
 USED = """
 from crdtviz import BreakIt, Playground, Trace, Workshop, draw_merge_graph, save, timeline, verify
@@ -31,6 +37,22 @@ assert not Workshop("votes", lambda self, mine, theirs: mine or theirs).solved
 """
 TEXT = (REPOSITORY / "CONTRIBUTING.md").read_text(encoding="utf-8")
 FILE, PROGRAM, LINE, EVENTS, VIEW = re.findall("```python\n(.*?)```", TEXT, flags=re.S)
+FLAG_FILE = "\n".join(
+    [
+        "from crdtviz.schedules import grammar",
+        "from crdtviz.types.family import Family",
+        *map(getsource, [Flag, FlagBroken, FlagAttempt, FlagFixed, own_tag, flag]),
+        "FAMILY = flag()",
+    ]
+)
+FLAG_LINE = '    "wins_flag",\n'
+FLAG_EVENTS = '    "wins_flag": {"enable": "r", "disable": "r", "merge": "rr"},\n'
+FLAG_VIEW = """\
+        if self.family == "wins_flag":
+            enables = {i for i in self.known[name] if self.events[i][0] == "enable"}
+            cancelled = [self.seen[i] for i in self.known[name] - enables]
+            return [bool(enables.difference(*cancelled))]
+"""
 
 
 def run(folder, *arguments):
@@ -47,23 +69,57 @@ def test_another_type_is_one_file_outside_the_package(tmp_path, monkeypatch):
     assert run(tmp_path, "-c", PROGRAM + USED) == printed
 
 
-@pytest.mark.slow
-def test_one_more_line_makes_it_a_part_of_the_package(tmp_path):
+@pytest.fixture
+def copy(tmp_path, monkeypatch):
+    """A copy of the project, which kernels import too. What is signed in it stays there."""
+    project = tmp_path / "project"
     for name in files():
-        (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)
-        copyfile(REPOSITORY / name, tmp_path / name)
-    (tmp_path / "crdtviz/types/votes.py").write_text(FILE, encoding="utf-8")
-    for name, before, new in (
-        ("crdtviz/types/__init__.py", '    "text",\n', LINE),
-        (
-            "tests/meaning.py",
-            "EVENTS = {  # what each part of an event is: replica, element, time, outsider, number of a delta\n",
-            EVENTS,
-        ),
-        ("tests/meaning.py", "        elements = {event[2] for event in known if len(event) > 2}\n", VIEW),
-    ):
-        old = (tmp_path / name).read_text(encoding="utf-8")
-        assert old.count(before) == 1
-        (tmp_path / name).write_text(old.replace(before, before + new), encoding="utf-8")
-    assert "after 3 steps" in run(tmp_path, "-m", "crdtviz", "hunt", "votes", "broken")
-    run(tmp_path, "-m", "pytest", "-k", "votes", "-p", "no:cacheprovider", "--assert=plain", "--ignore=tests/browser")
+        (project / name).parent.mkdir(parents=True, exist_ok=True)
+        copyfile(REPOSITORY / name, project / name)
+    monkeypatch.setenv("PYTHONPATH", str(project))
+    monkeypatch.setenv("JUPYTER_DATA_DIR", str(tmp_path / "jupyter"))
+    return project
+
+
+def insert(file, after, new):
+    """Add text to a file, after the one line that begins with `after`."""
+    old = file.read_text(encoding="utf-8")
+    (line,) = re.findall(f"^{re.escape(after)}.*\n", old, flags=re.M)
+    file.write_text(old.replace(line, line + new), encoding="utf-8")
+
+
+def run_tests(folder, *arguments):
+    run(folder, "-m", "pytest", "-p", "no:cacheprovider", "--assert=plain", "--ignore=tests/browser", *arguments)
+
+
+@pytest.mark.slow
+def test_data_types_become_a_part_of_the_package_in_the_order_of_the_page(copy):
+    """The example of the page, and a flag: its view is a bool, and its events have no arguments."""
+    types, meaning = copy / "crdtviz/types", copy / "tests/meaning.py"
+    (types / "votes.py").write_text(FILE, encoding="utf-8")
+    (types / "wins_flag.py").write_text(FLAG_FILE, encoding="utf-8")
+    steps = {
+        LINE: partial(insert, types / "__init__.py", '    "text",', LINE + FLAG_LINE),
+        EVENTS: partial(insert, meaning, "EVENTS = {", EVENTS + FLAG_EVENTS),
+        VIEW: partial(insert, meaning, "        elements = {event[2] ", VIEW + FLAG_VIEW),
+        "pytest -k votes": partial(run_tests, copy, "-k", "votes or wins_flag"),
+    }
+    for text in sorted(steps, key=TEXT.index):
+        steps[text]()
+    assert "after 3 steps" in run(copy, "-m", "crdtviz", "hunt", "votes", "broken")
+
+
+@pytest.mark.slow
+def test_a_new_lesson_needs_only_the_steps_of_the_page(copy):
+    """One lesson is the bare minimum, and the other has the cells to which the page links, except the figure."""
+    manual = (REPOSITORY / "crdtviz/README.md").read_text(encoding="utf-8")
+    section = manual.split("### Write a lesson of your own")[1].split("\n### ")[0]
+    *recipe, _figure = re.findall("```python\n(.*?)\n```", section, flags=re.S)
+    lessons = {"97_short": ["print(1 + 1)"], "98_tags": recipe}
+    for name, sources in lessons.items():
+        cells = [new_markdown_cell(f"# {name}\n\n## Try it"), *map(new_code_cell, sources)]
+        nbformat.write(new_notebook(cells=cells), copy / f"notebooks/{name}.ipynb")
+    insert(copy / "crdtviz/cli/lab.py", f'    "{EVERY[-1].stem}",', '    "97_short",\n    "98_tags",\n')
+    run(copy, "-m", "tests.notebooks.execute", *lessons)
+    about_all = "tables_of_lessons or every_lesson or subtitle or target_of_a_link or asked_once"
+    run_tests(copy, "-m", "not slow", "-k", f"97_short or 98_tags or {about_all}")
