@@ -12,7 +12,7 @@ import warnings
 from contextlib import suppress
 
 import pytest
-from hypothesis import HealthCheck, given, settings
+from hypothesis import HealthCheck, example, given, settings
 from hypothesis import strategies as st
 
 from crdtviz import FAMILIES, ScheduleError, run, solve
@@ -180,5 +180,6 @@ def test_classes_that_lie(short_limits, family, data):
 
 @FEW
 @given(st.sampled_from([*FAMILIES]), st.sampled_from(DOES))
+@example(family="causal_context", does=says(["\ud800"]))
 def test_rules_that_do_anything_but_their_work(short_limits, family, does):
     judged(family, does)
