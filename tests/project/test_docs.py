@@ -78,7 +78,7 @@ def test_examples_do_what_the_page_says(page, reader, capsys):
             Path(file[1]).write_text(code, encoding="utf-8")
         elif code.startswith(">>>"):
             test = doctest.DocTestParser().get_doctest(code, names, page, page, 0)
-            runner = doctest.DocTestRunner(Checker())
+            runner = doctest.DocTestRunner(Checker(), verbose=False)
             assert not runner.run(test, clear_globs=False).failed, capsys.readouterr().out
             names = test.globs
         else:
