@@ -77,6 +77,9 @@ def main(folder: Path, live: bool = False) -> None:
     exporter.environment.add_extension(Unindent)
     pages = {name: nbformat.read(ROOT / "notebooks" / f"{name}.ipynb", as_version=4) for name in LESSONS}
     _, lessons = pages["00_start_here"].cells[-1].source.split("## The lessons\n")
+    for name in LESSONS[1:]:
+        if f"({name}.ipynb)" not in lessons:  # lesson 00 need not list a new one
+            lessons += f"\n\n[{name[:2]} {title_of(pages[name])}]({name}.ipynb)"
     pages["index"] = new_notebook(cells=[new_markdown_cell(INDEX + lessons)])
     address, css = remote(), read_sheet(PAGE_STYLE)
     for name, notebook in pages.items():

@@ -89,7 +89,7 @@ def insert(file, after, new):
 
 
 def run_tests(folder, *arguments):
-    run(folder, "-m", "pytest", "-p", "no:cacheprovider", "--assert=plain", "--ignore=tests/browser", *arguments)
+    run(folder, "-m", "pytest", "-p", "no:cacheprovider", "--assert=plain", *arguments)
 
 
 @pytest.mark.slow
@@ -102,7 +102,7 @@ def test_data_types_become_a_part_of_the_package_in_the_order_of_the_page(copy):
         LINE: partial(insert, types / "__init__.py", '    "text",', LINE + FLAG_LINE),
         EVENTS: partial(insert, meaning, "EVENTS = {", EVENTS + FLAG_EVENTS),
         VIEW: partial(insert, meaning, "        elements = {event[2] ", VIEW + FLAG_VIEW),
-        "pytest -k votes": partial(run_tests, copy, "-k", "votes or wins_flag"),
+        "pytest -k votes": partial(run_tests, copy, "--ignore=tests/browser", "-k", "votes or wins_flag"),
     }
     for text in sorted(steps, key=TEXT.index):
         steps[text]()
