@@ -116,6 +116,11 @@ def loops(*_):
         pass
 
 
+def endless(*_):
+    """A plain count would fill the memory: no time limit interrupts `frozenset(itertools.count())`."""
+    return (number for number in itertools.count())
+
+
 def recurses(*_):
     recurses()
 
@@ -158,7 +163,7 @@ ANSWERS = [
 ERRORS = [ValueError("a\nb"), SystemExit(3), ScheduleError("no"), KeyError(Hostile()), MemoryError()]
 KEPT = [Hostile, random.random, lambda: (x for x in "ab"), lambda: loops, time.monotonic]
 DOES = [*map(says, ANSWERS), *map(raises, ERRORS), *map(keeps, KEPT), loops, recurses, empties, swaps]
-DOES += [lambda *_: itertools.count(), lambda *_: print("\x1b[2J" * 99), lambda *_: input("Well?")]
+DOES += [endless, lambda *_: print("\x1b[2J" * 99), lambda *_: input("Well?")]
 DOES += [lambda *_: time.sleep(99)]
 
 
