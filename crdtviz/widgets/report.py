@@ -79,6 +79,8 @@ class Report:
 
     def bundle(self, mark: Markup) -> dict[str, str]:
         """Return what a notebook shows, given the mark of the exercise."""
-        forms = {"text/html": self.html() + mark, "text/plain": str(self)}
-        # A rule can return half of a surrogate pair, which UTF-8 cannot encode.
-        return {form: text.encode(errors="backslashreplace").decode() for form, text in forms.items()}
+        forms: dict[str, str] = {"text/html": self.html() + mark, "text/plain": str(self)}
+        for form, text in forms.items():
+            # A rule can return half of a surrogate pair, which UTF-8 cannot encode.
+            forms[form] = text.encode(errors="backslashreplace").decode()
+        return forms
