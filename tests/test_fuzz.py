@@ -186,5 +186,6 @@ def test_classes_that_lie(short_limits, family, data):
 @FEW
 @given(st.sampled_from([*FAMILIES]), st.sampled_from(DOES))
 @example(family="causal_context", does=says(["\ud800"]))
+@example(family="counter", does=keeps(Hostile))
 def test_rules_that_do_anything_but_their_work(short_limits, family, does):
     judged(family, does)

@@ -120,13 +120,13 @@ class StateGraph:
         if not self.exact:
             received: frozenset = self.contents[high][0]
             return received.issuperset(self.contents[low][0])
+        family = self.trace.family
         try:
             before, after = self.tidied[high], self.merged(high, low)
+            shared = [key for key in before if key not in family.private]
+            return all(same_data(key, before[key], after[key], family) for key in shared)
         except Exception:  # a learner's rule can store values that cannot be compared with each other
             return False
-        family = self.trace.family
-        shared = [key for key in before if key not in family.private]
-        return all(same_data(key, before[key], after[key], family) for key in shared)
 
     @cached_property
     def includes(self) -> list[set[int]]:
