@@ -17,7 +17,7 @@ from ..base.surroundings import stopped_clock
 from ..base.tracebacks import describe, loop_line
 from ..base.words import capitalized, short
 from ..pictures.timeline import STEPS
-from ..records.cases import run_cases
+from ..records.cases import name_in_records, run_cases
 from ..records.failed_tests import examples, introduction
 from ..runs.prints import prints
 from ..runs.storage import STORAGE_LAWS, clock_readings
@@ -31,7 +31,7 @@ from ..search.hunt import SHORTEST
 from ..search.judge import Judge
 from ..search.random_runs import random_schedules
 from ..search.stopping import LOOP, STUCK, Tally
-from ..types import Family, find, without_network
+from ..types import Family, find
 from ..types.operations import Logged
 from . import reasons
 from .counterexamples import keep_counterexample, player_of, report_stop
@@ -182,7 +182,7 @@ class Workshop:
     @property
     def name(self) -> str:
         """The name under which hints and marks know the data type."""
-        return without_network(self.family) if isinstance(self.family, str) else self.family.title
+        return name_in_records(self.family) or find(self.family).title
 
     def version(self, rule: Callable) -> type:
         """Return the class to test: `rule` if it is one, or else the data type with this function as its rule."""
@@ -382,8 +382,6 @@ class Workshop:
 
     def run_tests(self, version: type) -> list:
         """Return the published cases with their results."""
-        if not isinstance(self.family, str):
-            return []
         return run_cases(self.family, version)
 
     def hints_for(self, version: type, found: Found, elements: Sequence[str], *, needs: str = "") -> list[str]:

@@ -85,3 +85,11 @@ def test_what_the_search_cannot_vary_is_named_next_to_the_tick(code, remark, wor
 def test_a_rule_that_uses_only_its_arguments_gets_no_remark(workshop, small_search):
     result = workshop("or_set", f"{TAG}return replica, counter")
     assert result.solved and not result.report.remarks
+
+
+def test_a_family_gets_the_same_tests_and_hints_as_its_name():
+    def tag(self, replica, element, counter):
+        return counter
+
+    by_name, by_family = Workshop("or_set", tag), Workshop(FAMILIES["or_set"], tag)
+    assert by_name.hints and (by_family.said, by_family.hints) == (by_name.said, by_name.hints)
