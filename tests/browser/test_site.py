@@ -9,10 +9,12 @@ import subprocess
 import sys
 import threading
 import time
+from contextlib import closing
 from pathlib import Path
 
 import pytest
 
+from binder.shared.links import LESSONS
 from binder.site.browser_python import TOOLS
 from tests import REPOSITORY, says
 from tests.browser.conftest import require
@@ -179,46 +181,6 @@ RUN = """(() => {
   cell.node.querySelector(".run-cell").click();
   return true;
 })()"""
-
-
-def solve(learner, sources, name, fix):
-    """Put a lesson's own solution into an exercise, and wait until it is marked as solved."""
-    (starter,) = re.findall(r"^(?:class|def) .*?\n\n\n", sources[name], flags=re.S | re.M)
-    answer = sources[name].replace(starter, solution(sources[fix]))
-    assert learner.window.run(RUN % (json.dumps(name), json.dumps(answer)))
-    learner.wait(f"document.querySelector('.crdtviz-solved-{name}')")
-
-
-def test_a_link_on_a_page_runs_an_exercise_and_a_learner_solves_the_counters(chromium, address):
-    window = Chromium(chromium)
-    learner = Visitor(window)
-    window.goto(f"{address}07_counter.html")
-    learner.tap("Run this part live", "a[href$='#counter']")
-    learner.see("The shortest counterexample")  # it ran by itself
-    solve(learner, COUNTER, "counter", "counter-hints")
-    solve(learner, COUNTER, "operations", "operations-fix")
-    window.close()
-
-
-def test_a_learner_types_into_the_editors_and_solves_the_text(chromium, address):
-    window = Chromium(chromium)
-    learner = Visitor(window)
-    window.goto(f"{address}live/notebooks/index.html?path=08_text.ipynb")
-    learner.wait(READY)
-    learner.tap("▶", ".jp-CodeCell button")
-    for name, key, text in (("ana", "Home", "a big "), ("ben", "End", " pot")):
-        learner.tap(name, ".editors label")
-        window.press(key)
-        learner.write(text)
-    for name in ("ben", "ana"):
-        learner.tap(f"Send to {name}", "button")
-    learner.see("they see different texts")
-    ana, ben = window.run("[...document.querySelectorAll('.editors input')].map(field => field.value)")
-    assert ben == "a big hot tea pot" and sorted(ana) == sorted(ben)
-    solve(learner, TEXT, "rule", "rule-fix")
-    window.close()
-
-
 # Presses Ctrl+Enter in the exercise at the moment when it appears, which is before there is a kernel.
 AT_ONCE = """new MutationObserver((_, observer) => {
   const editor = document.querySelector("%s .cm-content");
@@ -227,24 +189,98 @@ AT_ONCE = """new MutationObserver((_, observer) => {
   editor.focus();
   editor.dispatchEvent(new KeyboardEvent("keydown", { key: "Enter", keyCode: 13, ctrlKey: true, bubbles: true }));
 }).observe(document, { childList: true, subtree: true })"""
+SPARE = "her-test"  # a cell of lesson 08 that tests may fill with any code
 
 
-def test_a_cell_runs_as_soon_as_it_appears_and_a_file_that_it_writes_can_be_downloaded(chromium, address):
-    window = Chromium(chromium)
-    learner = Visitor(window)
-    window.page.add_init_script(AT_ONCE % EXERCISE)
-    window.goto(f"{address}live/notebooks/index.html?path=01_lww_element_set.ipynb")
-    learner.wait(READY)
-    learner.see("The shortest counterexample")
+class RunningLesson(Visitor):
+    """A learner in lesson 08, once Python is ready. They pressed Ctrl+Enter in the exercise as soon as it appeared."""
 
-    code = "from crdtviz import Player; Player(ask='who-sees-milk').save_html('talk.html')"
-    learner.wait(PUT % (EXERCISE, json.dumps(code)))
-    learner.tap("▶", f"{EXERCISE} button")
-    learner.wait("document.getElementById('file talk.html')")
-    with window.page.expect_download() as download:
-        learner.tap("talk.html")
-    assert "Who should see milk now?" in download.value.path().read_text(encoding="utf-8")
-    window.close()
+    def __init__(self, window: Chromium, address: str):
+        super().__init__(window)
+        self.requests: list[str] = []
+        window.context.on("request", lambda request: self.requests.append(request.url))
+        window.page.add_init_script(AT_ONCE % EXERCISE)
+        window.goto(f"{address}live/notebooks/index.html?path=08_text.ipynb")
+        self.wait(READY)
+        self.first_requests = [*self.requests]
+
+    def run(self, cell: str, code: str) -> None:
+        assert self.window.run(RUN % (json.dumps(cell), json.dumps(code)))
+
+    def solve(self, sources: dict[str, str], name: str, fix: str, cell: str) -> None:
+        """Run an exercise with its lesson's own solution in a cell, and wait until it is marked as solved."""
+        (starter,) = re.findall(r"^(?:class|def) .*?\n\n\n", sources[name], flags=re.S | re.M)
+        self.run(cell, sources[name].replace(starter, solution(sources[fix])))
+        self.wait(f"document.querySelector('.crdtviz-solved-{name}')")
+
+
+@pytest.fixture(scope="class")
+def running(chromium, address):
+    with closing(Chromium(chromium)) as window:
+        yield RunningLesson(window, address)
+
+
+# Runs the cells of some notebooks in one kernel, and returns those with another text than the notebook has.
+REPLAY = """(async notebooks => {
+  const kernel = jupyterapp.shell.currentWidget.sessionContext.session.kernel, different = [];
+  const text = output => [output.text ?? output.data?.["text/plain"] ?? output.evalue ?? []].flat().join("");
+  for (const name of notebooks) {
+    const { cells } = await (await fetch(`../files/${name}.ipynb`)).json(); // as published, whatever was saved since
+    for (const cell of cells.filter(cell => cell.cell_type == "code")) {
+      let found = [], failed = false;
+      const code = [cell.source].flat().join(""), run = kernel.requestExecute({ code });
+      run.onIOPub = ({ header, content }) => {
+        if (/^(stream|display_data|execute_result|error)$/.test(header.msg_type)) found.push(text(content));
+        failed ||= header.msg_type == "error";
+      };
+      await run.done;
+      const tested = !cell.metadata.tags?.includes("nbval-ignore-output");
+      const same = code.includes("from pycrdt import") // which a browser does not have
+        ? found.join("").startsWith("This cell needs pycrdt")
+        : found.join("") == cell.outputs.map(text).join("");
+      if (failed || (tested && !same))
+        different.push([name, cell.source, found, cell.outputs.map(text)]);
+    }
+  }
+  return different;
+})(%s)"""
+
+
+class TestInOneRunningLesson:
+    """These tests share a page, because Python takes long to start. None of them may leave or reload it."""
+
+    def test_a_cell_runs_as_soon_as_it_appears(self, running):
+        running.see("The shortest counterexample")
+
+    def test_a_learner_types_into_the_editors_and_solves_the_text(self, running):
+        running.tap("▶", ".jp-CodeCell button")
+        for name, key, text in (("ana", "Home", "a big "), ("ben", "End", " pot")):
+            running.tap(name, ".editors label")
+            running.window.press(key)
+            running.write(text)
+        for name in ("ben", "ana"):
+            running.tap(f"Send to {name}", "button")
+        running.see("they see different texts")
+        ana, ben = running.window.run("[...document.querySelectorAll('.editors input')].map(field => field.value)")
+        assert ben == "a big hot tea pot" and sorted(ana) == sorted(ben)
+        running.solve(TEXT, "rule", "rule-fix", cell="rule")
+
+    def test_a_learner_solves_the_counters(self, running):
+        running.solve(COUNTER, "counter", "counter-hints", cell=SPARE)
+        running.solve(COUNTER, "operations", "operations-fix", cell=SPARE)
+
+    def test_a_file_that_a_cell_writes_can_be_downloaded(self, running):
+        running.run(SPARE, "from crdtviz import Player; Player(ask='who-sees-milk').save_html('talk.html')")
+        running.wait("document.getElementById('file talk.html')")
+        with running.window.page.expect_download() as download:
+            running.tap("talk.html")
+        assert "Who should see milk now?" in download.value.path().read_text(encoding="utf-8")
+
+    def test_all_lessons_give_the_same_results_in_a_browser(self, running):
+        assert not any("networkx" in url for url in running.first_requests), "it is loaded when it is first needed"
+        assert running.window.run(REPLAY % json.dumps([*LESSONS])) == []
+        assert any("networkx" in url for url in running.requests)
+        assert not any(url.startswith("https:") for url in running.requests)
 
 
 @pytest.mark.parametrize("file", ["config-utils.js", "live.js", "comlink.worker", "pyodide.asm.wasm", "crdtviz-"])
@@ -338,11 +374,14 @@ def test_a_link_to_the_counter_of_lesson_06_leads_to_lesson_07(chromium, without
     window.close()
 
 
-def test_a_link_to_a_heading_of_another_lesson_shows_that_heading(chromium, without_python):
+def test_a_link_on_a_page_starts_an_exercise_and_one_to_a_heading_shows_that_heading(chromium, without_python):
     window = Chromium(chromium)
     learner, live = Visitor(window), f"{without_python}live/notebooks/index.html"
-    window.goto(f"{live}?path=07_counter.ipynb#counter")  # the place to which the reader would come back
+    window.goto(f"{without_python}07_counter.html")
+    learner.tap("Run this part live", "a[href$='#counter']")  # the place to which the reader would come back
     learner.see("Reset lesson")
+    learner.see("Then your code runs.")
+    assert window.run("location.search") == "?path=07_counter.ipynb"
     window.goto(f"{live}?path=08_text.ipynb")
     learner.see("Reset lesson")
     learner.tap("glossary", "a")
@@ -379,46 +418,6 @@ def test_what_is_written_while_a_slow_device_saves_is_saved_too(chromium, withou
     window.run("location.reload()")
     learner.see("Python is loading")
     learner.see("one two three four")
-    window.close()
-
-
-# Runs the cells of all lessons in one kernel, and returns those with another text than the published notebook.
-REPLAY = """(async () => {
-  const kernel = jupyterapp.shell.currentWidget.sessionContext.session.kernel, different = [];
-  const { contents } = jupyterapp.serviceManager;
-  const text = output => [output.text ?? output.data?.["text/plain"] ?? output.evalue ?? []].flat().join("");
-  for (const { name } of (await contents.get("")).content.sort((a, b) => (a.name < b.name ? -1 : 1))) {
-    const { cells } = (await contents.get(name, { content: true })).content;
-    for (const cell of cells.filter(cell => cell.cell_type == "code")) {
-      let found = [], failed = false;
-      const code = [cell.source].flat().join(""), run = kernel.requestExecute({ code });
-      run.onIOPub = ({ header, content }) => {
-        if (/^(stream|display_data|execute_result|error)$/.test(header.msg_type)) found.push(text(content));
-        failed ||= header.msg_type == "error";
-      };
-      await run.done;
-      const tested = !cell.metadata.tags?.includes("nbval-ignore-output");
-      const same = code.includes("from pycrdt import") // which a browser does not have
-        ? found.join("").startsWith("This cell needs pycrdt")
-        : found.join("") == cell.outputs.map(text).join("");
-      if (failed || (tested && !same))
-        different.push([name, cell.source, found, cell.outputs.map(text)]);
-    }
-  }
-  return different;
-})()"""
-
-
-def test_all_lessons_give_the_same_results_in_a_browser(chromium, address):
-    window = Chromium(chromium)
-    requests = []
-    window.page.context.on("request", lambda request: requests.append(request.url))
-    window.goto(f"{address}live/notebooks/index.html?path=00_start_here.ipynb")
-    Visitor(window).wait(READY)
-    assert not any("networkx" in url for url in requests), "it is loaded when it is first needed"
-    found = window.run(REPLAY)
-    assert found == []
-    assert any("networkx" in url for url in requests) and not any(url.startswith("https:") for url in requests)
     window.close()
 
 
