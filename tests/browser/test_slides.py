@@ -39,6 +39,15 @@ STATE = f"""() => {{
     outcome: all(".now :is(.told, .step:last-child .is)").some(seen),
   }};
 }}"""
+# The state before each press, up to the last slide. One call does it all: drawing each state would take much longer.
+EACH_PRESS = f"""() => {{
+  const state = {STATE}, found = [state()];
+  while (!document.querySelector("main > section:last-of-type.now") && found.length < 2000) {{
+    document.activeElement.dispatchEvent(new KeyboardEvent("keydown", {{key: "PageDown", bubbles: true}}));
+    found.push(state());
+  }}
+  return found;
+}}"""
 
 
 @pytest.fixture(scope="module")
@@ -64,7 +73,8 @@ def test_a_clicker_leads_through_a_class(projector, folder, name, width, height)
     asked = []
     projector.on("request", lambda request: asked.append(request.url))
     projector.goto((folder / f"{name}.html").as_uri())
-    count, now = projector.locator("main > section").count(), projector.evaluate(STATE)
+    count, states = projector.locator("main > section").count(), iter(projector.evaluate(EACH_PRESS))
+    now = next(states)
     votes = answers = 0
     for number in range(count):
         assert now["visible"] == [number]
@@ -79,8 +89,7 @@ def test_a_clicker_leads_through_a_class(projector, folder, name, width, height)
             assert not (covered and now["outcome"]), number + 1
             if number == count - 1:
                 break
-            projector.keyboard.press("PageDown")
-            now = projector.evaluate(STATE)
+            now = next(states)
         assert not covered, f"slide {number + 1} never shows its answer"
     assert votes == answers == sum("vote" in entry for entry in CLASSES[name]["slides"]) > 0
     assert {url.partition("#")[0] for url in asked} == {(folder / f"{name}.html").as_uri()}
