@@ -13,6 +13,22 @@ from tests.cases import slow_except
 from tests.notebooks.execute import NOTEBOOKS
 
 LESSONS = sorted(path.stem for path in NOTEBOOKS.glob("*.ipynb"))
+# Does what `play` does to each player, but by clicks and in one call. Returns the numbers of those that do not follow.
+STUCK = """players => {
+  const last = (player, parts) => [...player.querySelectorAll(parts)].at(-1);
+  const seen = part => part.checkVisibility({visibilityProperty: true}) && part.getBoundingClientRect().height > 0;
+  const choose = input => {
+    input.click();
+    return input.checked;
+  };
+  const answers = player => {
+    const guess = last(player, "[name=guess]"), reveal = player.querySelector(".reveal");
+    return !guess || (choose(guess) && seen(reveal) && choose(reveal.querySelector("input"))
+      && seen(last(player, ".reply")));
+  };
+  const steps = player => [...player.querySelectorAll("[name=step]")].every(choose) && seen(last(player, ".say"));
+  return players.flatMap((player, number) => seen(player) && answers(player) && steps(player) ? [] : [number]);
+}"""
 
 
 @pytest.fixture(scope="session")
@@ -33,9 +49,16 @@ def test_a_page_needs_nothing_but_itself(chromium, site, name):
         for width in (1366, 390):
             page.set_viewport_size({"width": width, "height": 768})
             assert page.locator("html").evaluate("e => e.scrollWidth") <= width
-        for player in page.locator(".crdtviz:has([name=step])").all():
-            play(player)
+        players = page.locator(".crdtviz:has([name=step])")
+        assert players.evaluate_all(STUCK) == []
         assert asked == [path.as_uri()]
+
+
+def test_the_players_of_a_page_step_by_keys(plain, site):
+    plain.set_content((site / f"{LESSONS[1]}.html").read_text(encoding="utf-8"))
+    players = plain.locator(".crdtviz:has([name=step])")
+    play(players.first)
+    play(players.last)
 
 
 @pytest.mark.slow
@@ -70,5 +93,5 @@ def test_plain_nbconvert_steps_too(chromium, tmp_path):
         page.goto((tmp_path / f"{LESSONS[1]}.html").as_uri(), wait_until="domcontentloaded")
         players = page.locator(".crdtviz:has([name=step])").all()
         assert len(players) >= 3
-        play(players[0])  # the handouts step through all of them
+        play(players[0])  # the handouts' test steps through all of them
         play(players[-1])
