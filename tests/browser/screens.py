@@ -1,6 +1,7 @@
 """Measure a player that fills a screen. Sizes are in pixels of that screen."""
 
 VIEWS = ("Phones", "Code", "Merge graph")
+SCREENS = [(1366, 768), (911, 512), (1920, 1080)]  # the second is the first at a zoom of 150 %
 LEGIBLE = 17.5  # on a screen of 1366 by 768 pixels
 
 MEASURE = """() => {

@@ -6,12 +6,24 @@ from playwright.sync_api import expect
 from binder.shared.lessons import execute
 from crdtviz import Player
 from crdtviz.widgets.walkthrough import EDITED, _page
-from tests.browser.screens import LEGIBLE, MEASURE, VIEWS, choose, smallest, whole
+from tests.browser.screens import LEGIBLE, MEASURE, SCREENS, VIEWS, choose, smallest, whole
+from tests.browser.test_walkthrough import FILLS
 from tests.notebooks.test_graphs import on_main_path, player_of
 from tests.notebooks.test_lessons import LESSONS, WITH_VERSIONS
 
 # The sizes of the graphs that are too tall to be as large as their captions
 TALL = {"three-way concurrency": 12.5, "gaps stay in the cloud": 15.5}
+# Measures each step, from the first to the last. One call does it all: drawing each step would take much longer.
+EACH_STEP = f"""async () => {{
+  const steps = [...document.getElementsByName("step")], found = [];
+  steps[0].click();
+  for (const step of steps) {{
+    await Promise.resolve();  // the page's observers react to the change
+    found.push({{...({MEASURE})(), chosen: step.checked}});
+    document.activeElement.dispatchEvent(new KeyboardEvent("keydown", {{key: "PageDown", bubbles: true}}));
+  }}
+  return found;
+}}"""
 
 
 @pytest.fixture
@@ -33,14 +45,11 @@ def present(page, player):
 
 def step_through(page):
     """Check that all steps are whole and in the same place, and return the measurements of the first."""
-    steps = page.locator("[name=step]")
-    steps.first.evaluate("step => step.click()")
-    first = whole(page)
-    for _ in range(steps.count() - 1):
-        page.keyboard.press("PageDown")
-        assert whole(page)["places"] == pytest.approx(first["places"], abs=1)
-    assert steps.last.is_checked()
-    return first
+    steps = page.evaluate(EACH_STEP)
+    for number, step in enumerate(steps):
+        assert step["chosen"] and not step["cut"] and not step["wrapped"], number
+        assert step["places"] == pytest.approx(steps[0]["places"], abs=1), number
+    return steps[0]
 
 
 @pytest.mark.slow
@@ -59,6 +68,19 @@ def test_every_example_is_large_and_stays_in_place_in_all_views(screen, path):
             assert bool(found["graphs"]) == (view == "Merge graph")
             assert min(found["text"] + found["code"]) >= LEGIBLE, label
             assert smallest(found) >= least, label
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("width", "height"), SCREENS[1:])
+def test_the_last_step_of_every_lesson_can_be_read_on_a_smaller_and_a_larger_screen(screen, width, height):
+    screen.set_viewport_size({"width": width, "height": height})
+    for path in WITH_VERSIONS:
+        present(screen, player_of(path))
+        assert screen.evaluate(FILLS, 3), path.stem
+        screen.locator("[name=step]").last.evaluate("step => step.click()")
+        for view in VIEWS:
+            choose(screen, view)
+            assert smallest(whole(screen)) >= LEGIBLE * width / 1366, path.stem
 
 
 @pytest.mark.parametrize(("width", "height"), [(1024, 768), (1920, 1080)])
