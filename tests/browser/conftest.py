@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+from contextlib import closing
 from pathlib import Path
 
 import pytest
@@ -80,20 +81,26 @@ def plain(offline_page):
 
 @pytest.fixture
 def page(context, lab):
-    """A fresh tab. Its kernels end with it."""
+    """A fresh tab, for a test of what happens while JupyterLab loads, or of a theme. Its kernels end with it."""
     lab_page = LabPage(context, lab)
     yield lab_page
     lab_page.close()
     lab.shutdown_kernels(lab_page.opened)
+
+
+@pytest.fixture(scope="session")
+def shared_tab(context, lab):
+    with closing(LabPage(context, lab)) as lab_page:
+        yield lab_page
 
 
 @pytest.fixture(scope="module")
-def tab(context, lab):
-    """One tab for all tests of a file, which change its notebook with `switch`."""
-    lab_page = LabPage(context, lab)
-    yield lab_page
-    lab_page.close()
-    lab.shutdown_kernels(lab_page.opened)
+def tab(shared_tab, lab):
+    """One tab for all tests, which change its notebook with `switch`. Its kernels end with each file of tests."""
+    yield shared_tab
+    shared_tab.close_notebooks()
+    lab.shutdown_kernels(shared_tab.opened)
+    shared_tab.opened.clear()
 
 
 @pytest.hookimpl(wrapper=True)
@@ -101,7 +108,8 @@ def pytest_runtest_makereport(item, call):
     report = yield
     if call.when == "call":
         item.report = report
-        for fixture in item.funcargs.values():
-            if report.failed and isinstance(fixture, LabPage):
-                fixture.keep(item.name)
+        if report.failed:
+            for lab_page in {fixture for fixture in item.funcargs.values() if isinstance(fixture, LabPage)}:
+                lab_page.reusable = False  # a dialog that was left open would make the next tests fail too
+                lab_page.keep(item.name)
     return report

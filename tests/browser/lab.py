@@ -144,6 +144,7 @@ class LabPage:
         self.raw.set_default_timeout(30 * SECOND)
         self.errors: list[str] = []
         self.opened: set[str] = set()
+        self.reusable = False  # whether `switch` can do without loading JupyterLab
         self.raw.on("pageerror", lambda error: self.errors.append(str(error)))
         self.raw.on("console", lambda line: line.type == "error" and self.errors.append(line.text))
 
@@ -160,19 +161,27 @@ class LabPage:
         self.notebook = self.raw.locator(".jp-NotebookPanel:not(.lm-mod-hidden) .jp-Notebook")
         if wait:
             self.wait_open(name, theme)
+            self.reusable = True
 
     def switch(self, name: str, width: int = 1300, height: int = 900, kernel: bool = True) -> None:
         """Close the notebook without saving, and open another one. JupyterLab is loaded only for the first."""
-        if not self.opened:
+        if not self.reusable:
+            self.errors.clear()
             return self.open(name, width=width, height=height)
         name = name if name.endswith(".ipynb") else f"{name}.ipynb"
         self.opened.add(name)
-        self.raw.evaluate("[...jupyterapp.shell.widgets('main')].forEach(tab => tab.context && tab.dispose())")
+        self.close_notebooks()
         self.raw.set_viewport_size({"width": width, "height": height})
         self.errors.clear()
         options = {"path": name, "kernelPreference": {"shouldStart": kernel}}
         self.raw.evaluate("async options => { await jupyterapp.commands.execute('docmanager:open', options) }", options)
         self.wait_open(name, "light")
+
+    def close_notebooks(self) -> None:
+        """Close all notebooks without saving them. Their kernels go on."""
+        self.raw.evaluate(
+            "[...window.jupyterapp?.shell.widgets('main') ?? []].forEach(tab => tab.context && tab.dispose())"
+        )
 
     def wait_open(self, name: str, theme: str) -> None:
         cells = len(nbformat.read(self.lab.root / name, as_version=nbformat.NO_CONVERT).cells)

@@ -56,13 +56,13 @@ def place(self, new):
 Editors(place, "tea")"""
 
 
-def test_a_click_that_overtakes_some_keys_loses_nothing(page, lab):
-    page.open(lab.add("slow_editors.ipynb", tiny(SLOW)))
-    page.run_all()
-    ana, ben = page.notebook.locator(".editors input").all()
+def test_a_click_that_overtakes_some_keys_loses_nothing(tab, lab):
+    tab.switch(lab.add("slow_editors.ipynb", tiny(SLOW)))
+    tab.run_all()
+    ana, ben = tab.notebook.locator(".editors input").all()
     ana.fill("hot tea")
-    expect(page.notebook.locator(".tree").first.locator("b")).to_have_count(7)
+    expect(tab.notebook.locator(".tree").first.locator("b")).to_have_count(7)
     ben.press("End")
-    page.raw.keyboard.type("s only")
-    page.notebook.get_by_role("button", name="Send to ben").click()
+    tab.raw.keyboard.type("s only")
+    tab.notebook.get_by_role("button", name="Send to ben").click()
     expect(ben).to_have_value("hot teas only")

@@ -30,7 +30,7 @@ def test_a_notebook_opens_and_runs_with_no_question(page, lab):
 
 
 @pytest.mark.slow
-def test_a_solved_exercise_is_marked_at_the_top_also_after_the_notebook_was_saved(page, lab):
+def test_a_solved_exercise_is_marked_at_the_top_also_after_the_notebook_was_saved(tab, lab):
     exercise = "from crdtviz import Exercise\n\nExercise('numbers', {'mia': 1, 'noah': 2})"
     game = "from crdtviz import BreakIt\n\nBreakIt('or_set', 'fixed', ['ana', 'ben'], ['milk'])"
     notebook = tiny(exercise, game)
@@ -38,26 +38,26 @@ def test_a_solved_exercise_is_marked_at_the_top_also_after_the_notebook_was_save
     name = lab.add("marks.ipynb", notebook)
 
     def marks() -> list[bool]:
-        return page.notebook.locator(".jp-MarkdownCell p a").evaluate_all(
+        return tab.notebook.locator(".jp-MarkdownCell p a").evaluate_all(
             "all => all.map(a => getComputedStyle(a, '::after').content.includes('✓'))"
         )
 
-    page.open(name)
+    tab.switch(name)
     assert marks() == [False, False, False]
-    page.run_all()
+    tab.run_all()
     assert marks() == [True, False, False]
-    page.notebook.get_by_role("button", name="Add milk").first.click()
-    page.notebook.get_by_role("button", name="Add milk").last.click()
-    page.notebook.get_by_role("button", name="Merge ana's copy").click()
-    page.notebook.get_by_role("button", name="Merge ben's copy").click()
-    expect(page.notebook.get_by_text("they have converged")).to_be_visible()
+    tab.notebook.get_by_role("button", name="Add milk").first.click()
+    tab.notebook.get_by_role("button", name="Add milk").last.click()
+    tab.notebook.get_by_role("button", name="Merge ana's copy").click()
+    tab.notebook.get_by_role("button", name="Merge ben's copy").click()
+    expect(tab.notebook.get_by_text("they have converged")).to_be_visible()
     assert marks() == [True, True, False]
-    page.command("docmanager:save")
-    lab.shutdown_kernels()
-    page.open(name)
+    tab.command("docmanager:save")
+    lab.shutdown_kernels({name})
+    tab.open(name)
     assert marks() == [True, True, False]
-    expect(page.notebook.get_by_text("To use this, run the cell")).to_be_visible()
-    expect(page.notebook.get_by_text("Loading widget").locator("visible=true")).to_have_count(0)
+    expect(tab.notebook.get_by_text("To use this, run the cell")).to_be_visible()
+    expect(tab.notebook.get_by_text("Loading widget").locator("visible=true")).to_have_count(0)
 
 
 @pytest.mark.slow

@@ -10,14 +10,13 @@ from crdtviz import Trace
 from crdtviz.schedules.writing import sentence
 from tests.browser.conftest import require
 from tests.browser.firefox import FIREFOX, Firefox
-from tests.browser.screens import LEGIBLE, MEASURE, VIEWS, choose, smallest, whole
+from tests.browser.screens import LEGIBLE, MEASURE, SCREENS, VIEWS, choose, smallest, whole
 from tests.browser.test_player import document
 from tests.browser.visitors import Visitor
 from tests.notebooks.test_graphs import on_main_path, player_of
 from tests.notebooks.test_lessons import LESSONS, WITH_VERSIONS, cell_of
 from tests.notebooks.test_nbval import nbval
 
-SCREENS = [(1366, 768), (911, 512), (1920, 1080)]  # the second is the first at a zoom of 150 %
 # Whether so many columns are side by side and whole, and the picture is neither too large nor much too small.
 FILLS = """count => {
   const area = document.fullscreenElement;
@@ -108,7 +107,8 @@ def test_full_screen_shows_all_columns_also_with_a_fourth_and_after_an_edit(tab,
     tab.raw.evaluate(EXECUTE, exercise.partition("\nWorkshop(")[0])
     field, steps = area.get_by_role("textbox"), area.locator(".crdtviz:visible [name=step]")
     text, count = field.input_value(), steps.count()
-    for width, height in SCREENS:
+    # Another screen only scales the picture. test_projector.py measures each lesson on each of them.
+    for width, height in SCREENS if path == LESSONS[4] else SCREENS[:1]:
         tab.raw.set_viewport_size({"width": width, "height": height})
         area.get_by_role("button", name="Full screen").click()
         fills(tab, 3)
@@ -259,11 +259,11 @@ def test_through_a_teachers_day_the_picture_fits_the_steps(page, lab):
 
 
 @pytest.mark.slow
-def test_an_untrusted_notebook_has_the_table_and_no_button(page, lab):
-    page.open(lab.untrusted(LESSONS[2].name))
-    expect(comparison(page)).to_contain_text("text version")
-    assert comparison(page).get_by_role("button").count() == 0
-    table = page.notebook.locator(".cases")
+def test_an_untrusted_notebook_has_the_table_and_no_button(tab, lab):
+    tab.switch(lab.untrusted(LESSONS[2].name), kernel=False)
+    expect(comparison(tab)).to_contain_text("text version")
+    assert comparison(tab).get_by_role("button").count() == 0
+    table = tab.notebook.locator(".cases")
     expect(table.get_by_text("6 of 9")).to_be_visible()
     table.locator("summary").first.click()
     expect(table.get_by_text("Expected:", exact=True).first).to_be_visible()
