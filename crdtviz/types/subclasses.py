@@ -47,6 +47,9 @@ def kind_of(family: Any, version: type) -> Kind:
     if not issubclass(version, family.base):
         return Kind.OWN_STORAGE
     replaced = overridden(version, family.base)
+    for name in overridden(family.fixed, family.base):  # with other semantics, the fixed version replaces some too
+        if getattr(version, name) is getattr(family.fixed, name):
+            replaced.discard(name)
     if _replaces_storage(version, replaced, family.updates):
         return Kind.OWN_STORAGE
     if not hasattr(version, family.rule):
