@@ -203,7 +203,18 @@ def test_counters_and_a_log_with_a_limit_are_no_growth():
     ],
 )
 def test_a_class_that_waits_forever_frees_nothing(asked, event, small_search, few_repetitions):
-    found = seek("tombstone_gc", type("Waits", (GC,), {"acknowledgers": asked}))
+    class Waits(GC):
+        """With its own `add` and `view`, it counts as a whole class, so the invariant does not find the mistake."""
+
+        acknowledgers = asked
+
+        def add(self, element):
+            super().add(element)
+
+        def view(self):
+            return self.live
+
+    found = seek("tombstone_gc", Waits)
     assert (found.law, found.schedule[0][0]) == ("frees", event)
 
 
