@@ -73,7 +73,8 @@ def test_on_paper_only_the_last_page_answers_a_question(chromium, site, name):
         told = page.locator("main > details:not(.code) > :not(summary)")
         assert told.filter(visible=True).count() == 0
         assert [text for text in told.all_text_contents() if " ".join(text.split()) not in answers] == []
-        for picture in page.locator("main > :has(.crdtviz):has(+ details)").all():  # its answer is folded below it
+        above_an_answer = page.locator("main > :has(.crdtviz):has(+ details:not(.code))")
+        for picture in above_an_answer.all():
             assert picture.locator(".phone .is:visible, .told:visible, .flag:visible").count() == 0
 
 
