@@ -21,7 +21,7 @@ TIMERS = "time", "time_ns", "monotonic", "monotonic_ns", "perf_counter", "perf_c
 CLOCKS: set[Any] = {getattr(time, name) for name in TIMERS}
 CLOCKS |= {datetime.datetime.now, datetime.datetime.utcnow}
 CLOCKS |= {datetime.datetime.today, datetime.date.today}
-# The modules that make random numbers, and the native functions at which all their calls end.
+# The modules that make random numbers, and the native functions that supply their randomness.
 RANDOM_MODULES = "random", "secrets", "uuid"
 RANDOM_SOURCES = {"random", "getrandbits", "urandom", "generate_time_safe", "UuidCreate"}
 STOPPED_AT = 1_700_000_000  # seconds
@@ -101,7 +101,7 @@ def _stopped(value: Any) -> Any:
 
 @contextmanager
 def stopped_clock(readings: Iterable[Use]) -> Iterator[None]:
-    """Let the modules that made some readings of the clock always read the same time. Other code is not affected."""
+    """Stop the clock for the modules in which these readings were made. Other code is not affected."""
     namespaces = [reading.namespace for reading in readings]
     usual_import = builtins.__import__
 

@@ -47,10 +47,8 @@ def needs_views(trace: Run) -> str:
     run = Run(family, trace.version, trace.replicas, trace.schedule, copies=True)
     result = guarded(run.run_schedule)
     without = "If view is not called between the steps"
-    for k in range(len(run.screens)):
-        for name in run.wrong(k):
-            seen, right = contrast(*run.screens[k][name])
-            return f"{without}, {name} shows {seen} instead of {right} after step {k}."
+    if wrong := _first_wrong_screen(run):
+        return f"{without}, {wrong}."
     return f"{without}, step {len(run)} stops: {describe(result.error)}" if result.failed else ""
 
 
@@ -68,11 +66,17 @@ def needs_different_times(trace: Run) -> str:
     run = Run(trace.family, trace.version, trace.replicas, trace.schedule, copies=True)
     with stopped_clock(readings):
         guarded(run.run_schedule, seconds=1)  # a class may wait until the clock goes on
+    if wrong := _first_wrong_screen(run):
+        return f"Two replicas can read the same time from their clocks ({readings[0].line}). If they do, {wrong}."
+    return ""
+
+
+def _first_wrong_screen(run: Run) -> str:
+    """Describe the first wrong screen of a run that may have stopped early, or return ""."""
     for k in range(len(run.screens)):
         for name in run.wrong(k):
             seen, right = contrast(*run.screens[k][name])
-            cause = f"Two replicas can read the same time from their clocks ({readings[0].line})."
-            return f"{cause} If they do, {name} shows {seen} instead of {right} after step {k}."
+            return f"{name} shows {seen} instead of {right} after step {k}"
     return ""
 
 

@@ -141,7 +141,7 @@ class Reader:
         strange = sorted({*map(tables.column, unused)} - tables.KNOWN_COLUMNS)
         if strange and isinstance(kind, str) and len(words) <= len(roles):
             known = "event, replica, element, value, timestamp, source, destination"
-            raise ScheduleError(f"no column or key can be called {listed(strange)}; use names such as {known}")
+            raise ScheduleError(f"unknown column or key: {listed(strange)}; use names such as {known}")
         if missing and "timestamp" in roles and "timestamp" not in missing:
             role = missing[0]
             if role in used:  # its cell was used for an earlier role, whose own cell is empty

@@ -12,7 +12,7 @@ class Kind(Enum):
 
     ONLY_RULE = "one of our versions, or a subclass that replaces at most the rule"
     RULE_AND_MORE = "a subclass with a rule of its own, which replaces other methods too"
-    NO_RULE = "a subclass that does without the rule"
+    NO_RULE = "a subclass without the rule"
     OTHER_METHODS = "a subclass that keeps the rule of one of our versions, and replaces other methods"
     OWN_STORAGE = "any other class"
 

@@ -35,17 +35,14 @@ def with_full_stop(text: str) -> str:
 
 def crash(error: str) -> str:
     """Return the reason for an error, given as `describe` words it."""
-    return with_full_stop(f"Your code stopped with {_with_code(error)}")
+    what = with_backticks(error, "stopped")
+    return with_full_stop(f"Your code stopped with {what}")
 
 
 def endless(what: str, line: str) -> str:
     """Return the reason for code that does not end, given the start of the sentence and the result of `loop_line`."""
-    end = f" in {_with_code(line)}" if line else "."
+    end = f" in {with_backticks(line)}" if line else "."
     return f"{what}: look for an infinite loop{end}"
-
-
-def _with_code(message: str) -> str:
-    return with_backticks(message, "stopped")
 
 
 def stopped(found: Found) -> str:
