@@ -26,17 +26,16 @@ CLASSES = {
     "tombstone_gc": "right_gc_waiting_lists.py",
 }
 TABLE = """
-| data type | mutants | known to be wrong | found before tuning | found now |
-|---|---|---|---|---|
-| `lww_element_set` | {} | {} | {} | {} |
-| `or_set` | {} | {} | {} | {} |
-| `mv_register` | {} | {} | {} | {} |
-| `causal_context` | {} | {} | {} | {} |
-| `tombstone_gc` | {} | {} | {} | {} |
-| all | {} | {} | {} ({} %) | {} ({} %) |
+| data type | mutants | known to be wrong | found |
+|---|---|---|---|
+| `lww_element_set` | {} | {} | {} |
+| `or_set` | {} | {} | {} |
+| `mv_register` | {} | {} | {} |
+| `causal_context` | {} | {} | {} |
+| `tombstone_gc` | {} | {} | {} |
+| all | {} | {} | {} |
 
 """
-UNTUNED = "73862e8"  # release 0.4.0, which is older than these classes
 LONGER = 30  # a mutant that passes gets a search that takes so many times as long
 VERIFY = """
 import sys, time, crdtviz
@@ -58,8 +57,7 @@ class Mutant(NamedTuple):
 
 class Verdicts(NamedTuple):
     wrong: bool
-    found_before: bool
-    found_now: bool
+    found: bool
 
 
 def write_mutants(family: str, folder: Path) -> Iterator[Mutant]:
@@ -75,9 +73,9 @@ def write_mutants(family: str, folder: Path) -> Iterator[Mutant]:
         yield Mutant(family, f"{file}:Subject", mutant.text)
 
 
-def seconds_to_accept(mutant: Mutant, checkout: Path) -> float | None:
-    """Return how long `verify` of a checkout takes to accept a mutant, or None if it rejects it."""
-    output = subprocess.check_output([sys.executable, "-c", VERIFY, mutant.family, mutant.name], cwd=checkout)
+def seconds_to_accept(mutant: Mutant) -> float | None:
+    """Return how long `verify` takes to accept a mutant, or None if it rejects it."""
+    output = subprocess.check_output([sys.executable, "-c", VERIFY, mutant.family, mutant.name], cwd=REPOSITORY)
     return float(output) if output else None
 
 
@@ -97,36 +95,29 @@ def fails_long_search(mutant: Mutant, seconds: float) -> bool:
     return False
 
 
-def verdicts(mutant: Mutant, untuned: Path) -> Verdicts:
-    """Judge a mutant with the untuned search, with the present one and, if both accept it, with the long one."""
-    found_before = seconds_to_accept(mutant, untuned) is None
-    seconds = seconds_to_accept(mutant, REPOSITORY)
-    found_now = seconds is None
-    wrong = found_before or found_now or fails_long_search(mutant, LONGER * seconds)
-    return Verdicts(wrong, found_before, found_now)
+def verdicts(mutant: Mutant) -> Verdicts:
+    """Judge a mutant with `verify` and, if that accepts it, with the long search."""
+    seconds = seconds_to_accept(mutant)
+    if seconds is None:
+        return Verdicts(wrong=True, found=True)
+    return Verdicts(wrong=fails_long_search(mutant, LONGER * seconds), found=False)
 
 
-def counts(family: str, untuned: Path) -> list[int]:
-    """Return the row of a data type. Print the mutants that one of the searches accepts."""
+def counts(family: str) -> list[int]:
+    """Return the row of a data type. Print the mutants that `verify` accepts."""
     results = []
     with TemporaryDirectory() as folder:
-        for mutant, result in apart(write_mutants(family, Path(folder)), lambda mutant: verdicts(mutant, untuned)):
+        for mutant, result in apart(write_mutants(family, Path(folder)), verdicts):
             results.append(result)
-            if not all(result):
+            if not result.found:
                 print(f"{family}: {mutant.change}\n    {result}", flush=True)
     return [len(results), *map(sum, zip(*results))]
 
 
 def main() -> None:
     """Write the table into tests/README.md, and print it."""
-    with TemporaryDirectory() as untuned:
-        release = subprocess.check_output(["git", "archive", UNTUNED, "crdtviz"], cwd=REPOSITORY)
-        subprocess.run(["tar", "x"], input=release, cwd=untuned, check=True)
-        rows = [counts(family, Path(untuned)) for family in CLASSES]
-    total, wrong, before, now = map(sum, zip(*rows))
-    share_before = round(100 * before / wrong, 1)
-    share_now = round(100 * now / wrong, 1)
-    rows.append([total, wrong, before, share_before, now, share_now])
+    rows = [counts(family) for family in CLASSES]
+    rows.append([*map(sum, zip(*rows))])
     table = TABLE.format(*(f"**{figure}**" for row in rows for figure in row))
     write_figures("bench ARGS=mutants", table)
     print(table)
