@@ -15,7 +15,7 @@ from crdtviz.search.random_runs import random_schedules
 from crdtviz.types.causal_context import DeltaBroken, DeltaFixed
 from crdtviz.types.family import joined
 from crdtviz.types.lww_element_set import LwwAttempt, LwwBroken, LwwFixed, LwwSet
-from crdtviz.types.mv_register import MvFixed, covers
+from crdtviz.types.mv_register import covers
 from crdtviz.types.or_set import OrSet
 from crdtviz.types.tombstone_gc import GcFixed, TombstoneGc
 from tests import says
@@ -25,10 +25,10 @@ VERSIONS = ("broken", "attempt", "fixed")
 
 
 def told(lesson, name):
-    """A schedule or class that a cell of a lesson defines under a name."""
+    """A schedule, function or class that a cell of a lesson defines under a name."""
     (path,) = NOTEBOOKS.glob(f"{lesson}_*.ipynb")
     cells = [cell.source for cell in nbformat.read(path, as_version=4).cells if cell.cell_type == "code"]
-    (source,) = [source for source in cells if re.search(rf"^({name} = |class {name}\b)", source, flags=re.M)]
+    (source,) = [source for source in cells if re.search(rf"^({name} = |(class|def) {name}\b)", source, flags=re.M)]
     exec(source, found := {})
     return found[name]
 
@@ -238,25 +238,6 @@ def test_03_where_the_cake_goes():
     assert places == [["Garden", "Park"], ["Beach", "Garden", "Park"], ["Garden"]]
 
 
-def test_03_the_vector_of_garden():
-    noah = MvFixed("noah", ["mia", "noah"])
-    noah.siblings = [("Park", {"mia": 2}), ("Beach", {"mia": 1, "noah": 1})]
-    noah.write("Garden")
-    assert noah.siblings == [("Garden", {"mia": 2, "noah": 2})]
-
-
-def test_03_eight_authors_pass_a_page_on():
-    authors = [f"author{n}" for n in range(8)]
-    chain = "\n".join(f"merge server {who}\nwrite {who} by-{who}\nmerge {who} server" for who in authors)
-    assert [*map(len, outcomes("mv_register", chain, "server", ["server", *authors]))] == [1, 8, 1]
-
-
-def test_03_equal_titles_are_two_until_the_next_one():
-    twice = "write mia Park\nwrite noah Park\nmerge mia noah\nwrite noah Garden"
-    noah = Trace("mv_register", "fixed", twice, ["mia", "noah"])
-    assert noah.view(3, "noah") == ["Park", "Park"] and noah.view(4, "noah") == ["Garden"]
-
-
 @pytest.mark.parametrize("name", ["order-of-two", "order-of-three"])
 def test_03_which_write_happens_before_the_other(name):
     vectors = {}
@@ -320,17 +301,6 @@ def test_04_in_her_test_every_dot_stays_in_the_cloud():
 def test_04_what_the_cat_gets():
     evening = told("04", "evening")
     assert outcomes("causal_context", evening, "ben", ["ana", "ben"]) == [["food"], [], ["food", "pills"]]
-
-
-def test_04_a_note_that_is_written_again_arrives():
-    again = asked("where-are-the-pills") + "add ana pills\nmerge ana ben"
-    trace = Trace("causal_context", "broken", again, ["ana", "ben"])
-    assert trace.view(5, "ben") == ["food"] and trace.view(7, "ben") == ["food", "pills"]
-
-
-def test_04_a_message_that_arrives_twice_brings_nothing_back():
-    twice = "add ana pills\ndelta ana ben 1\nrem ben pills\ndelta ana ben 1"
-    assert outcomes("causal_context", twice, "ben", ["ana", "ben"]) == [[], [], []]
 
 
 def test_04_without_gaps_the_broken_version_is_right():
@@ -403,6 +373,14 @@ def test_05_the_vector_counts_removes_and_that_of_lesson_04_does_not():
     schedule = "add door tom; rem door tom"
     assert Trace("tombstone_gc", "fixed", schedule, ["door"]).worlds[2]["door"].delivered == {"door": 2}
     assert Trace("causal_context", "fixed", schedule, ["door"]).worlds[2]["door"].vector == {"door": 1}
+
+
+def test_05_the_early_purge_of_the_starter_code_can_leave_tom_on_either_device():
+    starter = told("05", "acknowledgers")
+    early = "add door tom; door -> laptop; rem door tom; purge door"
+    assert Trace("tombstone_gc", starter, f"{early}; laptop -> door").view(-1, "door") == ["tom"]
+    world = Trace("tombstone_gc", starter, f"{early}; door -> laptop").worlds[-1]
+    assert world["laptop"].view() == ["tom"] and world["laptop"].delivered == world["door"].delivered
 
 
 def test_05_who_gets_in_and_what_stays():

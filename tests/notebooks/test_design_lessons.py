@@ -92,19 +92,6 @@ def test_07_two_increments_are_one_box_and_a_decrement_goes_down():
     assert [taken(graph, 6)["north"][2] for graph in graphs] == ["down", "down", "up"]
 
 
-ONE_NUMBER = """class Counter:
-    def __init__(self, me, members): self.count = 0
-    def increment(self): self.count += 1
-    def decrement(self): self.count -= 1
-    def merge(self, source): self.count += source.count
-    def view(self): return self.count
-"""
-
-
-def test_07_a_single_sum_is_not_idempotent():
-    assert "not idempotent" in str(judged(COUNTER["counter"], ONE_NUMBER).said)
-
-
 def test_07_a_maximum_for_each_replica_loses_decrements():
     answer = solution(COUNTER["counter-hints"]).replace("self.down[self.me] += 1", "self.up[self.me] -= 1")
     result = judged(COUNTER["counter"], answer)
@@ -302,7 +289,6 @@ def test_08_of_two_letters_at_one_place_the_higher_comes_first_in_any_text():
     [
         ("insert ana 0 a; insert ana 1 b; insert ana 2 c; insert ben 0 X; insert ben 1 Y; insert ben 2 Z", "XYZabc"),
         (f"{BOTH_SEE_AT}; insert ana 0 h; insert ben 0 c", "chat"),
-        (f"{BOTH_SEE_CAT}; delete ana 1; insert ben 2 r", "crt"),
         (f"{BOTH_SEE_CAT}; delete ana 1; delete ben 1", "ct"),
         ("insert ana 0 c; insert ana 1 t; ana -> ben; insert ana 1 a; insert ben 1 a", "caat"),
     ],

@@ -7,9 +7,10 @@ import nbformat
 import pytest
 
 from binder.shared.lessons import lesson, run
-from crdtviz import Trace, draw_merge_graph, merge_graph
+from crdtviz import Player, Trace, draw_merge_graph, merge_graph
 from crdtviz.pictures.graphs.captions import captions
 from crdtviz.pictures.graphs.column import Column
+from crdtviz.pictures.graphs.grid import Grid
 from crdtviz.pictures.graphs.model import StateGraph
 from crdtviz.types.notation import item
 from tests.cases import slow_except
@@ -74,6 +75,23 @@ def test_00_only_the_upper_box_has_the_milk_struck_through():
     column = Column(graph, graph, explain=False)
     assert column.rows(graph.places[2]["ben"]) == ((item("eggs"),),)
     assert column.rows(graph.places[5]["ana"]) == ((item("eggs"), item("milk", removed=True)),)
+
+
+def test_00_on_a_shared_grid_a_higher_box_need_not_include_a_lower_one():
+    comparison = player_of(LESSONS[1])
+    *start, removal, merge = comparison.schedule
+    broken, attempt, fixed = map(StateGraph, Player("or_set", [*start, merge, removal]).traces)
+
+    def omar_includes_nora(graph):
+        return graph.places[-1]["nora"] in graph.below(graph.places[-1]["omar"])
+
+    def omar_stands_above_nora(*shown):
+        grid = Grid({graph: graph.numbers for graph in shown}, {})
+        omar, nora = (grid.places[fixed, fixed.places[-1][name]] for name in ("omar", "nora"))
+        return grid.rows[omar] > grid.rows[nora]
+
+    assert omar_includes_nora(broken) and not omar_includes_nora(fixed)
+    assert omar_stands_above_nora(broken, attempt, fixed) and not omar_stands_above_nora(fixed)
 
 
 def test_01_the_diamond_does_not_close():

@@ -334,5 +334,25 @@ def test_a_wrong_tag_is_explained_before_the_merge_law_that_it_breaks():
     assert page.index("gets tag") < page.index("not idempotent")
 
 
+def test_a_counter_whose_merge_adds_is_told_that_it_is_not_idempotent():
+    class Sum:
+        def __init__(self, me, members):
+            self.count = 0
+
+        def increment(self):
+            self.count += 1
+
+        def decrement(self):
+            self.count -= 1
+
+        def merge(self, source):
+            self.count += source.count
+
+        def view(self):
+            return self.count
+
+    assert "not idempotent" in str(Workshop("counter", Sum).said)
+
+
 def test_a_rule_may_use_unknown_names():
     assert says(said(lambda self: {"nobody": 1}, "mv_register"), "after … steps")

@@ -7,7 +7,8 @@ import { HERE, app, bar, context, element, LESSON, link, notebook, open } from "
 const COPY = / \(my copy (\d+)\)(?=\.ipynb$)/;
 const ORIGINAL = LESSON.replace(COPY, "");
 const SAVE_AFTER = 300; // milliseconds: a phone can close the page at any time
-const EXERCISES = "p a[href^='#']:not([href^='#Broken'])"; // the links of the line "To do", but not the comparison
+// The links of the line "To do", but not the comparison, nor the line "To look up" below it
+const EXERCISES = "p a[href^='#']:not([href^='#Broken'], br ~ a)";
 const { contents } = app.serviceManager;
 
 // One save after the other: JupyterLab would take the end of the first for a change that somebody else made, and ask

@@ -1,0 +1,17 @@
+"""The web site rewords the sentences of the lessons that assume a keyboard, or a file to save."""
+
+import pytest
+
+from binder.site.handouts import for_touch
+from tests.notebooks.execute import CORE
+from tests.notebooks.test_lessons import prose
+
+
+@pytest.mark.parametrize("path", CORE, ids=lambda path: path.stem)
+def test_no_lesson_of_the_site_asks_for_a_key_a_click_into_a_cell_or_a_download(path):
+    text = for_touch(prose(path)).lower()
+    assert [words for words in ("ctrl", "click into", "save the notebook", "download") if words in text] == []
+
+
+def test_the_first_lesson_of_the_site_says_where_work_is_kept():
+    assert "browser keeps your work" in for_touch(prose(CORE[0]))
