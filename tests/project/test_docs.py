@@ -126,7 +126,7 @@ def test_the_picture_of_the_readme_shows_each_step_of_todays_comparison_and_an_e
     player = pictures.comparison()
     with Image.open(pictures.FILE) as picture:
         assert picture.info["comment"] == pictures.fingerprint(player), "run: make pictures"
-        assert picture.n_frames == len(player.schedule) + len(pictures.WHAT_IF) + 1
+        assert picture.n_frames == len(player.schedule) + len(pictures.OTHER_VIEWS) + len(pictures.WHAT_IF) + 1
 
 
 def anchor(heading: str) -> str:
