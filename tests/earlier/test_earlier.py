@@ -23,6 +23,7 @@ LESSONS = json.loads((HERE / "lessons.json").read_text(encoding="utf-8"))  # rel
         "program_0_3.py",
         "program_0_4.py",
         "program_0_5.py",
+        "program_0_6.py",
         "program_g_counter.py",
     ],
 )

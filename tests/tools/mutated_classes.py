@@ -25,17 +25,7 @@ CLASSES = {
     "causal_context": "right_cc_dot_map.py",
     "tombstone_gc": "right_gc_waiting_lists.py",
 }
-TABLE = """
-| data type | mutants | known to be wrong | found |
-|---|---|---|---|
-| `lww_element_set` | {} | {} | {} |
-| `or_set` | {} | {} | {} |
-| `mv_register` | {} | {} | {} |
-| `causal_context` | {} | {} | {} |
-| `tombstone_gc` | {} | {} | {} |
-| all | {} | {} | {} |
-
-"""
+RESULT = "\nOf **{}** mutants, **{}** are known to be wrong, and `verify` finds **{}** of these.\n\n"
 LONGER = 30  # a mutant that passes gets a search that takes so many times as long
 VERIFY = """
 import sys, time, crdtviz
@@ -103,21 +93,20 @@ def verdicts(mutant: Mutant) -> Verdicts:
     return Verdicts(wrong=fails_long_search(mutant, LONGER * seconds), found=False)
 
 
-def counts(family: str) -> list[int]:
-    """Return the row of a data type. Print the mutants that `verify` accepts."""
-    results = []
+def judged(family: str) -> Iterator[Verdicts]:
+    """Yield the verdicts on each mutant of a data type. Print the mutants that `verify` accepts."""
     with TemporaryDirectory() as folder:
         for mutant, result in apart(write_mutants(family, Path(folder)), verdicts):
-            results.append(result)
             if not result.found:
                 print(f"{family}: {mutant.change}\n    {result}", flush=True)
-    return [len(results), *map(sum, zip(*results))]
+            yield result
 
 
 def main() -> None:
-    """Write the table into tests/README.md, and print it."""
-    rows = [counts(family) for family in CLASSES]
-    rows.append([*map(sum, zip(*rows))])
-    table = TABLE.format(*(f"**{figure}**" for row in rows for figure in row))
-    write_figures("bench ARGS=mutants", table)
-    print(table)
+    """Write the result into tests/README.md, and print it."""
+    results = [result for family in CLASSES for result in judged(family)]
+    wrong = sum(result.wrong for result in results)
+    found = sum(result.found for result in results)
+    text = RESULT.format(len(results), wrong, found)
+    write_figures("bench ARGS=mutants", text)
+    print(text)
