@@ -44,6 +44,12 @@ def test_02_a_remove_wins_over_a_concurrent_add_but_not_over_a_later_one():
     assert trace.views(6) == [[], []] and trace.views(8) == [["lake"], ["lake"]]
 
 
+def test_02_two_adds_that_each_saw_one_remove_bring_the_element_back_unlike_in_the_project():
+    schedule = "add a x; a -> b; rem a x; add a x; rem b x; add b x; b -> a"
+    assert Trace("or_set", RemoveWins, schedule).view(-1, "a") == ["x"]
+    assert Trace("playlist:3", RemoveWins, schedule).wrong(-1) == ["a"]
+
+
 def shown_if_removes_win(history, name):
     """The elements that were added, and each of whose removes some add has seen."""
     adds = [number for number in history.known[name] if history.events[number][0] == "add"]

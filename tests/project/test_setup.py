@@ -143,7 +143,7 @@ def test_the_top_level_holds_nothing_else():
         ("bench", benchmark.TABLE),
         ("bench ARGS=site", visits.TABLE),
         ("bench ARGS=faults", faults.TABLE),
-        ("bench ARGS=mutants", mutated_classes.TABLE),
+        ("bench ARGS=mutants", mutated_classes.RESULT),
     ],
 )
 def test_figures_stand_where_they_are_written(command, text):

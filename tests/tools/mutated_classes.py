@@ -25,7 +25,7 @@ CLASSES = {
     "causal_context": "right_cc_dot_map.py",
     "tombstone_gc": "right_gc_waiting_lists.py",
 }
-RESULT = "\nOf **{}** mutants, **{}** are known to be wrong, and `verify` finds **{}** of these.\n\n"
+RESULT = "\nOf {} mutants, {} are known to be wrong, and `verify` finds {} of these.\n\n"
 LONGER = 30  # a mutant that passes gets a search that takes so many times as long
 VERIFY = """
 import sys, time, crdtviz
@@ -107,6 +107,6 @@ def main() -> None:
     results = [result for family in CLASSES for result in judged(family)]
     wrong = sum(result.wrong for result in results)
     found = sum(result.found for result in results)
-    text = RESULT.format(len(results), wrong, found)
+    text = RESULT.format(*(f"**{figure}**" for figure in (len(results), wrong, found)))
     write_figures("bench ARGS=mutants", text)
     print(text)
