@@ -118,7 +118,8 @@ stale:
 	@rm -rf $(VENV)
 endif
 
-$(LESSONS): pyproject.toml
+# __init__.py has the version number, which pip records.
+$(LESSONS): pyproject.toml crdtviz/__init__.py
 	@$(CHECK_PYTHON)
 	@echo "Setting up $(VENV) with the packages for the lessons (once; about a minute) ..."
 	@[ -e $(BIN) ] || $(PYTHON) -m venv $(VENV)
