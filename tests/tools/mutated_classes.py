@@ -25,7 +25,7 @@ CLASSES = {
     "causal_context": "right_cc_dot_map.py",
     "tombstone_gc": "right_gc_waiting_lists.py",
 }
-RESULT = "\nOf {} mutants, {} are known to be wrong, and `verify` finds {} of these.\n\n"
+RESULT = "\nOf {} mutants, {} are known to be wrong. `verify`, which was tuned on them, finds {} of these.\n\n"
 LONGER = 30  # a mutant that passes gets a search that takes so many times as long
 VERIFY = """
 import sys, time, crdtviz
