@@ -365,6 +365,19 @@ def test_a_saved_playground_keeps_its_counter_which_still_runs(chromium, address
     window.close()
 
 
+def test_the_links_to_look_up_do_not_count_as_exercises(chromium, without_python):
+    window = Chromium(chromium)
+    learner = Visitor(window)
+    window.goto(f"{without_python}live/notebooks/index.html?path=07_counter.ipynb")
+    learner.see("To look up")
+    learner.see("Reset lesson")
+    learner.tap("class Counter", ".cm-line")
+    learner.write("x")
+    progress = 'Object.values(localStorage).join().match(/"of":(\\d+)/)?.[1]'
+    assert learner.wait(progress) == "5"  # two counters, and three optional exercises
+    window.close()
+
+
 def test_a_link_to_the_counter_of_lesson_06_leads_to_lesson_07(chromium, without_python):
     window = Chromium(chromium)
     window.goto(f"{without_python}live/notebooks/index.html?path=06_playground.ipynb#counter")
