@@ -303,6 +303,11 @@ def test_04_what_the_cat_gets():
     assert outcomes("causal_context", evening, "ben", ["ana", "ben"]) == [["food"], [], ["food", "pills"]]
 
 
+def test_04_a_message_that_arrives_twice_brings_nothing_back():
+    twice = "add ana pills\ndelta ana ben 1\nrem ben pills\ndelta ana ben 1"
+    assert outcomes("causal_context", twice, "ben", ["ana", "ben"]) == [[], [], []]
+
+
 def test_04_without_gaps_the_broken_version_is_right():
     in_turn = "add ana pills\nadd ana food\ndelta ana ben 1\ndelta ana ben 2\nmerge ana ben\nmerge ben ana"
     assert not Trace("causal_context", "broken", in_turn, ["ana", "ben"]).fails()

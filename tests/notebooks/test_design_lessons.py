@@ -289,6 +289,7 @@ def test_08_of_two_letters_at_one_place_the_higher_comes_first_in_any_text():
     [
         ("insert ana 0 a; insert ana 1 b; insert ana 2 c; insert ben 0 X; insert ben 1 Y; insert ben 2 Z", "XYZabc"),
         (f"{BOTH_SEE_AT}; insert ana 0 h; insert ben 0 c", "chat"),
+        (f"{BOTH_SEE_CAT}; delete ana 1; insert ben 2 r", "crt"),
         (f"{BOTH_SEE_CAT}; delete ana 1; delete ben 1", "ct"),
         ("insert ana 0 c; insert ana 1 t; ana -> ben; insert ana 1 a; insert ben 1 a", "caat"),
     ],
