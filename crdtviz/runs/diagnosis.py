@@ -41,7 +41,7 @@ from ..types.notation import Surprise
 from ..types.text_judge import Screen
 from .causes import new_mistakes, remembered
 from .run import LONG
-from .states import state_of
+from .states import states
 from .trace import Trace
 
 EFFORT = 15_000  # for all causes in a long run; see `Trace.effort`
@@ -183,6 +183,10 @@ def _has_converged(trace: Trace, k: int) -> bool:
         return same_updates
     if not same_updates and not trace.family.purging:  # a purge counts as an update, but need not be sent
         return False
-    world = trace.worlds[k]
-    first, *others = (state_of(world[name], trace.family) for name in trace.replicas)
-    return all(other == first for other in others)
+    return _has_equal_states(trace)[k]
+
+
+@remembered
+def _has_equal_states(trace: Trace) -> list[bool]:
+    """Return for each step whether all replicas store the same state. A state is read only when it may have changed."""
+    return [len(set(letters.values())) == 1 for letters in states(trace)]

@@ -4,10 +4,12 @@ import subprocess
 import sys
 from dataclasses import replace
 from random import Random
+from unittest.mock import patch
 
 import pytest
 
 from crdtviz import FAMILIES, Player, Trace
+from crdtviz.runs.states import attribute_text
 from tests import REPOSITORY, says
 
 PLAIN = "add {me} e{k}", "rem {me} e{old}"
@@ -81,6 +83,21 @@ def test_the_work_for_causes_does_not_grow_with_the_square_of_the_length():
     family = replace(family, versions=family.versions | {"fixed": Counted})
     text = str(Player(family, *gossip("mv_register", 5, 1000), ["broken"]))
     assert "Because in step" in text and len(writes) < 20 * 500
+
+
+@pytest.mark.parametrize("family", ["tombstone_gc", "or_set"])
+def test_the_work_to_compare_states_does_not_grow_with_the_number_of_replicas(family):
+    """A merge changes only one replica, so the states of the others need not be read again."""
+
+    def attributes_read(replicas):
+        names = [f"r{number}" for number in range(replicas)]
+        merges = [f"merge r0 {names[1 + k % (replicas - 1)]}" for k in range(200)]
+        player = Player(family, "\n".join(["add r0 x", *merges]), names, ["fixed"])
+        with patch("crdtviz.runs.states.attribute_text", wraps=attribute_text) as read:
+            player.words()
+        return read.call_count
+
+    assert 0 < attributes_read(50) < 2 * attributes_read(5)
 
 
 def test_a_long_run_names_a_cause_that_lies_far_back():
