@@ -233,12 +233,14 @@ class TextJudge:
     def in_order(self, text: Letters) -> Letters:
         """Return a text with its letters in an order that agrees with the earlier screens, if there is one."""
         rest = [letter for letter in text if letter in self.earlier]
+        unplaced = set(rest)  # the same letters, which are unique; comparing two sets is much faster
         ordered = []
         for letter in text:
             if letter in self.earlier:
-                free = (one for one in rest if self.earlier[one].isdisjoint(rest))
+                free = (one for one in rest if self.earlier[one].isdisjoint(unplaced))
                 letter = next(free, rest[-1])
                 rest.remove(letter)
+                unplaced.remove(letter)
             ordered.append(letter)
         return tuple(ordered)
 
