@@ -3,6 +3,7 @@
 import site
 import sys
 import time
+from itertools import count
 from pathlib import Path
 
 import pytest
@@ -82,9 +83,16 @@ def test_a_published_set_breaks(version, shortest):
 
 
 @pytest.mark.slow
-def test_a_published_set_holds():
-    start = time.process_time()
+def test_a_published_set_holds(monkeypatch):
+    """The package's own code takes most of the time, so the work is counted in calls of its merge."""
+    calls, merge = count(), NexusMap.merge
+
+    def counted(self, state):
+        next(calls)
+        return merge(self, state)
+
+    monkeypatch.setattr(NexusMap, "merge", counted)
     found = seek("or_set", Nexus)
-    assert time.process_time() - start < 20
+    assert 0 < next(calls) < 75_000 and not found.error  # an error would say that a stage has reached a limit
     assert found.schedule is None and found.most == 5 and "random" in found.note
     assert hunt("or_set", Nexus, "agrees", max_events=4).schedule is None
