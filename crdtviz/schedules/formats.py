@@ -157,16 +157,18 @@ def own_lines(text: str, grammar: Grammar) -> Parsed | None:
         return None
     for number, line in enumerate(lines, 1):
         code = without_comment(line)
+        plain = QUOTED.sub("_", code)
+        if ODD.search(plain):  # first, because splitting a long line is slow
+            return None
         try:
             words = split_words(code, "")
             if not words:
                 continue
             roles = grammar[words[0]]
-            plain = QUOTED.sub("_", code)
             linking = LINKS if keyed(roles) else WHOSE if roles[:1] == ("source",) else set()
             if len(words) != len(roles) + 1 or "" in words:
                 return None
-            if ODD.search(plain) or linking & {*plain.split()}:
+            if linking & {*plain.split()}:
                 return None
             found = single_steps(with_counts(words, roles, ""), grammar, len(events))
         except (ScheduleError, KeyError):
