@@ -26,7 +26,7 @@ Function = TypeVar("Function", bound=Callable[..., Any])
 
 
 def remembered(function: Function) -> Function:
-    """Let a function of a finished run be computed only once for the same other arguments."""
+    """Let a function of a run be computed only once for the same other arguments, until the run grows."""
 
     @wraps(function)
     def call(run: ExplainedRun, *arguments: Any) -> Any:
@@ -58,6 +58,14 @@ class ExplainedRun(Run):
     def _run_again(self, family: Family, version: Version) -> Self:
         """Return a finished run of the same schedule."""
         raise NotImplementedError
+
+    def play(self, event: Event) -> None:
+        """Apply the next event, and forget what was found out about the shorter run."""
+        super().play(event)
+        self.findings.clear()
+        self.clock_runs.clear()
+        for name in ("twin", "unsafe", "update_steps"):  # the cached properties
+            vars(self).pop(name, None)
 
     @cached_property
     def twin(self) -> Self:

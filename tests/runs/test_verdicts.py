@@ -6,6 +6,7 @@ from crdtviz import Trace
 from crdtviz.runs.verdicts import verdict
 from crdtviz.types import FAMILIES
 from tests import says
+from tests.runs.test_runs import at_random
 
 LWW = FAMILIES["lww_element_set"]
 Theirs = type("Theirs", (LWW.fixed,), {})
@@ -83,3 +84,14 @@ def test_a_verdict_names_the_faulty_steps_and_says_when_all_have_converged():
 def test_wrong_screens_in_words(schedule, said):
     trace = Trace(LWW, "broken", schedule, ["ana", "ben", "cem"])
     assert verdict(trace, len(trace)).text == said
+
+
+@pytest.mark.parametrize("version", ["broken", "attempt", "fixed"])
+@pytest.mark.parametrize("family", FAMILIES)
+def test_a_trace_that_is_played_further_gets_the_verdicts_of_a_new_one(family, version):
+    names = ["a", "b"]
+    schedule = [*at_random(family, 12, 1, names)]
+    trace = Trace(family, version, schedule[:1], names)
+    for k, event in enumerate(schedule[1:], 2):
+        trace.play(event)
+        assert verdict(trace, k) == verdict(Trace(family, version, schedule[:k], names), k)
