@@ -6,7 +6,7 @@ from bisect import bisect_left
 from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import suppress
-from functools import cached_property, partial, wraps
+from functools import partial, wraps
 from math import inf
 from typing import Any, Self, TypeVar, cast
 
@@ -50,7 +50,6 @@ class ExplainedRun(Run):
     ) -> None:
         super().__init__(family, version, replicas, planned, copies=True)
         self.repairs: dict[int, Network] = {}  # runs with the fixed rule, by the first event that uses it
-        self.clock_runs: dict[tuple, Self] = {}  # by the clocks that are still wrong
         self.findings: dict[tuple, Any] = {}  # the results of functions that are `remembered`
         self.effort = 0  # how many events were played again, and how many states copied or viewed, to find causes
         self.unsent: dict[int, str] = {}  # the updates of an operation-based class that returned no operation
@@ -63,11 +62,9 @@ class ExplainedRun(Run):
         """Apply the next event, and forget what was found out about the shorter run."""
         super().play(event)
         self.findings.clear()
-        self.clock_runs.clear()
-        for name in ("twin", "unsafe", "update_steps"):  # the cached properties
-            vars(self).pop(name, None)
 
-    @cached_property
+    @property
+    @remembered
     def twin(self) -> Self:
         """The same schedule run by the fixed version."""
         if self.version is self.family.fixed:
@@ -231,12 +228,11 @@ class ExplainedRun(Run):
                 steps[event[1]] = at
         return steps
 
+    @remembered
     def with_wrong_clocks(self, *names: str) -> Self:
         """Return the same run, in which only some of the clocks are still wrong."""
-        if names not in self.clock_runs:
-            self.clock_runs[names] = self._run_again(self.family.with_wrong_clocks(*names), self.version)
-            self.effort += 4 * len(self)  # a Trace plays each event twice, and copies
-        return self.clock_runs[names]
+        self.effort += 4 * len(self)  # a Trace plays each event twice, and copies
+        return self._run_again(self.family.with_wrong_clocks(*names), self.version)
 
     @property
     def punctual(self) -> Self:
@@ -245,7 +241,8 @@ class ExplainedRun(Run):
 
     # A step that is not safe
 
-    @cached_property
+    @property
+    @remembered
     def unsafe(self) -> dict[int, str]:
         """The events that violate an assumption of the fixed version and could do harm, as {number: sentence}."""
         purging, found = self.family.purging, {}

@@ -124,6 +124,7 @@ class Run:
 
     def play(self, event: Event) -> None:
         """Apply the next event, and record the result."""
+        vars(self).pop("update_steps", None)  # it is cached, and the event may be an update
         before = self.network.world
         self.model_network.play(event)
         with self.users_code:

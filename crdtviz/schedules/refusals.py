@@ -98,11 +98,12 @@ def not_understood(code: str, reader: Reader) -> ScheduleError:
 
 def bad_part(code: str, reader: Reader) -> str:
     """Return the first part of a line, between semicolons, that is no step; or the line, if it begins with none."""
-    parts = code.split("; ")
-    if len(parts) == 1:
-        return code
-    bad = next((part for part in parts if not reader.steps(part)), code)
-    return code if bad == parts[0] else bad
+    first, *others = code.split("; ")
+    if others and reader.steps(first):
+        for part in others:
+            if not reader.steps(part):
+                return part
+    return code
 
 
 def about_clocks(events: Grammar) -> str:

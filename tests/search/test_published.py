@@ -3,7 +3,6 @@
 import site
 import sys
 import time
-from itertools import count
 from pathlib import Path
 
 import pytest
@@ -85,14 +84,17 @@ def test_a_published_set_breaks(version, shortest):
 @pytest.mark.slow
 def test_a_published_set_holds(monkeypatch):
     """The package's own code takes most of the time, so the work is counted in calls of its merge."""
-    calls, merge = count(), NexusMap.merge
+    calls = 0
+    merge = NexusMap.merge
 
     def counted(self, state):
-        next(calls)
+        nonlocal calls
+        calls += 1
         return merge(self, state)
 
     monkeypatch.setattr(NexusMap, "merge", counted)
     found = seek("or_set", Nexus)
-    assert 0 < next(calls) < 75_000 and not found.error  # an error would say that a stage has reached a limit
+    assert 0 < calls < 75_000
+    assert not found.error  # no stage has reached its limit
     assert found.schedule is None and found.most == 5 and "random" in found.note
     assert hunt("or_set", Nexus, "agrees", max_events=4).schedule is None
