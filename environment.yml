@@ -12,7 +12,7 @@ dependencies:
       - ipykernel==7.4.0
       - ipywidgets==8.1.9
       - Jinja2==3.1.6
-      - jupyterlab==4.6.6
+      - jupyterlab==4.7.0
       - MarkupSafe==3.0.4
       - matplotlib==3.11.2
       - nbformat==5.11.1
