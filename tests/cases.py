@@ -1,4 +1,4 @@
-"""Mark tests and their cases: slow ones run only in `make test-all`, and some need a library that has a wheel."""
+"""Mark tests and their cases: `make test` leaves out slow ones, and some need a library that has a wheel."""
 
 from collections.abc import Iterable
 from typing import Any
@@ -12,6 +12,11 @@ from tests import GROUPS
 def slow(*arguments: Any) -> Any:
     """A slow case, as in `[1366, slow(390)]` or `[("or_set", 4), slow("text", 5)]`."""
     return pytest.param(*arguments, marks=pytest.mark.slow)
+
+
+def everyday(*arguments: Any, **options: Any) -> Any:
+    """A slow case that .ci/run includes."""
+    return pytest.param(*arguments, marks=[pytest.mark.slow, pytest.mark.everyday], **options)
 
 
 def slow_except(values: Iterable, *quick: Any) -> list:

@@ -161,7 +161,7 @@ class Judge:
         if not unfinished and "reliance" not in self.omit_advice:
             two = self.three[:2]
             notes.append(reliance(self.subject, two, self.elements, self.tally.done))
-        error = f"{reason} Not finished: {'; '.join(unfinished)}." if unfinished else ""
+        error = combined(reason, f" Not finished: {'; '.join(unfinished)}.") if unfinished else ""
         note = combined(*notes, separator=" ")
         return self.nothing._replace(most=self.tally.done, tried=self.tally.tried, error=error, note=note)
 

@@ -88,7 +88,7 @@ def within_limits(
         if not copied and not ends(family, version, *case, copies=False):
             note = "It does end if the replicas are copied between steps: the objects share data."
             return stuck._replace(law="isolated", note=note)
-    return known(error="" if unbounded else SLOW)
+    return known(error="" if unbounded else Message(SLOW, "slow"))
 
 
 def ends(

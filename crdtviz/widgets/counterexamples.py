@@ -14,7 +14,7 @@ from ..schedules.writing import sentence
 from ..search.found import Found
 from ..types import Family
 from . import reasons
-from .report import TRIED, Report
+from .report import Report
 
 _last: dict[tuple, tuple[Callable, Case]] = {}  # by `_exercise`: the code that was tested, and its counterexample
 
@@ -47,12 +47,8 @@ def player_of(family: Family, version: type, found: Found) -> Player:
 
 
 def report_stop(report: Report, found: Found) -> None:
-    """Report a search that ended with an error, in an endless loop or at a limit."""
+    """Report a search that ended with an error or in an endless loop."""
     report.reason = reasons.stopped(found)
-    if found.schedule is None:
-        report.notes.append(found.error)
-        report.more[TRIED] = found.note
-        return
     if found.schedule:
         report.lead = "It happens in the last of these steps:" if found.schedule[1:] else "It happens in this step:"
         report.steps = [sentence(event) for event in found.schedule]

@@ -17,7 +17,7 @@ from ..schedules.writing import sentence
 from ..search.found import Found
 from ..types.operations import Logged, without_log
 
-UNFINISHED = "The search could not finish, so your code may still be wrong."
+UNFINISHED = "The search found no mistake until it reached its limit, so your code may be right or wrong."
 INTERRUPTED = "The search was interrupted, so your code may still be wrong."
 SAME_TIME = "In the steps below, the clock stands still."
 SHARED = "Your replicas behave differently from copies of them: they share data, or a copy leaves something out."
@@ -39,6 +39,11 @@ def crash(error: str) -> str:
     return with_full_stop(f"Your code stopped with {what}")
 
 
+def failed_test(name: str) -> str:
+    """Return the reason for code that fails a test, although the search has found nothing."""
+    return f"Your code fails the test “{name}”, which you can open below."
+
+
 def endless(what: str, line: str) -> str:
     """Return the reason for code that does not end, given the start of the sentence and the result of `loop_line`."""
     end = f" in {with_backticks(line)}" if line else "."
@@ -46,9 +51,7 @@ def endless(what: str, line: str) -> str:
 
 
 def stopped(found: Found) -> str:
-    """Return the reason for a search that ended with an error, in an endless loop or at a limit."""
-    if found.outcome is Outcome.UNFINISHED:
-        return UNFINISHED
+    """Return the reason for a search that ended with an error or in an endless loop."""
     if found.outcome is Outcome.ENDLESS_LOOP:
         when = "before the first step" if found.replicas else "in a test"
         if found.schedule:

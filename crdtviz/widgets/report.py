@@ -32,6 +32,7 @@ class Report:
     """All that a learner is told about an answer, in the order of the page. Empty parts are left out."""
 
     solved: bool = False
+    unfinished: bool = field(default=False, kw_only=True)  # the search ended early, and nothing is known to be wrong
     reason: str = ""  # one sentence
     remarks: list[str] = field(default_factory=list)  # also on the card
     printed: Sequence[str] = field(default=(), kw_only=True)  # a sentence, then the code's output
@@ -49,6 +50,8 @@ class Report:
     @property
     def title(self) -> str:
         """The verdict."""
+        if self.unfinished:
+            return "Not finished"
         return "✓ Solved" if self.solved else "✗ Not yet"
 
     def __str__(self) -> str:

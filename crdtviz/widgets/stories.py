@@ -14,7 +14,6 @@ from . import reasons
 from .report import Report
 
 STORY = "an example in which the built-in broken version fails"
-SECONDS = 5
 WHOLE_CLASSES = {"counter"}  # the data types whose own lesson asks for a whole class
 
 
@@ -35,9 +34,7 @@ def replay_story(report: Report, family: str | Family, version: type) -> str:
     story = opening_story(family, version)
     if not story:
         return ""
-    result = guarded(users_call, play, report, story, version, seconds=SECONDS)
-    if result.timed_out:
-        return f"Your code does not finish {STORY}: look for an infinite loop."
+    result = guarded(users_call, play, report, story, version)
     return reasons.crash(describe(result.error)) if result.failed else result.value
 
 

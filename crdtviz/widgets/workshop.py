@@ -12,7 +12,7 @@ from markupsafe import Markup
 
 from ..base.errors import ScheduleError
 from ..base.guard import Case, Outcome, guarded, origin_of, users_call
-from ..base.messages import combined, message_of, parts, without_kinds
+from ..base.messages import combined, kinds, message_of, parts, without_kinds
 from ..base.surroundings import stopped_clock
 from ..base.tracebacks import describe, loop_line
 from ..base.words import capitalized, short
@@ -42,10 +42,11 @@ from .solved import solved
 from .stories import opening_story, replay_story
 from .symptoms import KINDS as KINDS  # it was released with this module
 from .symptoms import faults, misfit, missing_self, returned, unusual
-from .watchdog import Stuck, Watchdog
+from .watchdog import Stuck, watching_class, watching_rule
 
 EXAMPLE = 10  # steps of the run that shows what the code prints, if there is no counterexample and no story
 ON_CARD = "network", "outside"  # the kinds of remarks on a pass that are not folded
+SECONDS = 300  # for each part of the search. Each ends by itself, in seconds on a laptop, and the watchdog finds loops.
 
 
 @contextmanager
@@ -86,7 +87,7 @@ class Workshop:
     rule: a function that takes the place of the one method in which the versions of this data type differ; or a class
         of your own that has all the methods.
     replicas, elements: the names that the search begins with.
-    seconds: the time limit for each part of the search.
+    seconds: the time limit for each part of the search. A search that reaches it has no verdict.
 
     For example, to test a rule that gives each added element a tag:
 
@@ -108,7 +109,7 @@ class Workshop:
         rule: Callable,
         replicas: Sequence[str] = ("a", "b"),
         elements: Sequence[str] = ("x", "y"),
-        seconds: float = 20,
+        seconds: float = SECONDS,
     ):
         self.family, self.page, self.mark = family, "", Markup("")
         self.score: list[str] = []  # a sentence on how many tests pass, if there are any
@@ -117,7 +118,6 @@ class Workshop:
         self.answered: Any = None  # what the rule returned last
         self.report = Report()
         self.tally = Tally()  # how far the search has come
-        self._watchdog = Watchdog()
         self._case = Case()  # the counterexample that the report shows
         replicas = replicas or ("a", "b")
         result = guarded(self.test, rule, replicas, elements, seconds, quiet=True)
@@ -141,18 +141,31 @@ class Workshop:
             elif not isinstance(rule, type) and (problem := misfit(find(self.family), rule)):
                 self.refuse(problem)
             else:
-                with self._watchdog.watching():
-                    self.judge(self.version(rule), replicas, elements, seconds)
-                keep_counterexample(find(self.family), rule, self._case)
-        except Stuck as interrupt:
-            self._report_loop(interrupt)
+                self._judge_unless_stuck(rule, replicas, elements, seconds)
         except KeyboardInterrupt as interrupt:
             self.report.solved, self.report.reason = False, reasons.INTERRUPTED
+            self.report.unfinished = not self.report.failed
             self.report.more[TRIED] = str(self.tally)
             if origin := origin_of(interrupt):
                 self.report.notes = [f"It was trying: {plot(origin.schedule)}. {LOOP}"]
         except ScheduleError as error:
             self.refuse(without_kinds(message_of(error), "fewer-events"))
+
+    def _judge_unless_stuck(self, rule: Callable, replicas: Sequence, elements: Sequence, seconds: float) -> None:
+        """Judge a rule or a class, or report a call of it that does not end."""
+        family = find(self.family)
+        version = self.version(rule)
+        if isinstance(rule, type):
+            watching = watching_class(rule)
+        else:
+            watching = watching_rule(getattr(version, family.rule))
+        try:
+            with watching:
+                self.judge(version, replicas, elements, seconds)
+        except Stuck as interrupt:
+            self._report_loop(version, interrupt)
+        else:
+            keep_counterexample(family, rule, self._case)
 
     def refuse(self, message: str) -> None:
         """Report why the code cannot be tested."""
@@ -189,7 +202,7 @@ class Workshop:
         family = find(self.family)
 
         def kept(*arguments: Any) -> Any:
-            self.answered = self._watchdog.call(rule, arguments)
+            self.answered = rule(*arguments)
             return self.answered
 
         return family.version(rule if isinstance(rule, type) else kept)
@@ -211,11 +224,11 @@ class Workshop:
             if result.failed or result.value != case.expected:
                 failing.append((case, result))
         self.report_tests(len(cases), failing)
-        if any(result.timed_out for _, result in cases):
-            seconds = min(seconds, 3)  # it does not end there either
         found = self.search(version, replicas, elements, seconds)
         if found.law == "simultaneous":
             self._report_same_time(version, found, replicas, elements)
+        elif found.outcome is Outcome.UNFINISHED:
+            self._report_unfinished(found, seconds)
         else:
             self._report_search(version, found, replicas, elements, len(cases))
         if found.schedule is not None and cases and not failing:
@@ -249,6 +262,19 @@ class Workshop:
             self.report_violation(version, found, replicas)
         else:
             report_stop(self.report, found)
+
+    def _report_unfinished(self, found: Found, seconds: float) -> None:
+        """Report a search that reached a limit. That says nothing against the code, but a test that fails does."""
+        report = self.report
+        report.notes.append(found.error)
+        report.more[TRIED] = found.note
+        if report.failed:
+            report.reason = reasons.failed_test(report.failed[0].name)
+            return
+        report.unfinished = True
+        report.reason = reasons.UNFINISHED
+        if "slow" in kinds(found.error):
+            report.remarks.append(f"To give it more time, add `seconds={4 * seconds:g}` to the call of `Workshop`.")
 
     def _report_same_time(
         self,
@@ -311,7 +337,7 @@ class Workshop:
         report = self.report
         report.more[TRIED] = without_kinds(found.note, *ON_CARD)
         if report.failed:
-            report.reason = f"Your code fails the test “{report.failed[0].name}”, which you can open below."
+            report.reason = reasons.failed_test(report.failed[0].name)
         elif mistake := replay_story(report, self.family, version):
             report.reason = mistake
         else:
@@ -348,14 +374,14 @@ class Workshop:
         if any(family.roles(event).get("timestamp") == 0 for event in schedule):
             report.notes.append("(A phone whose clock was never set says time 0.)")
 
-    def _report_loop(self, interrupt: Stuck) -> None:
-        """Report a call of the rule that does not end."""
+    def _report_loop(self, version: type, interrupt: Stuck) -> None:
+        """Report a call of the learner's code that does not end."""
         self._case = origin_of(interrupt) or Case()
         self.hints = list(LOOP_HINTS)
         self.report = Report(hints=self.hints)
         found = EndlessLoop((), 0, (), STUCK, line=loop_line(interrupt))
         report_stop(self.report, found.at(self._case))
-        self.mark = solved("rule", now=False)
+        self.mark = solved(self.exercise(version), now=False)
 
     def _report_prints(
         self,

@@ -1,13 +1,16 @@
 """What helps a learner to find a mistake: printed output, the line of an endless loop, and a missing word."""
 
 import time
+from math import inf
 
 import pytest
 
 from crdtviz import FAMILIES, Exercise, Workshop
+from crdtviz.base.limits import at_most
 from crdtviz.types.family import joined
 from tests import says
 from tests.cases import slow
+from tests.widgets.test_report import Operations
 
 NAMES = ["ana", "ben"], ["milk", "eggs"]
 
@@ -109,7 +112,22 @@ def tag_with_a_jump_without_a_line(self, replica, element, counter):
     return replica, found
 
 
+class LoopsInView(Operations):
+    def view(self):
+        while self.total == 2:
+            super().view()
+        return self.total
+
+
+class LoopsInMerge(FAMILIES["or_set"].fixed):
+    def merge(self, source):
+        super().merge(source)
+        while source.buried:
+            super().merge(source)
+
+
 @pytest.mark.slow
+@pytest.mark.everyday
 @pytest.mark.parametrize(
     ("family", "rule", "line"),
     [
@@ -117,12 +135,13 @@ def tag_with_a_jump_without_a_line(self, replica, element, counter):
         ("lww_element_set", merge, "while item in"),
         ("or_set", tag, "for number in"),
         ("or_set", tag_with_a_jump_without_a_line, "while found is"),
+        ("counter", LoopsInView, "while self.total"),
+        ("or_set", LoopsInMerge, "while source.buried"),
     ],
 )
-def test_an_endless_loop_is_named_long_before_the_time_limit(family, rule, line):
-    began = time.monotonic()
-    result = Workshop(family, rule, *NAMES, seconds=120)
-    assert time.monotonic() - began < 60
+def test_an_endless_loop_is_named_even_without_a_time_limit(family, rule, line):
+    with at_most(600):  # if it is not, this presses the stop button
+        result = Workshop(family, rule, *NAMES, seconds=inf)
     assert says(result.reason, f"infinite loop … line … {line}") and result.hints
     assert len(output(result)) < 15
 
@@ -137,6 +156,32 @@ def test_a_right_rule_passes_although_it_is_running_at_every_check():
         return replica, counter
 
     assert Workshop("or_set", slow_tag, *NAMES).solved
+
+
+@pytest.mark.slow
+def test_a_right_class_passes_although_it_would_loop_on_another_network(small_search, monkeypatch):
+    class Numbered(Operations):
+        def __init__(self, me, members):
+            super().__init__(me, members)
+            self.me, self.applied = me, dict.fromkeys(members, 0)
+
+        def increment(self):
+            return self.apply((self.me, self.applied[self.me], 1))
+
+        def decrement(self):
+            return self.apply((self.me, self.applied[self.me], -1))
+
+        def apply(self, operation):
+            sender, number, change = operation
+            while number > self.applied[sender]:  # waits for an earlier operation
+                pass
+            self.applied[sender] += 1
+            self.total += change
+            return operation
+
+    monkeypatch.setattr("crdtviz.base.limits.clock", time.monotonic)  # as the watchdog's checks do
+    result = Workshop("counter", Numbered, *NAMES)
+    assert result.solved and "did not finish" in result.tried
 
 
 def defined(source, name):

@@ -30,7 +30,8 @@ def page(result):
 def card(result):
     """The text of the card, which has to be the first on the page, and the first of the plain text."""
     before, inside = re.match(r'(.*?)<div class="crdtviz-verdict.*?>(.*?)</div>', page(result), flags=re.S).groups()
-    title = "✓ Solved" if result.solved else "✗ Not yet"
+    title = result.report.title
+    assert result.solved == title.startswith("✓")
     text = Markup(inside).striptags()
     assert Markup(before).striptags() == "" and text.startswith(title)
     assert result._repr_mimebundle_()["text/plain"].startswith(f"{title}. {result.reason}")
@@ -187,10 +188,29 @@ def test_a_wrong_update_is_not_blamed_on_the_merge():
 
 
 @pytest.mark.slow
-def test_code_or_a_search_that_does_not_finish_is_not_solved(short_limits):
+def test_code_that_does_not_finish_is_not_solved(short_limits):
     assert says(card(Workshop(LWW, loops, seconds=0.3)), "✗ Not yet … does not finish … infinite loop")
-    assert says(card(Workshop(LWW, interrupted, *PEOPLE)), "✗ Not yet … interrupted")
-    assert card(Workshop(LWW, right, seconds=0.001)).startswith("✗ Not yet")
+
+
+def test_a_search_that_runs_out_of_time_has_no_verdict_and_names_the_remedy():
+    workshop = Workshop(LWW, right, seconds=0.001)
+    assert says(card(workshop), "Not finished … seconds=0.004")
+    assert not workshop.solved and "✗" not in page(workshop) + str(workshop.report)
+
+
+def test_more_time_is_no_remedy_for_a_search_that_runs_out_of_memory(limit_memory, few_runs):
+    limit_memory(10**4)
+    workshop = Workshop(LWW, right)
+    assert card(workshop).startswith("Not finished") and "seconds" not in page(workshop) and "memory" in page(workshop)
+
+
+def test_an_interrupted_search_has_no_verdict():
+    assert says(card(Workshop(LWW, interrupted, *PEOPLE)), "Not finished … interrupted")
+
+
+def test_a_failed_test_is_a_verdict_although_the_search_does_not_finish(limit_memory, few_runs):
+    limit_memory(10**4)
+    assert says(card(Workshop(LWW, fails_a_test)), "✗ Not yet … fails the test")
 
 
 def test_the_steps_follow_their_introduction_and_then_come_hints_and_tests():
@@ -230,11 +250,10 @@ def test_a_whole_set_and_a_family_of_your_own_get_no_story():
 
 
 @pytest.mark.parametrize(("mistake", "reason"), [(raises, "TypeError"), slow(loops, "loop"), (typo, "ana shows milk")])
-def test_code_that_fails_only_in_the_story_is_not_solved(mistake, reason, monkeypatch, no_search):
+def test_code_that_fails_only_in_the_story_is_not_solved(mistake, reason, no_search):
     def merge(self, source):
         (mistake if "milk" in source.removes else right)(self, source)
 
-    monkeypatch.setattr(stories, "SECONDS", 0.5)
     assert says(card(Workshop(LWW, merge)), f"✗ Not yet … {reason}")
 
 
