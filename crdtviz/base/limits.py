@@ -44,16 +44,33 @@ def at_most(
     elif sys.platform == "emscripten":  # in a browser, Python cannot start threads
         from .browser import interrupted
 
-        with interrupted(seconds, error, when=when):
+        with _lost_interrupts_unreported(), interrupted(seconds, error, when=when):
             yield
     else:
         alarm = Alarm(seconds, error, when=when)
-        try:
-            alarm.set()
-            yield
-        finally:
-            alarm.armed = False  # before any call, in which an interrupt could arrive
-            alarm.cancel()
+        with _lost_interrupts_unreported():
+            try:
+                alarm.set()
+                yield
+            finally:
+                alarm.armed = False  # before any call, in which an interrupt could arrive
+                alarm.cancel()
+
+
+@contextmanager
+def _lost_interrupts_unreported() -> Iterator[None]:
+    """Keep Python from printing a TooLong that arrives where it cannot be raised, as in a __del__. It comes again."""
+    former_hook = sys.unraisablehook
+
+    def report(lost: sys.UnraisableHookArgs) -> None:
+        if not isinstance(lost.exc_value, TooLong):
+            former_hook(lost)
+
+    sys.unraisablehook = report
+    try:
+        yield
+    finally:
+        sys.unraisablehook = former_hook
 
 
 class Alarm(threading.Thread):

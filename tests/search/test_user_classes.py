@@ -128,8 +128,10 @@ def test_a_merge_that_shares_is_named_though_machines_share_nothing():
 
 
 @pytest.mark.slow
-@pytest.mark.filterwarnings("ignore:Exception ignored")
-def test_an_interrupt_that_gets_lost_comes_again(short_limits):
+def test_an_interrupt_that_gets_lost_comes_again_and_is_not_printed(short_limits, monkeypatch):
+    lost = []
+    monkeypatch.setattr("sys.unraisablehook", lost.append)
+
     class Slow:
         def __del__(self):  # Python goes on after whatever is raised here
             end = time.monotonic() + 0.4
@@ -142,6 +144,7 @@ def test_an_interrupt_that_gets_lost_comes_again(short_limits):
             time.sleep(99)
 
     assert says(str(hunt("or_set", Loses, seconds=0.2)), "a removes x … time limit")
+    assert lost == []
 
 
 class Hostile:
