@@ -37,14 +37,30 @@ UNTRUSTED = (
     "Jupyter will show text in place of the pictures in {names}, because it does not trust changed lessons: "
     "if the changes are your own, choose View > Activate Command Palette > Trust Notebook there"
 )
+NOT_KEPT = (
+    "Jupyter will show text in place of the pictures in {names}, because it does not keep their signatures: "
+    "set NotebookNotary.db_file in its configuration to a file that you can write"
+)
+CONFIG_FILES = ("jupyter_config", "jupyter_server_config", "jupyter_lab_config")  # what JupyterLab reads, in this order
+
+
+def _configuration() -> Any:
+    """Read JupyterLab's configuration, which can say where signatures are kept and how they are made."""
+    from jupyter_core.paths import jupyter_config_path
+    from traitlets.config import Application
+
+    reader = Application()
+    for name in CONFIG_FILES:
+        reader.load_config_file(name, path=jupyter_config_path())
+    return reader.config
 
 
 @contextmanager
-def _notary() -> Iterator[Any]:
+def _notary(config: Any) -> Iterator[Any]:
     """Open Jupyter's store of signatures."""
     from nbformat.sign import NotebookNotary
 
-    notary = NotebookNotary()
+    notary = NotebookNotary(config=config)
     # nbformat 5.11 asks for `with notary`, which older versions do not support
     with notary if hasattr(notary, "__enter__") else closing(notary.store):
         yield notary
@@ -52,18 +68,22 @@ def _notary() -> Iterator[Any]:
 
 def trust(path: Path) -> None:
     """Sign a notebook, so that JupyterLab shows its saved players before any cell has run."""
+    _sign(path, _configuration())
+
+
+def _sign(path: Path, config: Any) -> None:
     from nbformat import NO_CONVERT, read
 
-    with _notary() as notary:
+    with _notary(config) as notary:
         notary.sign(read(path, as_version=NO_CONVERT))
 
 
-def _is_trusted(path: Path) -> bool:
+def _is_trusted(path: Path, config: Any) -> bool:
     """Return whether a notebook is signed as it is now."""
     from nbformat.reader import reads
 
     notebook = reads(path.read_text(encoding="utf-8"))
-    with _notary() as notary:
+    with _notary(config) as notary:
         try:
             return bool(notary.check_signature(notebook))
         except UnicodeError:  # JSON can contain half of a character, and then has no signature
@@ -77,7 +97,9 @@ def lay_out(folder: Path) -> None:
     """
     folder.mkdir(parents=True, exist_ok=True)
     changed = _changed_in_git()
+    config = _configuration()
     untrusted = []
+    not_kept = []
     for original in sorted(LESSONS.glob("*.ipynb")):
         is_lesson = original.stem in COURSE
         if not _is_notebook(original):
@@ -91,11 +113,15 @@ def lay_out(folder: Path) -> None:
             _report_damage(copy, "run this command again")
         elif is_lesson:
             if original.name not in changed and copy.read_bytes() == original.read_bytes():
-                trust(copy)
-            elif not _is_trusted(copy):
+                _sign(copy, config)
+                if not _is_trusted(copy, config):
+                    not_kept.append(copy.name)
+            elif not _is_trusted(copy, config):
                 untrusted.append(copy.name)
     if untrusted:
         complain(UNTRUSTED.format(names=series(untrusted)))
+    if not_kept:
+        complain(NOT_KEPT.format(names=series(not_kept)))
 
 
 def _changed_in_git() -> list[str]:
@@ -175,4 +201,4 @@ def open_lab(folder: str, more: list[str]) -> None:
     # JupyterLab merges labconfig/default_setting_overrides.json of each folder on this path with the site's settings.
     path = os.environ.get("JUPYTER_CONFIG_PATH")
     os.environ["JUPYTER_CONFIG_PATH"] = f"{path}{os.pathsep}{SETTINGS}" if path else str(SETTINGS)
-    main([f"--ServerApp.root_dir={folder}", first, *encrypt, *root, *more])
+    main([f"--ServerApp.root_dir={folder}", first, *encrypt, *root, *more])  # type: ignore[no-untyped-call]

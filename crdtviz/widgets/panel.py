@@ -7,6 +7,7 @@ from collections.abc import Sequence
 from typing import Any
 from uuid import uuid4
 
+import IPython
 import ipywidgets as w
 from markupsafe import Markup
 
@@ -26,7 +27,7 @@ def paragraphs(lines: Sequence[str]) -> str:
 
 def cell_request() -> dict[str, Any]:
     """Return the message that runs the current cell. Outside of a notebook, it is empty."""
-    shell = w.get_ipython()
+    shell = IPython.get_ipython()
     if request := getattr(shell, "parent_header", None):
         return dict(request)
     kernel = getattr(shell, "kernel", None)  # in a browser, only the kernel has it
@@ -41,7 +42,7 @@ class Result:
     """
 
     def __init__(self, page: str = ""):
-        self.shell, self.name = w.get_ipython(), uuid4().hex  # the name is not saved with the notebook
+        self.shell, self.name = IPython.get_ipython(), uuid4().hex  # the name is not saved with the notebook
         self.publish(page, update=False)
 
     def publish(self, page: str, update: bool = True) -> None:
@@ -124,7 +125,7 @@ class Panel(w.VBox):
     def _ipython_display_(self) -> None:
         """Show the panel in a notebook, with a result below it that stays when the notebook is saved."""
         if hasattr(self, "_repr_mimebundle_"):
-            w.get_ipython().display_pub.publish(self._repr_mimebundle_())
+            IPython.get_ipython().display_pub.publish(self._repr_mimebundle_())
         else:  # ipywidgets 7
             super()._ipython_display_()
         self.below = Result(AGAIN)

@@ -8,6 +8,7 @@ from functools import partial
 from html import escape
 from typing import Any
 
+import IPython
 import ipywidgets as w
 from markupsafe import Markup
 
@@ -148,7 +149,7 @@ class Walkthrough(Panel):
 
     def _ipython_display_(self) -> None:
         """Show the controls and the picture. The controls get no text form, so nbval compares only the picture."""
-        shell = w.get_ipython()
+        shell = IPython.get_ipython()
         if not hasattr(shell, "kernel"):  # IPython in a terminal
             print(self)
             return
@@ -254,7 +255,7 @@ class Walkthrough(Panel):
         """Return the learner's rule or class, if it is defined."""
         yours = self._yours
         if isinstance(yours, str):
-            yours = getattr(w.get_ipython(), "user_ns", {}).get(yours)
+            yours = getattr(IPython.get_ipython(), "user_ns", {}).get(yours)
         return yours if callable(yours) else None
 
     def _counterexample(self) -> Case | None:

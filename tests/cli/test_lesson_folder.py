@@ -23,8 +23,8 @@ def write(path, page):
     nbformat.write(new_notebook(cells=[new_code_cell(id="cell", outputs=[output])]), path)
 
 
-def is_trusted(path):
-    with NotebookNotary() as notary:
+def is_trusted(path, **settings):
+    with NotebookNotary(**settings) as notary:
         return notary.check_signature(nbformat.read(path, as_version=4))
 
 
@@ -41,6 +41,7 @@ def download(tmp_path, monkeypatch):
     for name in (FIRST, SECOND):
         write(lessons / name, name)
     monkeypatch.setenv("JUPYTER_DATA_DIR", str(tmp_path / "signatures"))
+    monkeypatch.setenv("JUPYTER_CONFIG_DIR", str(tmp_path))
     monkeypatch.setattr("crdtviz.cli.lab.LESSONS", lessons)
     return lessons
 
@@ -115,6 +116,22 @@ def test_one_line_names_the_lessons_that_are_not_trusted_and_the_remedy(clone, t
     lay_out(folder)
     (line,) = capsys.readouterr().err.splitlines()
     assert says(line, f"{FIRST} … {SECOND} … Trust Notebook") and "notes" not in line
+
+
+@pytest.mark.parametrize("file", ["jupyter_config.py", "jupyter_server_config.py", "jupyter_lab_config.py"])
+def test_lessons_are_signed_where_jupyters_configuration_says(download, tmp_path, capsys, file):
+    database = str(tmp_path / "elsewhere.db")
+    (tmp_path / file).write_text(f"c.NotebookNotary.db_file = {database!r}")
+    lay_out(download)
+    assert is_trusted(download / FIRST, db_file=database) and not is_trusted(download / FIRST)
+    assert capsys.readouterr().err == ""
+
+
+def test_lessons_are_named_if_jupyter_keeps_no_signatures(download, tmp_path, capsys):
+    (tmp_path / "jupyter_config.json").write_text('{"NotebookNotary": {"db_file": ":memory:"}}')
+    lay_out(download)
+    (line,) = capsys.readouterr().err.splitlines()
+    assert says(line, f"{FIRST} … {SECOND} … db_file")
 
 
 def test_a_lesson_that_cannot_be_signed_does_not_stop_the_others(clone, capsys):

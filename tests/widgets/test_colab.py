@@ -8,7 +8,7 @@ from crdtviz import Playground
 def test_a_playground_keeps_its_schedule_when_its_cell_runs_again(monkeypatch):
     def run_cell(message):
         request = {"header": {"msg_id": message}, "metadata": {"colab": {"cell_id": "in Colab"}}}
-        monkeypatch.setattr("ipywidgets.get_ipython", lambda: SimpleNamespace(parent_header=request))
+        monkeypatch.setattr("IPython.get_ipython", lambda: SimpleNamespace(parent_header=request))
         return Playground("or_set", "add ana milk")
 
     first = run_cell("1")

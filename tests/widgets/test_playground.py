@@ -244,7 +244,7 @@ def run_cell(monkeypatch):
 
     def run(*arguments, cell="of a playground"):
         asked = {"header": {"msg_id": str(next(runs))}, "metadata": {"cellId": cell}}
-        monkeypatch.setattr("ipywidgets.get_ipython", lambda: SimpleNamespace(parent_header=asked))
+        monkeypatch.setattr("IPython.get_ipython", lambda: SimpleNamespace(parent_header=asked))
         return [Playground(*each) for each in arguments]
 
     return run

@@ -2,7 +2,6 @@
 
 from dataclasses import replace
 from html import unescape
-from time import process_time
 from types import SimpleNamespace
 
 import pytest
@@ -13,6 +12,7 @@ from crdtviz.widgets.walkthrough import COUNTEREXAMPLE, EDITED, FIRST, PROMPT, R
 from tests import says
 from tests.cases import slow_except
 from tests.runs.test_runs import at_random
+from tests.work import counting
 
 PARTY = "mv_register", "write mia Park; write noah Beach; mia -> noah; write noah Garden", ["mia", "noah"]
 
@@ -218,7 +218,7 @@ def test_nothing_can_follow_invalid_steps(steps):
 
 def test_the_counterexample_of_the_learners_present_rule_is_offered(monkeypatch):
     notebook = {"tag": lambda self, replica, element, counter: (replica, element)}
-    monkeypatch.setattr("ipywidgets.get_ipython", lambda: SimpleNamespace(user_ns=notebook))
+    monkeypatch.setattr("IPython.get_ipython", lambda: SimpleNamespace(user_ns=notebook))
     walkthrough = Walkthrough("or_set", "add ana milk; ana -> ben", yours="tag")
     Workshop("or_set", notebook["tag"], ["nora", "omar"])
     walkthrough.shown["broken"].value = False
@@ -249,11 +249,12 @@ def test_a_question_keeps_its_clocks_also_when_it_is_edited():
 def test_too_many_steps_are_refused_at_once(count):
     walkthrough = Walkthrough(*PARTY)
     steps = "write mia Park; mia -> noah; " * (count // 2)
-    began = process_time()
-    walkthrough.steps.value = steps
-    with pytest.raises(ScheduleError, match="limit"):
-        Walkthrough("mv_register", steps)
-    assert "limit" in walkthrough.says.value and process_time() - began < 5
+    with counting() as work:
+        walkthrough.steps.value = steps
+        with pytest.raises(ScheduleError, match="limit"):
+            Walkthrough("mv_register", steps)
+    assert "limit" in walkthrough.says.value
+    assert work.calls < 4_000_000  # about twice as many as the worst case needs
 
 
 def test_the_menu_offers_both_ends_of_a_long_text():

@@ -244,7 +244,7 @@ def test_duplicate_names_are_rejected():
 def test_a_cell_that_runs_again_closes_what_it_showed(monkeypatch):
     def games(cell, run):
         asked = {"header": {"msg_id": run}, "metadata": {"cellId": cell}}
-        monkeypatch.setattr("ipywidgets.get_ipython", lambda: SimpleNamespace(parent_header=asked))
+        monkeypatch.setattr("IPython.get_ipython", lambda: SimpleNamespace(parent_header=asked))
         return [BreakIt("or_set", "broken", ["ana", "ben"], ["milk"]) for _ in range(2)]
 
     other, first = games("other", "1"), games("this", "2")
@@ -281,7 +281,7 @@ def test_a_rule_from_another_cell_is_called_so(monkeypatch):
     monkeypatch.setattr(raises, "__module__", "__main__")
     for cell, told in ("def raises(self, source): ...", False), ("def Raises(self, source): ...", True):
         shell = SimpleNamespace(parent_header={"content": {"code": cell}})
-        monkeypatch.setattr("ipywidgets.get_ipython", lambda shell=shell: shell)
+        monkeypatch.setattr("IPython.get_ipython", lambda shell=shell: shell)
         assert ("another cell" in said(raises)) == told
         assert "another cell" not in said(lambda self, source: raises(self, source))
 
@@ -295,7 +295,7 @@ def notebook(monkeypatch):
         seen.append((data.get("text/plain", ""), update))
 
     page = SimpleNamespace(publish=publish)
-    monkeypatch.setattr("crdtviz.widgets.panel.w.get_ipython", lambda: SimpleNamespace(kernel=True, display_pub=page))
+    monkeypatch.setattr("IPython.get_ipython", lambda: SimpleNamespace(kernel=True, display_pub=page))
     return seen
 
 
