@@ -25,11 +25,13 @@ CHANGES = {  # for each built-in data type: a change of a new element, and one o
     "playlist": PLAIN,
 }
 MEASURED = """
-import resource, sys
+import sys
 from crdtviz.cli.entry import main
-assert main(sys.argv[1:]) == 0
+from tests.work import counting
+with counting() as work:
+    assert main(sys.argv[1:]) == 0
 peak = next(line for line in open("/proc/self/status") if line.startswith("VmHWM")).split()[1]
-print(resource.getrusage(resource.RUSAGE_SELF).ru_utime, int(peak) / 1024, file=sys.stderr)
+print(work.calls, int(peak) / 1024, file=sys.stderr)
 """
 
 
@@ -49,26 +51,26 @@ def gossip(family, replicas, length):
 @pytest.mark.slow
 @pytest.mark.skipif(sys.platform != "linux", reason="other systems report memory differently")
 @pytest.mark.parametrize(
-    ("family", "version", "replicas"),
+    ("family", "version", "replicas", "million_calls"),  # about twice as many calls as each needs
     [
-        ("lww_element_set", "attempt", 50),
-        ("or_set", "broken", 5),
-        ("mv_register", "attempt", 5),
-        ("causal_context", "attempt", 50),
-        ("tombstone_gc", "broken", 50),
-        ("lww_map", "broken", 50),
-        ("counter", "broken", 50),
-        ("text", "broken", 5),
-        ("playlist", "broken", 5),
+        ("lww_element_set", "attempt", 50, 24),
+        ("or_set", "broken", 5, 5),
+        ("mv_register", "attempt", 5, 5),
+        ("causal_context", "attempt", 50, 13),
+        ("tombstone_gc", "broken", 50, 14),
+        ("lww_map", "broken", 50, 23),
+        ("counter", "broken", 50, 5),
+        ("text", "broken", 5, 30),
+        ("playlist", "broken", 5, 37),
     ],
 )
-def test_a_run_at_the_limits_takes_seconds_and_little_memory(family, version, replicas):
+def test_a_run_at_the_limits_takes_little_work_and_memory(family, version, replicas, million_calls):
     """A wrong version does the most work: the fixed one runs next to it, and each mistake needs a cause."""
     schedule, _ = gossip(family, replicas, 1000)
     command = sys.executable, "-c", MEASURED, "run", family, version, "-"
     done = subprocess.run(command, input=schedule, capture_output=True, text=True, cwd=REPOSITORY, check=True)
-    seconds, megabytes = map(float, done.stderr.split()[-2:])
-    assert seconds < 30 and megabytes < 200  # processor time, with room for a slow or busy machine
+    calls, megabytes = map(float, done.stderr.split()[-2:])
+    assert calls < million_calls * 1e6 and megabytes < 200
 
 
 def test_the_work_for_causes_does_not_grow_with_the_square_of_the_length():

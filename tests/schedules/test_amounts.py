@@ -3,7 +3,6 @@
 import csv
 import io
 import json
-from time import process_time
 
 import pytest
 
@@ -12,6 +11,7 @@ from crdtviz.cli.entry import main
 from tests import says
 from tests.schedules.test_doubts import read
 from tests.schedules.test_refusals import refusal
+from tests.work import counting
 
 UP, DOWN = ["increment", "a"], ["decrement", "a"]
 
@@ -81,8 +81,9 @@ def test_the_number_of_a_step_counts_single_steps():
     ids=lambda value: value[:30],
 )
 def test_too_many_steps_are_refused_at_once(family, text):
-    began = process_time()
-    assert "1,000" in refusal(text, family) and process_time() - began < 10
+    with counting() as work:
+        assert "1,000" in refusal(text, family)
+    assert work.calls < 1_200_000  # about twice as many as the worst case needs
 
 
 @pytest.mark.parametrize("amount", ["0", "-3", "1.5", "many", "9:05"])

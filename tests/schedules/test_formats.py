@@ -5,7 +5,6 @@ import io
 import json
 from contextlib import suppress
 from random import Random
-from time import process_time
 from unittest.mock import patch
 
 import pytest
@@ -19,6 +18,7 @@ from crdtviz.schedules.reading import named_replicas
 from crdtviz.schedules.writing import sentence
 from tests import says
 from tests.cases import slow_except
+from tests.work import counting
 
 # test_doubts.py says which texts are read without a warning
 pytestmark = pytest.mark.filterwarnings("ignore::crdtviz.ScheduleWarning")
@@ -416,14 +416,19 @@ def test_lines_beyond_the_limit_are_not_read(line, said):
     assert 1000 <= steps.call_count < 1010
 
 
-@pytest.mark.parametrize(
-    "piece", slow_except(["a. ", "a -> ", "1. ", "a: ", "-", "a=", "'a ", "“", "*a ", "merge(", "\u0301\u0316"], "'a ")
-)
-def test_time_grows_in_proportion_to_the_length_of_a_line(piece):
-    def seconds(length):
-        began = process_time()
-        with suppress(ScheduleError):
-            read("phone adds " + piece * (length // len(piece)))
-        return process_time() - began
+PIECES = ["a. ", "a -> ", "1. ", "a: ", "-", "a=", "'a ", "“", "*a ", "merge(", "\u0301\u0316"]
 
-    assert seconds(60_000) < 30 * seconds(6_000) + 0.1  # the square would be 100 times as much
+
+def read_long_line(piece, length):
+    with suppress(ScheduleError):
+        read("phone adds " + piece * (length // len(piece)))
+
+
+@pytest.mark.parametrize("piece", slow_except(PIECES, "'a "))
+def test_the_work_grows_in_proportion_to_the_length_of_a_line(piece):
+    """`make bench ARGS=input` measures the time too, which includes that of regular expressions."""
+    with counting() as short:
+        read_long_line(piece, 6_000)
+    with counting() as long:
+        read_long_line(piece, 60_000)
+    assert long.calls < 15 * short.calls  # the square would be 100 times as much

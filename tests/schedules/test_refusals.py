@@ -4,7 +4,6 @@ import pickle
 import re
 from html import unescape
 from itertools import product
-from time import process_time
 
 import pytest
 
@@ -15,6 +14,7 @@ from crdtviz.schedules.writing import show_step
 from tests import says
 from tests.runs.test_runs import at_random
 from tests.schedules.test_doubts import read
+from tests.work import counting
 
 THREE = "a adds x\na adds y to the list\na -> b\nb goes offline\n# a remark\nadd b\n"
 
@@ -99,9 +99,10 @@ def test_the_playground_names_all_steps_that_do_not_fit():
 
 @pytest.mark.slow
 def test_a_long_text_of_bad_lines_gets_a_short_answer_soon():
-    began = process_time()
-    lines = refusal("a adds b c d e f g\n" * 1000).splitlines()
-    assert len(lines) < 60 and str(1001 - len(lines)) in lines[-1] and process_time() - began < 20
+    with counting() as work:
+        lines = refusal("a adds b c d e f g\n" * 1000).splitlines()
+    assert len(lines) < 60 and str(1001 - len(lines)) in lines[-1]
+    assert work.calls < 30_000_000  # about twice as many as it needs
 
 
 def examples(message, family):

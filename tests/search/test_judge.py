@@ -3,11 +3,11 @@
 import json
 import time
 from collections import deque
+from unittest.mock import Mock
 
 import pytest
 
 from crdtviz import FAMILIES, Family, ScheduleError, Trace, Workshop, hunt, marks, seek, verify
-from crdtviz.base.limits import now
 from crdtviz.cli.entry import main
 from crdtviz.homework.feedback import explain
 from crdtviz.schedules.events import grammar
@@ -95,14 +95,15 @@ def test_growth_costs_points_only_once(small_search, few_repetitions):
     assert [part["passed"] for part in marks(*example("more_sets:Doubles"))] == [False, True]
 
 
-def test_an_unfinished_search_is_no_pass_and_keeps_its_time_limit(capsys):
-    began = now()
+def test_an_unfinished_search_is_no_pass_and_keeps_its_time_limit(capsys, monkeypatch):
+    sleep = Mock(wraps=time.sleep)
+    monkeypatch.setattr(time, "sleep", sleep)
     with pytest.raises(AssertionError, match="time limit"):
         verify("or_set", Slow, seconds=0.3)
     assert main(["hunt", "or_set", f"{__name__}:Slow", "--seconds", "1", "--json"]) == 0
     found = json.loads(capsys.readouterr().out)
     assert found["schedule"] is None and says(found["error"], "time limit … random")
-    assert now() - began < 3
+    assert sleep.call_count < 150  # 65 merges fill the two limits, and each stage's last schedule is run again
 
 
 @pytest.mark.slow

@@ -2,13 +2,13 @@
 
 import site
 import sys
-import time
 from pathlib import Path
 
 import pytest
 
 from crdtviz import Trace, hunt, seek
 from crdtviz.schedules.writing import plot
+from tests.work import counting
 
 PUBLISHED = Path(sys.prefix, "published")  # `make` puts them there: their own pins do not go with ours
 if not PUBLISHED.exists():
@@ -73,9 +73,9 @@ class Nexus:
     ],
 )
 def test_a_published_set_breaks(version, shortest):
-    start = time.process_time()
-    found = hunt("or_set", version)
-    assert time.process_time() - start < 5
+    with counting() as work:
+        found = hunt("or_set", version)
+    assert work.calls < 1_600_000  # about twice as many as the worst case needs
     assert plot(found.schedule) == shortest and not found.error
     trace = Trace("or_set", version, found.schedule, found.replicas)
     assert trace.wrong(len(trace)) == ["b"] and "x" in trace.view(len(trace), "b")

@@ -3,6 +3,7 @@
 python -m tests.tools.benchmark        # writes them into tests/README.md
 python -m tests.tools.benchmark class  # what a class of ten costs the machine that serves it
 python -m tests.tools.benchmark faults # only how many wrong classes each search finds
+python -m tests.tools.benchmark input  # whether the time to read a line grows in proportion to its length
 python -m tests.tools.benchmark long   # whether anything piles up in long use
 python -m tests.tools.benchmark site   # what a visit of the web site costs
 """
@@ -41,7 +42,7 @@ from tests.browser.lab import Lab, LabPage
 from tests.browser.test_walkthrough import comparison, run_it
 from tests.notebooks.execute import NOTEBOOKS, client
 from tests.search.test_hunt import enumerated
-from tests.tools import faults, long_use, mutated_classes, visits
+from tests.tools import faults, long_input, long_use, mutated_classes, visits
 from tests.tools.long_use import memory, opened, story
 
 TABLE = """
@@ -285,6 +286,7 @@ if __name__ == "__main__":
     PARTS = {
         "class": classroom,
         "faults": faults.main,
+        "input": long_input.main,
         "long": long_use.main,
         "mutants": mutated_classes.main,
         "site": visits.main,
