@@ -66,12 +66,12 @@ lab: $(LESSONS) ## Open the notebooks in JupyterLab
 test: $(TESTS) ## Run the tests: unit, records, notebooks, browser
 	@$(PYTEST) -m "not slow" $(ARGS_ALL)
 
-test-all: $(SITE) ## Run the slow tests too, as CI does: Binder, clients, a wheel
+test-all: $(SITE) ## Run all slow tests too: other Pythons, clients and installations, and the web site
 	@$(PYTEST) $(ARGS_ALL)
 
-# Without -rN, pytest would print each difference twice in CI.
+# nbval_plugin.py chooses the notebooks, unless ARGS names some. Without -rN, pytest would print each difference twice in CI.
 nbval: $(NBVAL) ## Run all lessons and exercises, and compare their outputs with the stored ones
-	@$(IN_CLONE) $(PYTEST) -rN --nbval tests/notebooks/exercises.ipynb notebooks $(ARGS_ALL)
+	@$(IN_CLONE) $(PYTEST) -rN --nbval $(ARGS_ALL)
 
 fuzz: $(TESTS) ## Test with random input and classes for some minutes
 	@$(BIN) -m pytest -n 2 tests/test_fuzz.py --hypothesis-profile=fuzz $(ARGS_ALL)

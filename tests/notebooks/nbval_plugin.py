@@ -1,4 +1,4 @@
-"""Set up nbval: it ignores styles, notices stripped outputs, and reports a changed output in a few lines.
+"""Set up nbval: it ignores styles, notices stripped outputs and unknown magic commands, and reports in a few lines.
 
 pyproject.toml loads this plugin. A conftest.py would have to be in the learners' folder.
 """
@@ -10,10 +10,12 @@ from collections.abc import Generator
 from difflib import unified_diff
 from pathlib import Path
 from typing import Any
+from unittest.mock import patch
 
 import pytest
 
 REPLACEMENTS = Path(__file__).with_name("nbval.cfg")
+NOTEBOOKS = ("tests/notebooks/exercises.ipynb", "notebooks")  # the exercises take longest, so they come first
 MOST_LINES = 16  # of the difference in one cell
 REMEDY = "If this change is intended, run `make notebooks` to store it."
 REMEDY_IF_STRIPPED = "Run `make notebooks` to store it, and do not let a tool such as nbstripout remove it."
@@ -21,7 +23,11 @@ FORMS = ("text/markdown", "text/plain", "text/html")  # a report shows the first
 
 
 def pytest_configure(config: pytest.Config) -> None:
-    """Name the file of replacements. As an option in pyproject.toml, its path would depend on the current folder."""
+    """Choose the notebooks if no path is given, and name the file of replacements."""
+    uses_nbval = config.getoption("nbval", False) or config.getoption("nbval_lax", False)
+    if uses_nbval and config.args_source is pytest.Config.ArgsSource.TESTPATHS:
+        config.args = list(NOTEBOOKS)
+    # As an option in pyproject.toml, this path would depend on the current folder.
     if not config.getoption("nbval_sanitize_with", None) and not config.getoption("sanitize_with", None):
         config.option.nbval_sanitize_with = str(REPLACEMENTS)
 
@@ -30,6 +36,27 @@ def pytest_itemcollected(item: Any) -> None:
     """Give every cell an execution count. nbval compares nothing in a cell without one, and nbstripout removes it."""
     if hasattr(item, "cell") and item.cell.execution_count is None:
         item.cell.execution_count = 0
+
+
+@pytest.hookimpl(wrapper=True)
+def pytest_runtest_call(item: Any) -> Generator[None, None, None]:
+    """Fail a cell if the kernel replies with an error. nbval sees only outputs, and a UsageError is just printed."""
+    if not hasattr(item, "cell") or item.options["check_exception"]:
+        return (yield)
+    kernel = item.parent.kernel
+    get_message = kernel.get_message
+    reply: dict[str, Any] = {}
+
+    def keep_reply(stream: str, timeout: float | None = None) -> dict[str, Any]:
+        message = get_message(stream, timeout=timeout)
+        if message["msg_type"] == "execute_reply":
+            reply.update(message["content"])
+        return message
+
+    with patch.object(kernel, "get_message", keep_reply):
+        yield
+    if reply.get("status") == "error":
+        item.raise_cell_error(f"The cell stopped with {reply['ename']}: {reply['evalue']}")
 
 
 @pytest.hookimpl(wrapper=True)

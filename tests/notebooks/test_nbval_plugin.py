@@ -1,4 +1,4 @@
-"""`make nbval` compares cells whose outputs were stripped too, and shows a changed output line by line."""
+"""`make nbval` notices stripped outputs and errors in ignored cells, and shows a changed output line by line."""
 
 import re
 from xml.etree import ElementTree
@@ -11,10 +11,10 @@ from crdtviz import program
 from crdtviz.types.or_set import OrSet
 from crdtviz.widgets.source import Program
 from tests import REPOSITORY, says
-from tests.notebooks.execute import EXERCISE, KERNELSPEC
+from tests.notebooks.execute import EVERY, EXERCISE, KERNELSPEC, RESULTS
 from tests.notebooks.test_nbval import nbval
 
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.slow, pytest.mark.everyday]
 IMPORTS = "from crdtviz import Player, program\nfrom crdtviz.types.or_set import OrFixed, OrSet\n"
 WRONG_TAG = "OrFixed.tag = lambda self, replica, element, counter: counter"
 POEM = "".join(f"line {number}\n" for number in range(200))
@@ -34,6 +34,9 @@ CELLS = {
     "silent": new_code_cell(IMPORTS + WRONG_TAG),
     "empty": new_code_cell(""),
     "exercise": new_code_cell("print('Not yet')", metadata={"tags": [EXERCISE]}),
+    "unknown magic": new_code_cell("%matplotlb inline\nprint('Not yet')", metadata={"tags": [EXERCISE]}),
+    "unknown cell magic": new_code_cell("# NBVAL_IGNORE_OUTPUT\nget_ipython().run_cell_magic('tme', '', 'pass')"),
+    "intended error": new_code_cell("1 / 0", metadata={"tags": [EXERCISE, "raises-exception"]}),
     "stripped player": new_code_cell("Player('or_set', 'add ana milk', versions='fixed')"),
     "stripped print": new_code_cell("print('Test passed.')"),
     "stripped but counted": new_code_cell("1 + 1", execution_count=1),
@@ -59,9 +62,20 @@ def test_a_cell_whose_output_was_stripped_fails_with_the_remedy(reports, name):
     assert len(reports[name].splitlines()) <= 2
 
 
-@pytest.mark.parametrize("name", ["silent", "empty", "exercise"])
+@pytest.mark.parametrize("name", ["silent", "empty", "exercise", "intended error"])
 def test_a_cell_that_has_nothing_to_store_passes(reports, name):
     assert reports[name] == ""
+
+
+@pytest.mark.parametrize(("name", "magic"), [("unknown magic", "%matplotlb"), ("unknown cell magic", "%%tme")])
+def test_an_unknown_magic_command_fails_although_the_output_is_ignored(reports, name, magic):
+    assert says(reports[name], f"UsageError … {magic}")
+
+
+def test_without_a_path_the_lessons_and_the_exercises_are_replayed_and_nothing_else():
+    listed = nbval("--collect-only", folder=REPOSITORY)
+    files = set(re.findall(r"^(\S+?)::", listed.stdout, re.MULTILINE))
+    assert {REPOSITORY / file for file in files} == {*EVERY, RESULTS} and listed.returncode == 0
 
 
 @pytest.mark.parametrize("name", ["program", "whole class", "string"])

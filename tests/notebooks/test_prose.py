@@ -1,6 +1,7 @@
 """The prose of the notebooks: short sentences, links that lead somewhere, and few words on the main path."""
 
 import re
+from urllib.parse import urlsplit
 
 import nbformat
 import pytest
@@ -51,13 +52,14 @@ def test_links_lead_somewhere(path):
     text = "\n".join(cell.source for cell in cells(path, "markdown"))
     for target in re.findall(r"\]\(([^)]*)\)", text):
         if target.startswith("http"):
-            assert re.fullmatch(r"https://[\w.-]+(/[\w.~%#?=&-]+)*/?", target), target
-        else:
+            assert re.fullmatch(r"https://[\w.-]+(/[\w.~%#?=&-]+)*/?", target), f"not a plain https link: {target}"
+        elif not urlsplit(target).scheme:  # as in mailto:
             file, _, heading = target.partition("#")
-            assert (path.parent / file).exists(), target
+            assert (path.parent / file).exists(), f"the link to {target} leads to no file"
             if heading and file.endswith(".ipynb"):
                 theirs = "\n".join(cell.source for cell in cells(path.parent / file, "markdown"))
-                assert heading.replace("-", " ") in re.findall(r"^#+ (.*)$", theirs, flags=re.M), target
+                headings = re.findall(r"^#+ (.*)$", theirs, flags=re.M)
+                assert heading.replace("-", " ") in headings, f"the link to {target} leads to no heading"
 
 
 @pytest.mark.parametrize("path", CORE, ids=lambda path: path.stem)
