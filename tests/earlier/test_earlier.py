@@ -6,12 +6,15 @@ from pathlib import Path
 
 import pytest
 
+from binder.shared.lessons import run
 from crdtviz.check import marks
 from crdtviz.cli import main
 from tests.cases import slow
 
 HERE = Path(__file__).parent
 LESSONS = json.loads((HERE / "lessons.json").read_text(encoding="utf-8"))  # release and name -> the code of its cells
+# release, lesson and exercise -> its cell, with the lesson's solution in it. Those that did not change are listed once.
+SOLUTIONS = json.loads((HERE / "solutions.json").read_text(encoding="utf-8"))
 
 
 @pytest.mark.parametrize(
@@ -32,11 +35,21 @@ def test_a_program_runs(file):
 
 
 @pytest.mark.slow
+@pytest.mark.everyday
 @pytest.mark.parametrize("lesson", LESSONS)
 def test_a_lesson_folder_runs(lesson):
     everything = {"__name__": "__main__"}
     for source in LESSONS[lesson]:
         exec(source, everything)
+
+
+@pytest.mark.slow
+@pytest.mark.everyday
+@pytest.mark.parametrize("exercise", SOLUTIONS)
+def test_the_solution_of_a_lesson_is_still_solved(exercise):
+    """A Workshop reports what goes wrong instead of raising it, so a lesson can run and be useless."""
+    result = run(SOLUTIONS[exercise])
+    assert result.solved, result.reason
 
 
 @pytest.mark.parametrize("file", ["schedule.txt", "schedule.json"])
