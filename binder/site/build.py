@@ -7,6 +7,7 @@ Any web server can serve the folder, under any address.
 
 from __future__ import annotations
 
+import re
 import shutil
 import sys
 import tempfile
@@ -72,10 +73,9 @@ def phones(name: str) -> dict[str, Any]:
 
 def write_start_page(folder: Path) -> None:
     """Write index.html, with a player and a picture of each lesson."""
-    table = nbformat.read(ROOT / "notebooks" / "00_start_here.ipynb", as_version=4).cells[-1].source
-    rows = [row.strip("| ").split(" | ") for row in table.splitlines() if ".ipynb" in row]
+    rows = re.findall(r"\((\w+)\.ipynb\) \| (.*?) \|", handouts.list_of_lessons())
     situations = {"00_start_here": "two phones share a shopping list"}
-    situations |= {link.partition("(")[2].removesuffix(".ipynb)"): situation for link, situation in rows}
+    situations |= dict(rows)
     first: list[dict[str, Any]] = []
     second: list[dict[str, Any]] = []
     for name in LESSONS:

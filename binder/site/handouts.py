@@ -26,9 +26,21 @@ These pages work on a phone, without a network, and on paper. [Start here](00_st
 
 
 def title_of(notebook: nbformat.NotebookNode) -> str:
-    """Return the title of a lesson: its first line."""
+    """Return the title of a lesson: its first heading of the top level, or else its first line."""
+    for cell in notebook.cells:
+        if cell.cell_type == "markdown" and (heading := re.search(r"^# (.*)", cell.source, flags=re.M)):
+            return heading[1]
     text: str = notebook.cells[0].source
-    return text.partition("\n")[0].removeprefix("# ")
+    return text.partition("\n")[0]
+
+
+def list_of_lessons() -> str:
+    """Return the section "The lessons" of lesson 00 as Markdown, or "" if a teacher has removed it."""
+    for cell in nbformat.read(ROOT / "notebooks" / "00_start_here.ipynb", as_version=4).cells:
+        _, heading, rest = cell.source.partition("## The lessons\n")
+        if heading:
+            return re.split(r"^## ", rest, flags=re.M)[0]
+    return ""
 
 
 def mark_questions(notebook: nbformat.NotebookNode) -> None:
@@ -76,7 +88,7 @@ def main(folder: Path, live: bool = False) -> None:
     exporter = HTMLExporter(template_file=str(Path(__file__).with_name("handout.html.j2")), filters=FILTERS)
     exporter.environment.add_extension(Unindent)
     pages = {name: nbformat.read(ROOT / "notebooks" / f"{name}.ipynb", as_version=4) for name in LESSONS}
-    _, lessons = pages["00_start_here"].cells[-1].source.split("## The lessons\n")
+    lessons = list_of_lessons()
     for name in LESSONS[1:]:
         if f"({name}.ipynb)" not in lessons:  # lesson 00 need not list a new one
             lessons += f"\n\n[{name[:2]} {title_of(pages[name])}]({name}.ipynb)"

@@ -30,7 +30,8 @@ function save() {
   if (!context.model.dirty) return;
   const marks = JSON.stringify(context.model.toJSON()).match(/<i class=crdtviz-solved-\w+/g); // see solved.py
   const solved = new Set(marks);
-  const exercises = notebook.widgets[0].node.querySelectorAll(EXERCISES);
+  const top = notebook.widgets.find(cell => cell.model.sharedModel.source.includes("**To do:**"));
+  const exercises = top?.node.querySelectorAll(EXERCISES) ?? [];
   remember({ solved: solved.size, of: exercises.length });
   return context.save();
 }
