@@ -41,6 +41,16 @@ def pytest_collection_finish():
     gc.set_threshold(50_000)
 
 
+@pytest.hookimpl(wrapper=True)
+def pytest_runtest_makereport():
+    """Let pytest's summary give each reason for skipping once, instead of once for each test."""
+    report = yield
+    if report.skipped and isinstance(report.longrepr, tuple):
+        _, _, reason = report.longrepr
+        report.longrepr = "tests", None, reason
+    return report
+
+
 @pytest.fixture
 def short_limits(monkeypatch):
     """For code that never ends: give up on it after a moment, not after several seconds."""

@@ -1,38 +1,38 @@
-# Run all tests, and publish the web site of main once "GitHub Actions" is chosen under Settings, Pages.
-name: tests and web site
+# For teachers: replay the lessons with nbval, and build the web site. The site of main is published once
+# "GitHub Actions" is chosen under Settings, Pages.
+name: lessons and web site
 on:
   push:
   pull_request:
   workflow_dispatch:
+permissions:
+  contents: read
+# One run at a time for a branch, so that an older site never replaces a newer one.
+concurrency:
+  group: ${{ github.workflow }}-${{ github.ref }}
 jobs:
-  notebooks:  # the tests below include this, but take much longer
+  build:
     runs-on: ubuntu-latest
     container: debian:13
+    timeout-minutes: 30
     steps:
-      - run: apt-get update -qq && apt-get install -y -qq git ca-certificates make python3-venv
+      - run: apt-get update -qq && apt-get install -y -qq --no-install-recommends git ca-certificates make npm python3-venv
       - uses: actions/checkout@v6
-      - name: Replay the notebooks with nbval
-        run: make nbval
-  test:
-    strategy:
-      matrix:
-        debian: [12, 13]  # with Python 3.11 and 3.13
-    runs-on: ubuntu-latest
-    container: debian:${{ matrix.debian }}
-    steps:
-      - run: apt-get update -qq && apt-get install -y -qq git ca-certificates
-      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
       - run: git config --global --add safe.directory "$PWD"
-      - run: .ci/run
-      - run: make site
-      - if: matrix.debian == 13
-        uses: actions/upload-pages-artifact@v5
+      - name: Replay the lessons with nbval
+        run: make nbval ARGS=notebooks
+      - name: Build the web site
+        run: make site
+      - uses: actions/upload-pages-artifact@v5
         with:
           path: build/site
   publish:
     if: github.ref == 'refs/heads/main' && github.event.repository.has_pages
-    needs: test
+    needs: build
     runs-on: ubuntu-latest
+    timeout-minutes: 15
     permissions:
       pages: write
       id-token: write

@@ -1,12 +1,10 @@
-"""Stepping through merge graphs: in the lessons as `make lab` opens them, and as a page without scripts."""
+"""Stepping through merge graphs as a page without scripts. test_lessons.py does it in JupyterLab."""
 
 from contextlib import closing
 
 import pytest
-from playwright.sync_api import expect
 
 from crdtviz import Player, Quiz, Workshop
-from crdtviz.pictures.graphs.model import StateGraph
 from crdtviz.pictures.player.pages import css
 from tests import says
 from tests.browser.accessibility import serious_findings
@@ -41,29 +39,6 @@ LOOKS = """player => [...player.querySelectorAll('*')].map(part => {
   const {width, height} = part.getBoundingClientRect(), style = getComputedStyle(part);
   return [part.className, width, height, style.color, style.background, style.padding, style.fontSize].join();
 })"""
-
-
-@pytest.mark.slow
-@each_lesson
-def test_a_lesson_steps_through_code_result_and_graph_of_three_versions_without_unfolding(tab, path):
-    tab.switch(path.stem, width=1366, height=768, kernel=False)
-    player = tab.notebook.locator(".crdtviz:has(.listing)")
-    graphs, steps = [StateGraph(trace) for trace in player_of(path).traces], player.locator("[name=step]")
-    player.scroll_into_view_if_needed()
-    assert steps.count() == len(graphs[0].places)
-    for k, height in step_through(player):
-        assert player.locator(".say svg:visible").evaluate_all(PLACES) == [graph.places[k] for graph in graphs]
-        assert height <= MOST_WITH_CODE
-    assert player.locator(".version:visible").all_inner_texts() == ["broken", "attempt", "fixed"]
-    assert player.locator(".lane:visible").count() == len(graphs[0].trace.replicas)
-    assert player.evaluate(SMALLEST) >= 12
-    tab.raw.keyboard.press("Shift+Tab")  # to "Full screen"
-    tab.raw.keyboard.press("Shift+Tab")
-    tab.raw.keyboard.press("ArrowLeft")
-    expect(player.locator(".phones:visible")).to_have_count(3)
-    assert steps.last.is_checked() and not player.locator(".say svg:visible").count()
-    assert player.locator(".listing:visible").count() == 3 and player.locator(".at-fault:visible").count() == 2
-    assert player.bounding_box()["height"] <= MOST_WITH_CODE
 
 
 @each_lesson

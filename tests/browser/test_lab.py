@@ -18,6 +18,7 @@ def tiny(*sources: str) -> nbformat.NotebookNode:
 
 
 @pytest.mark.slow
+@pytest.mark.everyday
 def test_a_notebook_opens_and_runs_with_no_question(page, lab):
     page.open(lab.add("tiny.ipynb", tiny("6 * 7", "import ipywidgets\nipywidgets.IntSlider(3)")), "dark", 700)
     page.wait_idle()
@@ -30,6 +31,7 @@ def test_a_notebook_opens_and_runs_with_no_question(page, lab):
 
 
 @pytest.mark.slow
+@pytest.mark.everyday
 def test_a_solved_exercise_is_marked_at_the_top_also_after_the_notebook_was_saved(tab, lab):
     exercise = "from crdtviz import Exercise\n\nExercise('numbers', {'mia': 1, 'noah': 2})"
     game = "from crdtviz import BreakIt\n\nBreakIt('or_set', 'fixed', ['ana', 'ben'], ['milk'])"

@@ -18,6 +18,7 @@ display(Player("or_set", "add ana honey"))
 Workshop("or_set", lambda self, replica, element, counter: (replica, counter))"""
 
 
+@pytest.mark.everyday
 def test_nbval_replays_the_lesson_of_the_manual_and_no_exercise_erases_output(page, lab):
     section = read("crdtviz/README.md").split("### Write a lesson of your own")[1].split("\n#")[0]
     cells = [code for _, code in BLOCK.findall(section)]

@@ -8,7 +8,6 @@ import re
 import subprocess
 import sys
 import threading
-import time
 from contextlib import closing
 from pathlib import Path
 
@@ -23,6 +22,7 @@ from tests.browser.lab import RESULTS
 from tests.browser.servers import NGINX, Quiet, plain_nginx, python_server
 from tests.browser.test_walkthrough import FILLS
 from tests.browser.visitors import Chromium, Visitor
+from tests.cases import everyday
 from tests.notebooks.test_design_lessons import COUNTER, TEXT, solution
 from tests.notebooks.test_saved import saved_playground
 
@@ -118,7 +118,7 @@ RIGHT = "self.adds, self.removes = joined(self.adds, source.adds), joined(self.r
 
 
 @pytest.mark.parametrize(
-    ("window", "served"), [("chromium", "plain_address"), ("firefox", "address")], indirect=["window"]
+    ("window", "served"), [everyday("chromium", "plain_address"), ("firefox", "address")], indirect=["window"]
 )
 def test_a_learner_does_a_lesson(window, served, request):
     learner = Visitor(window)
@@ -387,6 +387,12 @@ def test_a_link_to_the_counter_of_lesson_06_leads_to_lesson_07(chromium, without
     window.close()
 
 
+ALL_DRAWN = """document.fonts.status == "loaded" && jupyterapp.shell.currentWidget.content.widgets.every(cell => {
+  const drawn = [...cell.node.querySelectorAll(".jp-RenderedMarkdown, .jp-OutputArea-output")];
+  return drawn.length >= (cell.model.outputs?.length ?? 1) && drawn.every(part => part.hasChildNodes());
+})"""
+
+
 def test_a_link_on_a_page_starts_an_exercise_and_one_to_a_heading_shows_that_heading(chromium, without_python):
     window = Chromium(chromium)
     learner, live = Visitor(window), f"{without_python}live/notebooks/index.html"
@@ -399,18 +405,19 @@ def test_a_link_on_a_page_starts_an_exercise_and_one_to_a_heading_shows_that_hea
     learner.see("Reset lesson")
     learner.tap("glossary", "a")
     learner.see("Counter: the concert hall")
-    time.sleep(3)  # the pictures above it grow
-    top = window.run("document.querySelector('[data-jupyter-id=Glossary]').getBoundingClientRect().top")
-    assert 0 < top < 800
+    learner.see("Reset lesson")
+    learner.wait(ALL_DRAWN)  # until then, the pictures above it grow
+    top = "document.querySelector('[data-jupyter-id=Glossary]').getBoundingClientRect().top"
+    learner.wait(f"0 < {top} && {top} < 800")
     window.close()
 
 
-# Each save ends a second after it was written, as on a slow phone.
+# As on a slow phone, a save does not end when it was written, but only with `endSave`.
 SLOWLY = """(() => {
   const { contents } = jupyterapp.serviceManager, save = contents.save.bind(contents);
   contents.save = async (...given) => {
     const saved = await save(...given);
-    await new Promise(done => setTimeout(done, 1000));
+    if (!window.isFast) await new Promise(done => (window.endSave = done));
     return saved;
   };
 })()"""
@@ -423,9 +430,12 @@ def test_what_is_written_while_a_slow_device_saves_is_saved_too(chromium, withou
     learner.see("Reset lesson")
     window.run(SLOWLY)
     learner.tap("Workshop", f"{EXERCISE} .cm-content")
-    for word in ("one ", "two ", "three ", "four "):
+    learner.write("one ")
+    for word in ("two ", "three ", "four "):
+        learner.wait("!!window.endSave")
         learner.write(word)
-        time.sleep(0.5)
+        window.run("{ const end = endSave; endSave = null; end() }")
+    window.run("isFast = true; endSave?.()")
     learner.wait("!jupyterapp.shell.currentWidget.content.model.dirty")
     assert not window.run("document.querySelector('.jp-Dialog')")
     window.run("location.reload()")
@@ -434,10 +444,11 @@ def test_what_is_written_while_a_slow_device_saves_is_saved_too(chromium, withou
     window.close()
 
 
+@pytest.mark.everyday
 def test_every_link_leads_somewhere(site):
     for page in site.glob("*.html"):
         for link in re.findall(r'href="([^"#?]+)', page.read_text(encoding="utf-8")):
-            assert link.startswith("https://") or (site / link).exists(), f"{page.name}: {link}"
+            assert link.startswith(("https://", "mailto:")) or (site / link).exists(), f"{page.name}: {link}"
 
 
 def test_a_build_gives_the_same_bytes_and_no_more_than_50_mb(site, tmp_path):

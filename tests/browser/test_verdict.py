@@ -4,40 +4,16 @@ import pytest
 from playwright.sync_api import expect
 
 from crdtviz import FAMILIES, Workshop
-from tests.browser.lab import PATIENCE
 from tests.browser.test_lab import tiny
 from tests.cases import slow_except
 
 MOST = 620  # pixels; JupyterLab leaves 647 of a screen of 768
 WITH_RULES = ["lww_element_set", "or_set", "mv_register", "causal_context", "tombstone_gc", "counter", "text"]
-LESSONS = [f"0{number}_{name}" for number, name in zip("1234578", WITH_RULES)]
 HEIGHT = """output => {
   const hint = [...output.querySelectorAll("summary")].find(fold => fold.textContent.startsWith("Hint"));
   const last = hint ?? output.querySelector(".stage");
   return last.getBoundingClientRect().bottom - output.querySelector(".crdtviz-verdict").getBoundingClientRect().top;
 }"""
-
-
-@pytest.mark.slow
-@pytest.mark.parametrize("lesson", LESSONS)
-def test_the_verdict_comes_into_view_also_below_a_cell_at_the_bottom_of_the_window(tab, lab, lesson):
-    tab.switch(lesson, width=1366, height=768)
-    tab.wait_idle()
-    for place, source in enumerate(cell.source for cell in lab.read(lesson).cells):
-        if not source.startswith(("from crdtviz import Workshop", "from crdtviz import Exercise")):
-            continue
-        cell = tab.cell(place)
-        cell.scroll_into_view_if_needed()
-        cell.locator(".cm-content").click()
-        cell.evaluate("cell => cell.scrollIntoView({block: 'end'})")
-        tab.raw.keyboard.press("Control+Enter")
-        card = cell.locator(".crdtviz-verdict")
-        expect(card).to_contain_text("Not yet", timeout=PATIENCE)
-        expect(card).to_be_in_viewport(ratio=1)
-        if "Workshop" in source:
-            expect(cell.locator(".step:last-child .worlds .phones").first).to_be_in_viewport(ratio=1)
-            assert cell.evaluate(HEIGHT) <= MOST
-    assert tab.errors == []
 
 
 @pytest.mark.slow

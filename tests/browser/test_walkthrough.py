@@ -10,11 +10,11 @@ from crdtviz import Trace
 from crdtviz.schedules.writing import sentence
 from tests.browser.conftest import require
 from tests.browser.firefox import FIREFOX, Firefox
-from tests.browser.screens import LEGIBLE, MEASURE, SCREENS, VIEWS, choose, smallest, whole
+from tests.browser.screens import LEGIBLE, MEASURE, VIEWS, choose, smallest, whole
 from tests.browser.test_player import document
 from tests.browser.visitors import Visitor
 from tests.notebooks.test_graphs import on_main_path, player_of
-from tests.notebooks.test_lessons import LESSONS, WITH_VERSIONS, cell_of
+from tests.notebooks.test_lessons import LESSONS, cell_of
 from tests.notebooks.test_nbval import nbval
 
 # Whether so many columns are side by side and whole, and the picture is neither too large nor much too small.
@@ -98,42 +98,7 @@ def stored(path):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("path", WITH_VERSIONS, ids=lambda path: path.stem)
-def test_full_screen_shows_all_columns_also_with_a_fourth_and_after_an_edit(tab, path):
-    tab.switch(path.stem)
-    run_it(tab)
-    area = comparison(tab)
-    exercise = next(cell.source for cell in tab.lab.read(path.stem).cells if "import Workshop" in cell.source)
-    tab.raw.evaluate(EXECUTE, exercise.partition("\nWorkshop(")[0])
-    field, steps = area.get_by_role("textbox"), area.locator(".crdtviz:visible [name=step]")
-    text, count = field.input_value(), steps.count()
-    # Another screen only scales the picture. test_projector.py measures each lesson on each of them.
-    for width, height in SCREENS if path == LESSONS[4] else SCREENS[:1]:
-        tab.raw.set_viewport_size({"width": width, "height": height})
-        area.get_by_role("button", name="Full screen").click()
-        fills(tab, 3)
-        for _ in range(count):
-            tab.raw.keyboard.press("PageDown")
-        expect(steps.last).to_be_checked()
-        for view in VIEWS:
-            choose(area, view)
-            assert smallest(whole(tab.raw)) >= LEGIBLE * width / 1366
-        what_if(tab)
-        area.get_by_role("checkbox", name="yours").check()
-        fills(tab, 4)
-        field.fill(f"{text}; {text.partition(';')[0].replace('tom', 'max')}")
-        field.press("Enter")
-        expect(steps).to_have_count(count + 1)
-        expect(steps.last).to_be_checked()
-        fills(tab, 4)
-        leave(tab)
-        area.get_by_role("checkbox", name="yours").uncheck()
-        area.get_by_role("combobox", name="Example").select_option(index=0)
-        expect(steps).to_have_count(count)
-    tab.lab.shutdown_kernels(tab.opened)
-
-
-@pytest.mark.slow
+@pytest.mark.everyday
 def test_through_a_teachers_day_the_picture_fits_the_steps(page, lab):
     name = lab.add("class.ipynb", lab.read(LESSONS[2].stem))
     page.open(LESSONS[0].stem, width=1366, height=768)  # it stays open, and has the same headings

@@ -10,7 +10,6 @@ from pathlib import Path
 
 import nbformat
 import pytest
-import yaml
 from PIL import Image
 
 import crdtviz
@@ -113,12 +112,6 @@ def test_the_readme_names_the_five_models_and_the_fixed_rule_of_the_or_set():
     assert re.findall(r"crdtviz/types/(\w+)\.py", core) == [*crdtviz.FAMILIES][:5]
     or_set = crdtviz.FAMILIES["or_set"]
     assert f"`{or_set.fixed.__name__}.{or_set.rule}`" in core
-
-
-def test_the_workflow_in_the_readme_ends_with_nbval():
-    (text,) = re.findall(r"^```yaml\n(.*?)^```$", read("README.md"), re.DOTALL | re.MULTILINE)
-    (job,) = yaml.safe_load(text)["jobs"].values()
-    assert job["steps"][-1] == {"run": "make nbval"}
 
 
 def test_the_picture_of_the_readme_shows_each_step_of_todays_comparison_and_an_edit():

@@ -19,7 +19,7 @@ from hypothesis import given, strategies
 
 import crdtviz
 from binder.shared.links import on_pages, remote
-from tests import FIGURES, GROUPS, PROJECT, REPOSITORY, mark, says
+from tests import FIGURES, GROUPS, PROJECT, REPOSITORY, mark
 from tests.cases import needs
 from tests.tools import benchmark, faults, mutated_classes, visits
 
@@ -29,7 +29,7 @@ TEST = [requirement for requirement in GROUPS["nbval"] + GROUPS["test"] if requi
 OPTIONAL = {"ipykernel", "pycrdt"}
 PUBLISHED = {"nexus", "xotl"}  # the tests find them, where make has put them
 BROWSER = {"pyodide", "pyodide_js"}  # Python in a browser has them
-JUPYTER = {"IPython", "zmq"}  # JupyterLab chooses their versions
+JUPYTER = {"IPython", "jupyter_core", "traitlets", "zmq"}  # JupyterLab chooses their versions
 TOP_LEVEL = {
     "notebooks", "crdtviz", "tests", "binder", "environment.yml", "pyproject.toml", "Makefile",
     "README.md", "CONTRIBUTING.md", "LICENSE", "CHANGELOG.md", ".ci",
@@ -69,6 +69,8 @@ def imported(folder: str) -> dict[str, Path]:
 
 def files() -> list[str]:
     """The project's files: what git ignores, such as environments and caches, is no part of it."""
+    if not (REPOSITORY / ".git").exists() or not shutil.which("git"):
+        pytest.skip("this is not a clone, or git is missing, so the project's files are not known")
     listed = ["git", "ls-files", "--cached", "--others", "--exclude-standard"]
     names = subprocess.run(listed, cwd=REPOSITORY, capture_output=True, text=True, check=True).stdout.splitlines()
     return [name for name in names if (REPOSITORY / name).exists()]
@@ -102,8 +104,8 @@ def test_a_wheel_asks_for_what_is_pinned_and_not_optional():
     assert [*map(distribution, PROJECT["dependencies"])] == [name for name in pinned if name not in OPTIONAL]
 
 
-def test_conda_installs_the_same_versions():
-    assert sorted(conda("environment.yml")[1]) == sorted(RUNTIME + GROUPS["nbval"])
+def test_conda_installs_the_package_and_the_same_versions():
+    assert sorted(conda("environment.yml")[1]) == sorted(["-e .", *RUNTIME, *GROUPS["nbval"]])
 
 
 def test_binder_installs_the_same_versions():
@@ -133,8 +135,16 @@ def test_every_import_is_a_direct_dependency(folder, allowed):
 
 def test_the_top_level_holds_nothing_else():
     top = {Path(name).parts[0] for name in files()}
-    assert {name for name in top if not name.startswith(".")} <= TOP_LEVEL
+    others = {name for name in top if not name.startswith(".")} - TOP_LEVEL
+    assert not others, "the top level holds only what TOP_LEVEL lists: material for a course belongs in binder/"
     assert {"Makefile", "pyproject.toml", "environment.yml", "LICENSE", "README.md", ".ci"} <= top
+
+
+@pytest.mark.parametrize("name", ["uv.lock", "crdtviz-lessons/00_start_here.ipynb"])
+def test_git_ignores_what_uv_and_lab_write_into_a_clone(tmp_path, name):
+    shutil.copy(REPOSITORY / ".gitignore", tmp_path)
+    subprocess.run(["git", "init", "-q"], cwd=tmp_path, check=True)
+    assert subprocess.run(["git", "check-ignore", "-q", name], cwd=tmp_path).returncode == 0
 
 
 @pytest.mark.parametrize(
@@ -149,13 +159,6 @@ def test_the_top_level_holds_nothing_else():
 def test_figures_stand_where_they_are_written(command, text):
     _, written, _ = FIGURES.read_text(encoding="utf-8").split(mark(command))
     assert re.sub(r"\*\*[\d.]+\*\*", "{}", written) == text
-
-
-def test_the_workflow_has_a_step_for_nbval():
-    workflow = yaml.safe_load((REPOSITORY / ".github" / "workflows" / "pages.yml").read_text(encoding="utf-8"))
-    steps = [step for job in workflow["jobs"].values() for step in job["steps"]]
-    (command,) = [step["run"] for step in steps if "nbval" in step.get("name", "")]
-    assert says(make("-n", command.removeprefix("make ")), "pytest … --nbval … exercises.ipynb notebooks")
 
 
 def test_the_changelog_begins_with_this_version_and_dates_each():

@@ -4,19 +4,30 @@ import pytest
 
 from crdtviz import verify
 from tests import says
+from tests.cases import everyday
 from tests.search.corpus import EXAMPLES, FOLDER, RIGHT, WRONG
 
 pytestmark = pytest.mark.slow
 
 
-@pytest.mark.parametrize("example", RIGHT, ids=lambda example: example.name)
+def cases(examples):
+    """All examples. .ci/run includes the first one for each data type."""
+    families, marked = set(), []
+    for example in examples:
+        case = pytest.param if example.family in families else everyday
+        marked.append(case(example, id=example.name))
+        families.add(example.family)
+    return marked
+
+
+@pytest.mark.parametrize("example", cases(RIGHT))
 def test_a_right_class_is_accepted(example):
     found = verify(example.family, example.load())
     assert says(found.note, "2 replicas … 3 replicas … random") and "share data" not in found.note
     assert "global variable" not in found.note
 
 
-@pytest.mark.parametrize("example", WRONG, ids=lambda example: example.name)
+@pytest.mark.parametrize("example", cases(WRONG))
 def test_a_wrong_class_is_rejected_with_a_test_that_fails(example):
     with pytest.raises(AssertionError) as caught:
         verify(example.family, example.load())

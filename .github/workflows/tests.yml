@@ -1,0 +1,34 @@
+# For maintainers: run .ci/run on every push, and all tests once a week. The web site does not wait for this.
+name: tests
+on:
+  push:
+  pull_request:
+  schedule:
+    - cron: "17 3 * * 1"
+  workflow_dispatch:
+permissions:
+  contents: read
+concurrency:
+  group: ${{ github.workflow }}-${{ github.event_name }}-${{ github.ref }}
+  cancel-in-progress: true
+jobs:
+  test:
+    # These tests also check the form of our own lessons, which a teacher's fork need not keep.
+    if: github.event_name == 'workflow_dispatch' || !github.event.repository.fork
+    strategy:
+      fail-fast: false
+      matrix:
+        debian: [12, 13]  # with Python 3.11 and 3.13
+    runs-on: ubuntu-latest
+    container: debian:${{ matrix.debian }}
+    timeout-minutes: 120
+    steps:
+      - run: apt-get update -qq && apt-get install -y -qq git ca-certificates
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - run: git config --global --add safe.directory "$PWD"
+      - if: github.event_name != 'schedule'
+        run: .ci/run
+      - if: github.event_name == 'schedule'
+        run: .ci/run all

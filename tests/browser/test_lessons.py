@@ -1,0 +1,128 @@
+"""Each lesson in JupyterLab on a small laptop. It is opened once, and then used as a learner would use it."""
+
+import pytest
+from playwright.sync_api import expect
+
+from crdtviz.pictures.graphs.model import StateGraph
+from tests.browser.lab import PATIENCE, step_through
+from tests.browser.screens import LEGIBLE, SCREENS, VIEWS, choose, smallest, whole
+from tests.browser.test_graphs import PLACES, SMALLEST
+from tests.browser.test_player import MOST_WITH_CODE
+from tests.browser.test_verdict import HEIGHT, MOST
+from tests.browser.test_walkthrough import EXECUTE, comparison, fills, leave, run_it, what_if
+from tests.notebooks.execute import CORE
+from tests.notebooks.test_graphs import player_of
+from tests.notebooks.test_lessons import LESSONS, WITH_VERSIONS
+
+ENOUGH = 200  # pixels of a player's height: its question or its buttons, and its timeline
+
+
+@pytest.mark.slow
+@pytest.mark.everyday
+@pytest.mark.parametrize("path", CORE, ids=lambda path: path.stem)
+def test_a_lesson_works_from_its_first_screen_to_its_verdicts(tab, path):
+    tab.switch(path.stem, width=1366, height=768)
+    # JupyterLab starts with the list of files open, which makes the lines of text shorter.
+    tab.command("application:toggle-left-area")
+    expect(tab.raw.locator("#jp-left-stack")).to_be_visible()
+    if path.stem == "08_text":
+        the_editors_are_in_view_once_their_cell_has_run(tab)
+    else:
+        the_first_player_is_in_view_without_scrolling(tab)
+    tab.command("application:toggle-left-area")
+    expect(tab.raw.locator("#jp-left-stack")).to_be_hidden()
+    if path in WITH_VERSIONS:
+        the_comparison_steps_through_code_result_and_graph_without_unfolding(tab, path)
+        full_screen_shows_all_columns_also_with_a_fourth_and_after_an_edit(tab, path)
+        tab.raw.set_viewport_size({"width": 1366, "height": 768})
+        each_verdict_comes_into_view_below_a_cell_at_the_bottom_of_the_window(tab, path)
+    tab.lab.shutdown_kernels(tab.opened)
+
+
+def the_first_player_is_in_view_without_scrolling(tab):
+    player = tab.notebook.locator(".crdtviz:has([name=step])").first
+    player.wait_for()
+    window = tab.notebook.bounding_box()
+    in_view = window["y"] + window["height"] - player.bounding_box()["y"]
+    assert in_view >= ENOUGH
+
+
+def the_editors_are_in_view_once_their_cell_has_run(tab):
+    tab.wait_idle()
+    cell = tab.notebook.locator(".jp-CodeCell").first
+    expect(cell).to_be_in_viewport(ratio=0.99)
+    cell.locator(".cm-content").press("Control+Enter")
+    expect(cell.locator(".editors")).to_be_in_viewport(ratio=0.99)
+    expect(tab.notebook.locator("h1")).to_be_in_viewport()
+
+
+def the_comparison_steps_through_code_result_and_graph_without_unfolding(tab, path):
+    player = tab.notebook.locator(".crdtviz:has(.listing)")
+    graphs, steps = [StateGraph(trace) for trace in player_of(path).traces], player.locator("[name=step]")
+    player.scroll_into_view_if_needed()
+    assert steps.count() == len(graphs[0].places)
+    for k, height in step_through(player):
+        assert player.locator(".say svg:visible").evaluate_all(PLACES) == [graph.places[k] for graph in graphs]
+        assert height <= MOST_WITH_CODE
+    assert player.locator(".version:visible").all_inner_texts() == ["broken", "attempt", "fixed"]
+    assert player.locator(".lane:visible").count() == len(graphs[0].trace.replicas)
+    assert player.evaluate(SMALLEST) >= 12
+    tab.raw.keyboard.press("Shift+Tab")  # to "Full screen"
+    tab.raw.keyboard.press("Shift+Tab")
+    tab.raw.keyboard.press("ArrowLeft")
+    expect(player.locator(".phones:visible")).to_have_count(3)
+    assert steps.last.is_checked() and not player.locator(".say svg:visible").count()
+    assert player.locator(".listing:visible").count() == 3 and player.locator(".at-fault:visible").count() == 2
+    assert player.bounding_box()["height"] <= MOST_WITH_CODE
+    choose(player, "Merge graph")
+
+
+def full_screen_shows_all_columns_also_with_a_fourth_and_after_an_edit(tab, path):
+    run_it(tab)
+    area = comparison(tab)
+    exercise = next(cell.source for cell in tab.lab.read(path.stem).cells if "import Workshop" in cell.source)
+    tab.raw.evaluate(EXECUTE, exercise.partition("\nWorkshop(")[0])
+    field, steps = area.get_by_role("textbox"), area.locator(".crdtviz:visible [name=step]")
+    text, count = field.input_value(), steps.count()
+    # Another screen only scales the picture. test_projector.py measures each lesson on each of them.
+    for width, height in SCREENS if path == LESSONS[4] else SCREENS[:1]:
+        tab.raw.set_viewport_size({"width": width, "height": height})
+        area.get_by_role("button", name="Full screen").click()
+        fills(tab, 3)
+        for _ in range(count):
+            tab.raw.keyboard.press("PageDown")
+        expect(steps.last).to_be_checked()
+        for view in VIEWS:
+            choose(area, view)
+            assert smallest(whole(tab.raw)) >= LEGIBLE * width / 1366
+        what_if(tab)
+        area.get_by_role("checkbox", name="yours").check()
+        fills(tab, 4)
+        field.fill(f"{text}; {text.partition(';')[0].replace('tom', 'max')}")
+        field.press("Enter")
+        expect(steps).to_have_count(count + 1)
+        expect(steps.last).to_be_checked()
+        fills(tab, 4)
+        leave(tab)
+        area.get_by_role("checkbox", name="yours").uncheck()
+        area.get_by_role("combobox", name="Example").select_option(index=0)
+        expect(steps).to_have_count(count)
+
+
+def each_verdict_comes_into_view_below_a_cell_at_the_bottom_of_the_window(tab, path):
+    tab.wait_idle()
+    for place, source in enumerate(cell.source for cell in tab.lab.read(path.stem).cells):
+        if not source.startswith(("from crdtviz import Workshop", "from crdtviz import Exercise")):
+            continue
+        cell = tab.cell(place)
+        cell.scroll_into_view_if_needed()
+        cell.locator(".cm-content").click()
+        cell.evaluate("cell => cell.scrollIntoView({block: 'end'})")
+        tab.raw.keyboard.press("Control+Enter")
+        card = cell.locator(".crdtviz-verdict")
+        expect(card).to_contain_text("Not yet", timeout=PATIENCE)
+        expect(card).to_be_in_viewport(ratio=1)
+        if "Workshop" in source:
+            expect(cell.locator(".step:last-child .worlds .phones").first).to_be_in_viewport(ratio=1)
+            assert cell.evaluate(HEIGHT) <= MOST
+    assert tab.errors == []
