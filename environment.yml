@@ -1,6 +1,6 @@
 # What the lessons and nbval need, for conda users, in place of make's .venv:
 #   conda env create -f environment.yml && conda activate crdtviz
-#   pip install --no-deps -e . && crdtviz lab notebooks
+#   crdtviz lab notebooks
 # The versions are those of pyproject.toml; tests/project/test_setup.py fails when they disagree.
 name: crdtviz
 channels:
@@ -22,3 +22,4 @@ dependencies:
       - nbval==0.11.0
       - pytest==9.2.0
       - pytest-xdist==3.8.0
+      - -e .
