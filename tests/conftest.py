@@ -1,6 +1,7 @@
 """Settings for all tests."""
 
 import gc
+import time
 from functools import cache
 from importlib.util import find_spec
 
@@ -56,6 +57,21 @@ def short_limits(monkeypatch):
     """For code that never ends: give up on it after a moment, not after several seconds."""
     monkeypatch.setattr("crdtviz.search.stopping.ALONE", 0.2)
     monkeypatch.setattr("crdtviz.records.cases.SECONDS", 0.2)
+
+
+@pytest.fixture
+def forever(monkeypatch):
+    """A function that never returns. The clock of time limits runs only in it, so no other code can be too slow."""
+    elapsed = 0
+
+    def wait(*_):
+        nonlocal elapsed
+        while True:
+            time.sleep(0.01)
+            elapsed += 0.01
+
+    monkeypatch.setattr("crdtviz.base.limits.clock", lambda: elapsed)
+    return wait
 
 
 @pytest.fixture(scope="session")

@@ -38,10 +38,9 @@ def test_a_cell_has_only_what_differs():
     assert row.cells == [None, ("b shows new", "b shows new and old"), None] and "a shows" in row.expected
 
 
-def test_own_rules_have_columns_also_if_they_fail(monkeypatch):
+def test_own_rules_have_columns_also_if_they_fail(monkeypatch, forever):
     def loops(self):
-        while True:
-            pass
+        forever()
 
     table = Cases("or_set", {"<i>": lambda self, replica, element, counter: (counter, replica), "short": lambda: 1})
     assert table.passed == [8, 0] and "TypeError" in table.html() and "<i>" not in table.html()

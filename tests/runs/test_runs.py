@@ -1,7 +1,6 @@
 """Runs: what everybody shows and should show, why it is wrong, and what cannot happen."""
 
 import random
-import time
 import tracemalloc
 
 import pytest
@@ -406,8 +405,8 @@ def test_coarse_clocks_show_the_latest_time_or_the_next():
     assert ticks([("rem", "a", "x", 5), ("rem", "b", "x", 3), merge], family) == (6, 5)
 
 
-def test_a_trace_with_a_time_limit_names_the_step_that_does_not_end():
-    endless = type("Endless", (FAMILIES["or_set"].fixed,), {"merge": lambda self, source: time.sleep(60)})
+def test_a_trace_with_a_time_limit_names_the_step_that_does_not_end(forever):
+    endless = type("Endless", (FAMILIES["or_set"].fixed,), {"merge": forever})
     assert Trace("or_set", endless, "add a x", ["a", "b"], seconds=30).view(1, "a") == ["x"]
     with pytest.raises(TimeoutError, match="step 2"):
         Trace("or_set", endless, "add a x\nmerge a b", ["a", "b"], seconds=0.3)
