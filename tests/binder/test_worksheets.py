@@ -48,7 +48,8 @@ def main_path(name):
     """The text and the code of a lesson up to "Going further"."""
     cells = nbformat.read(NOTEBOOKS / f"{name}.ipynb", as_version=4).cells
     text = "\n\n".join(cell.source for cell in cells if cell.cell_type == "markdown").partition("## Going further")[0]
-    end = next(place for place, cell in enumerate(cells) if "## Going further" in cell.source)
+    end = next((place for place, cell in enumerate(cells) if "## Going further" in cell.source), None)
+    assert end, f"{name} has to have a section Going further, at which its worksheet ends"
     return text, "\n".join(cell.source for cell in cells[:end] if cell.cell_type == "code")
 
 
@@ -152,7 +153,8 @@ def test_each_question_about_starter_code_has_a_counterexample_in_the_answers(pa
 
 def test_nothing_on_a_sheet_needs_a_screen(pages):
     for name in LESSONS:
-        assert not re.search(r"▶|Ctrl|\b(click|tap|press|cell|player|editors)\b|<a ", pages[name], re.IGNORECASE)
+        found = re.findall(r"▶|Ctrl|\b(?:click|tap|press|cell|player|editors)\b|<a ", pages[name], re.IGNORECASE)
+        assert found == [], f"the worksheet of {name} is on paper, so its text may need no link, key or click"
     assert not re.search(r"▶|Ctrl|\bclick\b|<a ", pages["answers"], re.IGNORECASE)
 
 

@@ -82,7 +82,7 @@ def test_the_index_leads_to_every_lesson_and_no_link_is_dead(site):
     pages = {path.name: path.read_text(encoding="utf-8") for path in Path(site).iterdir()}
     links = {name: set(re.findall(r'href="([^"#:]+)["#]', page)) for name, page in pages.items()}
     assert links["index.html"] == {f"{name}.html" for name in LESSONS}
-    assert set.union(*links.values()) <= set(pages)
+    assert set.union(*links.values()) <= set(pages), "a lesson may link only to lessons and to full addresses"
 
 
 @pytest.mark.slow

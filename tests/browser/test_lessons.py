@@ -44,7 +44,7 @@ def the_first_player_is_in_view_without_scrolling(tab):
     player.wait_for()
     window = tab.notebook.bounding_box()
     in_view = window["y"] + window["height"] - player.bounding_box()["y"]
-    assert in_view >= ENOUGH
+    assert in_view >= ENOUGH, "the first player has to be on the first screen: shorten the text above it"
 
 
 def the_editors_are_in_view_once_their_cell_has_run(tab):

@@ -7,7 +7,6 @@ from collections.abc import Iterator
 from typing import Any
 
 import ipywidgets as w
-import nbformat
 from IPython.display import display
 from IPython.utils.capture import capture_output
 from markupsafe import Markup
@@ -16,24 +15,17 @@ from binder.shared.lessons import execute
 from crdtviz import Vectors
 from crdtviz.widgets import solved
 from tests import REPOSITORY
+from tests.notebooks.cells import Sources
 
 DEFINITION = re.compile(r"^(?:class|def) .*?\n(?=\n\n)", re.DOTALL | re.MULTILINE)
 SOLUTION = re.compile(r"<summary>(?:The fix|A solution)</summary>.*?```py(?:thon)?\n(.*?)```", re.DOTALL)
-
-
-class _Cells(dict):
-    """The source of each cell of a lesson, by its id."""
-
-    def __missing__(self, cell: str) -> str:
-        raise LookupError(f"The lesson has no cell {cell} any more: remove its lines from exercises.ipynb too.")
 
 
 class Learner:
     """A learner who has just opened a lesson, such as "02_or_set". Its cells are named by their ids."""
 
     def __init__(self, lesson: str):
-        notebook = nbformat.read(REPOSITORY / "notebooks" / f"{lesson}.ipynb", as_version=4)
-        self.cells = _Cells({cell.id: cell.source for cell in notebook.cells})
+        self.cells = Sources(REPOSITORY / "notebooks" / f"{lesson}.ipynb")
         solved.done.clear()
 
     def run(self, cell: str) -> None:

@@ -19,6 +19,7 @@ from crdtviz.types.mv_register import covers
 from crdtviz.types.or_set import OrSet
 from crdtviz.types.tombstone_gc import GcFixed, TombstoneGc
 from tests import says
+from tests.notebooks.cells import Sources
 from tests.notebooks.execute import NOTEBOOKS
 
 VERSIONS = ("broken", "attempt", "fixed")
@@ -28,8 +29,9 @@ def told(lesson, name):
     """A schedule, function or class that a cell of a lesson defines under a name."""
     (path,) = NOTEBOOKS.glob(f"{lesson}_*.ipynb")
     cells = [cell.source for cell in nbformat.read(path, as_version=4).cells if cell.cell_type == "code"]
-    (source,) = [source for source in cells if re.search(rf"^({name} = |(class|def) {name}\b)", source, flags=re.M)]
-    exec(source, found := {})
+    sources = [source for source in cells if re.search(rf"^({name} = |(class|def) {name}\b)", source, flags=re.M)]
+    assert len(sources) == 1, f"exactly one cell of {path.name} has to define `{name}`, which this test checks"
+    exec(sources[0], found := {})
     return found[name]
 
 
@@ -69,6 +71,7 @@ def test_before_the_program_is_shown_the_right_answer_is_what_the_fixed_version_
 
 def test_00_opens_on_a_removed_item_that_is_back_only_in_the_simple_program():
     _title, picture, *_ = nbformat.read(NOTEBOOKS / "00_start_here.ipynb", as_version=4).cells
+    assert picture.cell_type == "code", "lesson 00 has to open with its title and then its picture"
     player = run(picture.source)
     simple, crdt = player.traces
     assert player.end and simple.view(3, "ana") == crdt.view(4, "ana") == []
@@ -217,8 +220,7 @@ def test_02_equal_screens_are_not_equivalent_states():
 
 @pytest.mark.parametrize(("omars_id", "texts"), [(1, ["lake", "park"]), (2, ["lakepark", "lakepark"])])
 def test_02_pycrdt_converges_only_with_different_client_ids(omars_id, texts):
-    cells = nbformat.read(NOTEBOOKS / "02_or_set.ipynb", as_version=4).cells
-    (source,) = [cell.source for cell in cells if cell.id == "pycrdt"]
+    source = Sources(NOTEBOOKS / "02_or_set.ipynb")["pycrdt"]
     exec(source.replace('"park")}, client_id=1', f'"park")}}, client_id={omars_id}'), names := {})
     nora, omar = names["nora"], names["omar"]
     nora.apply_update(omar.get_update())

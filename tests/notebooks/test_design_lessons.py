@@ -8,7 +8,6 @@ from importlib import import_module
 from inspect import getsource
 from itertools import islice
 
-import nbformat
 import pytest
 
 from binder.shared.lessons import run
@@ -16,13 +15,12 @@ from crdtviz import FAMILIES, Player, Trace, hunt, merge_graph
 from crdtviz.search.random_runs import random_schedules
 from crdtviz.types.text import Insert, TextFixed
 from tests.cases import slow
+from tests.notebooks.cells import Sources
 from tests.notebooks.execute import NOTEBOOKS
 from tests.pictures.graphs.test_model import taken
 
-COUNTER, TEXT = (
-    {cell.id: cell.source for cell in nbformat.read(NOTEBOOKS / f"{name}.ipynb", as_version=4).cells}
-    for name in ("07_counter", "08_text")
-)
+COUNTER = Sources(NOTEBOOKS / "07_counter.ipynb")
+TEXT = Sources(NOTEBOOKS / "08_text.ipynb")
 DOORS, WRITERS = ["north", "south"], ["ana", "ben"]
 BOTH_SEE_AT = "insert ana 0 a; insert ana 1 t; ana -> ben"
 BOTH_SEE_CAT = "insert ana 0 c; insert ana 1 a; insert ana 2 t; ana -> ben"

@@ -8,6 +8,7 @@ import pytest
 
 from binder.shared.lessons import lesson
 from crdtviz.pictures.player.quiz import questions
+from tests.notebooks.cells import Sources
 from tests.notebooks.execute import CORE, EVERY, NOTEBOOKS
 
 LONGEST = 30  # words in a sentence
@@ -44,7 +45,7 @@ def sentences(text):
 def test_no_sentence_is_longer_than_a_breath(path):
     text = "\n\n".join(cell.source for cell in cells(path, "markdown"))
     long = [sentence for sentence in sentences(text) if len(sentence.split()) > LONGEST]
-    assert long == []
+    assert long == [], f"a sentence may have at most {LONGEST} words"
 
 
 @pytest.mark.parametrize("path", EVERY, ids=lambda path: path.stem)
@@ -88,7 +89,8 @@ def reading(path):
 def test_the_main_path_is_short(path):
     words = len(re.findall(r"\S*\w\S*", reading(path)))
     players = sum("Player(" in piece.code or "Walkthrough(" in piece.code for piece in main_path(path))
-    assert words <= MAIN_PATH and players <= PLAYERS, (words, players)
+    assert words <= MAIN_PATH, f"the part before Going further may have at most {MAIN_PATH} words"
+    assert players <= PLAYERS, f"the part before Going further may have at most {PLAYERS} players"
 
 
 @pytest.mark.parametrize("term", TERMS)
@@ -96,5 +98,5 @@ def test_a_term_is_introduced_in_bold_before_it_is_used_and_is_in_the_glossary(t
     course = re.sub(r"\[[^]]*\]\([^)]*\)", "", "\n".join(map(reading, CORE)))  # links name later lessons
     first = re.search(rf"\b{term}", course, flags=re.I)
     assert course[: first.start()].count("**") % 2 == 1, course[first.start() - 60 : first.end() + 60]
-    (glossary,) = [cell.source for cell in cells(NOTEBOOKS / "07_counter.ipynb", "markdown") if cell.id == "glossary"]
+    glossary = Sources(NOTEBOOKS / "07_counter.ipynb")["glossary"]
     assert re.search(rf"^\| [^|]*{term}", glossary, flags=re.I | re.M)

@@ -47,8 +47,9 @@ def test_each_of_its_cells_and_headings_is_in_lesson_06_or_07():
     """Except for the table of laws, which had no exercise and is no longer in the course."""
     playground, counter = (nbformat.read(path, as_version=4) for path in sorted(NOTEBOOKS.glob("0[67]_*.ipynb")))
     saved = saved_playground()
-    assert by_id(saved).keys() - {"laws", "summary"} <= by_id(playground).keys() | by_id(counter).keys()
-    assert headings(saved) - {"Which version breaks which law?"} <= headings(playground) | headings(counter)
+    rule = "lessons 06 and 07 keep the cells and headings of the former lesson 06, to which saved work refers"
+    assert by_id(saved).keys() - {"laws", "summary"} <= by_id(playground).keys() | by_id(counter).keys(), rule
+    assert headings(saved) - {"Which version breaks which law?"} <= headings(playground) | headings(counter), rule
 
 
 def test_its_folder_gets_the_new_lessons_and_keeps_it(tmp_path, monkeypatch):

@@ -8,6 +8,7 @@ import pytest
 from binder.shared.lessons import lesson, printed, run
 from crdtviz import Player
 from crdtviz.pictures.player.quiz import questions
+from tests.notebooks.cells import code_cell_with
 from tests.notebooks.execute import CORE
 from tests.notebooks.test_lessons import WITH_VERSIONS, prose
 
@@ -28,8 +29,7 @@ def is_folded(cell):
 
 def her_test(path):
     """Return the cell with the engineer's test."""
-    (cell,) = [cell for cell in code_cells(path) if "Test passed" in cell.source]
-    return cell
+    return code_cell_with(path, "Test passed")
 
 
 @each_notebook
@@ -72,8 +72,8 @@ def test_no_later_question_repeats_steps_of_the_engineers_test(path):
 @each_lesson
 def test_the_figure_closes_the_main_path(path):
     last = lesson(path.stem).sections[-1]
-    assert last.heading == "Remember"
-    assert [piece.kind for piece in last.pieces] == ["text", "result", "text"]
+    assert last.heading == "Remember", "the main path has to end with the section Remember"
+    assert [piece.kind for piece in last.pieces] == ["text", "result", "text"], "Remember is a figure between texts"
     assert "draw_merge_graph(" in last.pieces[1].code
 
 
@@ -93,5 +93,5 @@ def test_learners_see_a_merge_only_as_an_arrow_or_a_join(path):
 
 @each_lesson
 def test_the_playground_of_a_lesson_is_the_simple_one(path):
-    (cell,) = [cell for cell in code_cells(path) if "Playground(" in cell.source]
+    cell = code_cell_with(path, "Playground(")
     assert run(cell.source).simple

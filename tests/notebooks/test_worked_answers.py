@@ -90,6 +90,7 @@ def process(event):
 
 def clocks_of_the_lesson():
     rows = re.findall(r"^\| (\w+ \w+) \| (\d) \| (\d) \| (\d) \|$", prose(NOTEBOOKS / "03_mv_register.ipynb"), re.M)
+    assert rows, "lesson 03 has to have its table of vector clocks, which these tests check"
     return {event: dict(zip(PROCESSES, map(int, entries), strict=True)) for event, *entries in rows}
 
 

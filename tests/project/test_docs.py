@@ -104,7 +104,7 @@ def test_no_page_is_too_long(page):
 
 @pytest.mark.parametrize("page", [page for page in PAGES if page != "README.md"])
 def test_the_readme_links_to_every_page(page):
-    assert f"]({page})" in read("README.md")
+    assert f"]({page})" in read("README.md"), f"README.md has to link to every page, so also to {page}"
 
 
 def test_the_readme_names_the_five_models_and_the_fixed_rule_of_the_or_set():

@@ -136,7 +136,7 @@ def test_every_import_is_a_direct_dependency(folder, allowed):
 def test_the_top_level_holds_nothing_else():
     top = {Path(name).parts[0] for name in files()}
     others = {name for name in top if not name.startswith(".")} - TOP_LEVEL
-    assert not others, "the top level holds only what TOP_LEVEL lists: material for a course belongs in binder/"
+    assert not others, "the top level holds only what TOP_LEVEL lists; put a page for a course into binder/"
     assert {"Makefile", "pyproject.toml", "environment.yml", "LICENSE", "README.md", ".ci"} <= top
 
 
