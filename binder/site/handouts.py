@@ -26,12 +26,10 @@ These pages work on a phone, without a network, and on paper. [Start here](00_st
 
 
 def title_of(notebook: nbformat.NotebookNode) -> str:
-    """Return the title of a lesson: its first heading of the top level, or else its first line."""
-    for cell in notebook.cells:
-        if cell.cell_type == "markdown" and (heading := re.search(r"^# (.*)", cell.source, flags=re.M)):
-            return heading[1]
-    text: str = notebook.cells[0].source
-    return text.partition("\n")[0]
+    """Return the title of a lesson: the first line of the cell with its line "To do", or else of its first cell."""
+    tops = [cell for cell in notebook.cells if "**To do:**" in cell.source]  # a banner may stand above it
+    text: str = (tops or notebook.cells)[0].source
+    return text.partition("\n")[0].removeprefix("# ")
 
 
 def list_of_lessons() -> str:

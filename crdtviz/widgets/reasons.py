@@ -17,7 +17,7 @@ from ..schedules.writing import sentence
 from ..search.found import Found
 from ..types.operations import Logged, without_log
 
-UNFINISHED = "The search found no mistake until it reached its limit, so your code may be right or wrong."
+UNFINISHED = "The search reached a limit before it found any mistake, so your code may be right or wrong."
 INTERRUPTED = "The search was interrupted, so your code may still be wrong."
 SAME_TIME = "In the steps below, the clock stands still."
 SHARED = "Your replicas behave differently from copies of them: they share data, or a copy leaves something out."

@@ -32,7 +32,7 @@ from ..search.judge import Judge
 from ..search.random_runs import random_schedules
 from ..search.stopping import LOOP, STUCK, Tally
 from ..types import Family, find
-from ..types.operations import Logged
+from ..types.operations import Logged, original
 from . import reasons
 from .counterexamples import keep_counterexample, player_of, report_stop
 from .hints import LOOP_HINTS, hints
@@ -156,9 +156,9 @@ class Workshop:
         family = find(self.family)
         version = self.version(rule)
         if isinstance(rule, type):
-            watching = watching_class(rule)
+            watching = watching_class(original(version))
         else:
-            watching = watching_rule(getattr(version, family.rule))
+            watching = watching_rule(getattr(original(version), family.rule))
         try:
             with watching:
                 self.judge(version, replicas, elements, seconds)
@@ -266,7 +266,7 @@ class Workshop:
     def _report_unfinished(self, found: Found, seconds: float) -> None:
         """Report a search that reached a limit. That says nothing against the code, but a test that fails does."""
         report = self.report
-        report.notes.append(found.error)
+        report.notes.append(without_kinds(found.error, "slow"))
         report.more[TRIED] = found.note
         if report.failed:
             report.reason = reasons.failed_test(report.failed[0].name)
@@ -274,7 +274,7 @@ class Workshop:
         report.unfinished = True
         report.reason = reasons.UNFINISHED
         if "slow" in kinds(found.error):
-            report.remarks.append(f"To give it more time, add `seconds={4 * seconds:g}` to the call of `Workshop`.")
+            report.remarks.append(f"To give it more time, call `Workshop` with `seconds={4 * seconds:g}`.")
 
     def _report_same_time(
         self,

@@ -365,12 +365,14 @@ def test_a_saved_playground_keeps_its_counter_which_still_runs(chromium, address
     window.close()
 
 
-def test_the_links_to_look_up_do_not_count_as_exercises(chromium, without_python):
+def test_only_the_links_to_do_count_as_exercises_also_below_a_banner(chromium, without_python):
     window = Chromium(chromium)
     learner = Visitor(window)
     window.goto(f"{without_python}live/notebooks/index.html?path=07_counter.ipynb")
     learner.see("To look up")
     learner.see("Reset lesson")
+    model = "jupyterapp.shell.currentWidget.content.model.sharedModel"
+    assert window.run(f"!!{model}.insertCell(0, {{ cell_type: 'markdown', source: 'CS 451' }})")
     learner.tap("class Counter", ".cm-line")
     learner.write("x")
     progress = 'Object.values(localStorage).join().match(/"of":(\\d+)/)?.[1]'
