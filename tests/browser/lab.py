@@ -24,6 +24,7 @@ from tests.browser.servers import free_port
 RESULTS = Path("test-results")
 SECOND = 1000
 PATIENCE = 120 * SECOND
+IN_BACKGROUND = "[style*='content-visibility: hidden']"  # how JupyterLab hides a tab that is not the current one
 THEMES = {"light": "JupyterLab Light", "dark": "JupyterLab Dark"}
 
 
@@ -158,7 +159,7 @@ class LabPage:
         # A workspace of its own, emptied, so that no tab of another test comes back.
         workspace = secrets.token_hex(4)
         self.raw.goto(f"{self.lab.url}/lab/workspaces/{workspace}/tree/{name}?reset&token={self.lab.token}")
-        self.notebook = self.raw.locator(".jp-NotebookPanel:not(.lm-mod-hidden) .jp-Notebook")
+        self.notebook = self.raw.locator(f".jp-NotebookPanel:not({IN_BACKGROUND}) .jp-Notebook")
         if wait:
             self.wait_open(name, theme)
             self.reusable = True
