@@ -28,7 +28,7 @@ function fitPlayer(play) {
   if (play.matches(".versions *")) project(player, () => play.clientHeight, 1280 / SCREEN.width);
   else enlarge(player, 190, 100, () => alwaysFits(play));
 }
-document.querySelectorAll(".versions .crdtviz").forEach(addViews);
+addEventListener("click", clickOnBar);
 addEventListener("change", event => {
   if (event.target.matches(".views *")) fitPlayer(event.target.closest(".play"));
 });

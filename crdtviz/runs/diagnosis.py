@@ -80,7 +80,9 @@ def diagnose(trace: Trace, k: int, explain: bool) -> Diagnosis:
     hidden = _hidden_faults(trace, k) if explain else _unsafe_steps(trace)
     if faults := {at: hidden[at] for at in sorted(hidden) if at <= k}:
         return Diagnosis("soon", faults)
-    return Diagnosis("good", {}, remark=_remark(trace, k), converged=_has_converged(trace, k))
+    converged = _has_converged(trace, k)
+    remarks = [_remark(trace, k), "" if converged else _omission(trace, k)]
+    return Diagnosis("good", {}, remark="; ".join(filter(None, remarks)), converged=converged)
 
 
 @remembered
@@ -174,11 +176,28 @@ def _remark(trace: Trace, k: int) -> str:
     return "; ".join([*earlier.values(), *sentences])
 
 
+def _omission(trace: Trace, k: int) -> str:
+    """Say which merge has left something out, if that is why replicas with the same updates store different data."""
+    omissions = trace.family.omissions
+    if not omissions or not trace.is_known or k > LONG or not _have_same_updates(trace, k):
+        return ""
+    for step in filter(trace.is_merge, range(1, k + 1)):
+        source, at = trace.parties(step)
+        sent = trace.worlds[trace.source_step(step)][source]
+        for omission in omissions(sent, trace.worlds[k][at]):
+            return f"in step {step}, {at}'s merge ignored {omission}"
+    return ""
+
+
+def _have_same_updates(trace: Trace, k: int) -> bool:
+    return len({*trace.received[k].values()}) == 1
+
+
 def _has_converged(trace: Trace, k: int) -> bool:
     """Compare the replicas. As in its merge graph, the state of a user's own class is its updates and its view."""
     if k == 0 or len(trace.replicas) == 1:
         return False
-    same_updates = len({*trace.received[k].values()}) == 1
+    same_updates = _have_same_updates(trace, k)
     if not trace.is_known:
         return same_updates
     if not same_updates and not trace.family.purging:  # a purge counts as an update, but need not be sent

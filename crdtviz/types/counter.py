@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from ..base.messages import Message
 from ..schedules.events import Event, grammar
 from .family import Family
-from .notation import Field, Notation, Row, cells, detail, initials, item, picture_of
+from .notation import Field, Notation, Row, cells, detail, initials, item, lane, picture_of
 from .replica import World
 
 TABLES = "up", "down"
@@ -120,6 +120,8 @@ def tables(world: World, me: str) -> Iterator[Row]:
 def _entries(world: World, table: dict, labels: dict) -> Iterator[Field]:
     """Yield the cells of a table. A missing entry is blank: unlike 0, it is below a negative number."""
     for key, cell in zip(labels, cells(world, table, labels)):
+        kind = "entry" if lane(world, key) else "common"
+        cell = cell._replace(state=f"{cell.state} {kind}")
         yield cell if key in table else cell._replace(note=BLANK)
 
 
@@ -134,6 +136,8 @@ def rows(world: World, me: str) -> list[Row]:
     return [[item(f"{world[me].view()}:"), *row]]
 
 
+LEGEND = {"entry": "each replica's entry, {name} first; blank if it has none", "common": "an entry that all share"}
+
 FAMILY = Family(
     title="Counter",
     events=grammar("increment: replica; decrement: replica; merge: source, destination"),
@@ -143,7 +147,7 @@ FAMILY = Family(
     promises={"grow-only": GrowOnly},
     picture=picture_of(tables),
     telling=True,
-    stores=Notation(stores, rows, "Cells: each replica's entry, {name} first. Blank: no entry. Grey: shared."),
+    stores=Notation(stores, rows, LEGEND),
     signs={"increment": ("+", "1"), "decrement": ("\u2212", "1")},
     single=int,
 )

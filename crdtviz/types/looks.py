@@ -20,6 +20,8 @@ class Looks:
         A box can also be a `Field` of a notation.
     surprises: yields sentences that explain a right but surprising result of the last event, given (events, the
         replicas after 0, 1, … of them). One that is a `Surprise` is repeated at the end of the run, if it still holds.
+    omissions: names what a merge has left out without harm, given (the state that was sent, its receiver as it is now).
+        This explains why replicas with right screens and the same updates can be in different states.
     open: whether pictures show what a replica stores at once, or only after a click.
     telling: whether what the fixed version stores would give the rule away to a learner.
     private: the attributes that a merge never copies. Replicas that differ only in these have equal states.
@@ -38,5 +40,6 @@ class Looks:
     private: tuple[str, ...] = ("me", "members")
     number: str = ""
     stores: Callable[[Any], Iterable[str]] | None = field(default=None, kw_only=True)
+    omissions: Callable[[Any, Any], Iterable[str]] | None = field(default=None, kw_only=True)
     unordered: tuple[str, ...] = field(default=(), kw_only=True)
     signs: Mapping[str, tuple[str, str]] = field(default_factory=dict, kw_only=True)

@@ -6,7 +6,7 @@ from sys import intern
 from ..schedules.events import grammar
 from .displays import key_and_value
 from .family import Family
-from .notation import Notation, Row, Surprise, detail, item, picture_of
+from .notation import Field, Notation, Row, Surprise, detail, item, picture_of
 from .replica import World
 
 NOTHING = -1, "", 0, ""  # the entry of a key that was never written
@@ -151,7 +151,7 @@ def rows(world: World, me: str) -> Iterator[Row]:
     """Yield a row for the latest write of each key, with when and where it was made."""
     for element, (time, writer, number, value) in world[me].entries.items():
         written = item(f"{element}: {value}") if value else item(element, removed=True)
-        row = [written, detail(f"t={time}"), detail(f"by {writer}")]
+        row = [written, Field(f"t={time}", "detail time"), detail(f"by {writer}")]
         if number > 1:
             row.append(detail(f"write {number}"))
         yield row
@@ -179,5 +179,5 @@ FAMILY = Family(
     picture=latest,
     names=key_and_value,
     promises={"larger-value": MapLargerValue, "larger-name": MapLargerName},  # on a tie
-    stores=Notation(stores, rows, "t=1: written at time 1."),
+    stores=Notation(stores, rows, {"time": "the time of the write"}),
 )

@@ -12,7 +12,7 @@ from .family import previous
 from .replica import World
 
 ZONES = "vector", "gap", "cloud"  # the parts of a causal context
-VECTOR = "Cells: a version vector."  # for a legend
+VECTOR = {"cell": "a version vector"}  # for a legend
 ABBREVIATIONS = (1, 0), (2, 0), (1, 1), (2, 2)  # how many of its first and last characters may stand for a name
 
 
@@ -26,7 +26,7 @@ class Field(NamedTuple):
             and its `text` is the heading of its column. A word from `lane` gives it the colour of a replica;
         "dot": a dot of a causal context, with one of the ZONES. Its `note` is its element;
         "none": the word for a state without items.
-        With "removed", any of them is struck through.
+        With "removed", any of them is struck through. A further word can tell fields apart for a legend.
     """
 
     text: str
@@ -65,7 +65,8 @@ class Notation:
 
     lines: yields a replica's state as text, for screen readers, messages and `merge_graph`.
     rows: yields the same state as rows, given (the replicas, the name of one).
-    legend: explains the rows. It may use the `{name}` and the `{initial}` of the first replica.
+    legend: explains the fields, as {a word of their state: meaning}; a picture that has such a field shows it beside
+        its meaning. Or one sentence for all. Each text may use the `{name}` and the `{initial}` of the first replica.
     evidence: returns short lines on what an event depended on besides the state, given (the event, the replicas before
         it, the replicas after it).
     withheld: for a `telling` data type, what to write in place of the fixed version's data in a state that was missed.
@@ -73,7 +74,7 @@ class Notation:
 
     lines: Callable[[Any], Iterable[str]]
     rows: RowsOf
-    legend: str
+    legend: Mapping[str, str] | str
     evidence: Callable[[Event, World, World], list[str]] | None = None
     withheld: str = ""
 

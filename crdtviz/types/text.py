@@ -301,7 +301,7 @@ FAMILY = Family(
     law=one_order,
     picture=tree,
     private=("me", "clock"),
-    stores=Notation(stores, rows, "Each letter has the colour of its writer."),
+    stores=Notation(stores, rows, {"cell": "text, in the colour of its writer"}),
     signs={"insert": ("+", "{3} at {2}"), "delete": ("\u2212", "at {2}")},
     single=str,
 )

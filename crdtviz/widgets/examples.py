@@ -5,14 +5,11 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
-from ..base.words import series
 from ..pictures.player.quiz import questions
 from ..records.cases import RECORDS, SOLVES, fixtures, name_in_records
-from ..records.table import Cases
 from ..runs.arrows import with_arrows
 from ..schedules.reading import named_replicas, read_schedule
 from ..types import Family, find
-from ..types.family import Versions
 from .typed_steps import one_line, write_steps
 
 # Two records have states instead of schedules. These are ours, for each of their cases that a wrong version fails.
@@ -51,29 +48,20 @@ def further_example(schedule: Any, family: Family) -> Example:
     return example(schedule, named_replicas(schedule, family.events), family)
 
 
-def published_examples(data_type: str | Family, versions: Versions) -> Iterator[tuple[str, Example]]:
-    """Yield the examples for the first variant of a data type's published cases, with their labels.
-
-    If a case is a schedule, its label names the `versions` that fail it.
-    """
+def published_examples(data_type: str | Family) -> Iterator[tuple[str, Example]]:
+    """Yield the examples for the first variant of a data type's published cases, with labels that give no result."""
     name = name_in_records(data_type)
     if name not in RECORDS:
         return
     family = find(data_type)
-    cases = [case for case in fixtures(name) if case.variant == 1]
-    if name not in SOLVES:
-        table = Cases(family, versions)
-        for case, row in zip(cases, table.rows):
-            failing = [label for label, difference in zip(table.versions, row.cells) if difference]
-            result = f" (✗ {', '.join(failing)})" if failing else ""
+    for case in fixtures(name):
+        if case.variant > 1:
+            continue
+        if name not in SOLVES:
             schedule, replicas = case.args
-            yield f"{case.record}: {case.case}{result}", example(schedule, replicas, family)
-        return
-    for case in cases:
-        failing = [version for version, answer in case.actual.items() if answer != case.expected]
-        if failing:
+            yield f"{case.record}: {case.case}", example(schedule, replicas, family)
+        elif case.case in OUR_SCHEDULES:
             steps = OUR_SCHEDULES[case.case]
             replicas = sorted(named_replicas(steps, family.events))
-            names = series([f"“{version}”" for version in failing])
-            remark = f"These steps are ours. {case.record} gives this case as states, and it fails for {names}."
+            remark = f"These steps are ours, because {case.record} gives this case as states."
             yield f"Our steps for {case.record}: {case.case}", Example(steps, replicas, remark)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Sequence
+from pathlib import Path
 from typing import Any
 from uuid import uuid4
 
@@ -11,7 +12,7 @@ import IPython
 import ipywidgets as w
 from markupsafe import Markup
 
-from ..pictures.player.pages import NO_FORMULAS, SCOPE, marked_up, shrink
+from ..pictures.player.pages import NO_FORMULAS, SCOPE, marked_up, read_sheet
 
 PARAGRAPHS = {"✓": "<p role=status><b>{}</b></p>", "✗": "<p role=status class=crdtviz-problem>{}</p>"}
 
@@ -57,36 +58,10 @@ class Result:
         self.publish("")
 
 
-WITHOUT_KERNEL = """
-/* A saved notebook has no widgets, only their results. JupyterLab shows "Loading widget..." there. */
-.jp-OutputArea:has(.widget-box) .crdtviz-again,
-:not(.jp-OutputArea *).crdtviz-again,
-.jp-OutputArea:has(.crdtviz-again):not(:has(.widget-box)) .lm-Panel.jp-OutputArea-output {
-  display: none;
-}
-/* After a restart, it puts an icon on each widget. The panel stays in view, because it can hold text that was typed. */
-.crdtviz-panel .jupyter-widgets-disconnected::before {
-  content: none;
-}
-.crdtviz-panel.jupyter-widgets-disconnected::before {
-  content: "The kernel was restarted or stopped. To use this, run the cell again (▶).";
-  margin-bottom: 0.5em;
-  padding: 0.5em 0.8em;
-  border-left: 4px solid var(--jp-warn-color0, #c98a00);
-  background: var(--jp-layout-color2, #f1f3f4);
-  color: var(--jp-ui-font-color1, #1b1b1b);
-  font: 600 16px/1.4 var(--jp-ui-font-family, system-ui, sans-serif);
-  align-self: stretch;
-}
-.crdtviz-panel.jupyter-widgets-disconnected > :not(.crdtviz-live) {
-  opacity: 0.5;
-}
-.crdtviz-panel.jupyter-widgets-disconnected .jupyter-button {
-  pointer-events: none;
-}
-"""
-STYLE = shrink(WITHOUT_KERNEL)
-AGAIN = Markup(f"<style>{STYLE}</style><p class=crdtviz-again>To use this, run the cell (▶).</p>")
+STYLE = read_sheet(Path(__file__).with_name("templates") / "panel.css")
+# In JupyterLab and Jupyter Notebook, this button is a link to the command that runs its cell.
+RUN_CELL = '<button class=crdtviz-run data-lm-suppress-shortcuts data-commandlinker-command="notebook:run-cell">'
+AGAIN = Markup(f"<style>{STYLE}</style><p class=crdtviz-again>To use this, {RUN_CELL}run the cell</button> (▶).</p>")
 
 
 class Panel(w.VBox):

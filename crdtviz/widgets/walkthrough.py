@@ -19,6 +19,7 @@ from ..pictures.player import Player
 from ..pictures.timeline import check_picture
 from ..runs.clocks import wrong_clock
 from ..runs.trace import Trace
+from ..runs.world import identities
 from ..schedules.events import Event
 from ..schedules.reading import as_reading, check_replicas, read_schedule, replicas_or_named
 from ..schedules.refusals import how_to_write
@@ -48,9 +49,10 @@ RECEIPT = Markup('<p role=status data-answer={} data-steps="{}"></p>')
 class Walkthrough(Panel):
     """Step through the broken, the attempted and the fixed version side by side, with their code and merge graphs.
 
-    A notebook shows a Player with a button for full screen, and both work without a kernel. While a kernel runs, there
-    are controls above them: a list of examples, the steps as text to edit, a menu of next steps, and a checkbox for
-    each version. Changes are drawn in a widget, so a saved notebook keeps the first picture.
+    A notebook shows a Player that fits its window or the full screen, and works without a kernel. Its button "What if"
+    brings the controls, and runs the cell if they need that: a list of examples, the steps as text to edit, a menu of
+    next steps, and a checkbox for each version. Changes are drawn in a widget, so a saved notebook keeps the first
+    picture.
 
     >>> Walkthrough("or_set", "add ana milk; add ben eggs; rem ana milk; ana -> ben", ["ana", "ben"], yours="tag")
 
@@ -95,7 +97,7 @@ class Walkthrough(Panel):
         self._examples = {FIRST: first}
         for label, steps in (examples or {}).items():
             self._examples[label] = further_example(steps, self._family)
-        self._examples.update(published_examples(family, self._versions))
+        self._examples.update(published_examples(family))
         self._examples[EDITED] = first
         self._busy = False  # whether a control is being changed by this class, and not by the user
         self._run: Trace | None = Trace(family, "fixed", events, replicas)  # None while the steps are invalid
@@ -129,7 +131,7 @@ class Walkthrough(Panel):
         self.shown: dict[str, w.Checkbox] = {}
         for label in labels:
             self.shown[label] = _checkbox(label)
-            self.shown[label].observe(partial(self._perform, self._draw), "value")
+            self.shown[label].observe(partial(self._perform, self._tick), "value")
         self.says = w.HTML(paragraphs(["Edit the steps, and press Enter. An arrow leads from sender to receiver."]))
         self._answers = 0
         self._receipt = w.HTML(RECEIPT.format(0, self.steps.value)).add_class("crdtviz-receipt")
@@ -154,8 +156,9 @@ class Walkthrough(Panel):
             print(self)
             return
         view = {"model_id": self.model_id, "version_major": 2, "version_minor": 0}
+        picture = {"text/html": _page(self.player), "text/plain": str(self)}  # made first, so that both appear at once
         shell.display_pub.publish({WIDGET_VIEW: view})
-        shell.display_pub.publish({"text/html": _page(self.player), "text/plain": str(self)})
+        shell.display_pub.publish(picture)
 
     def _perform(self, action: Callable[[], list[str]], _: object) -> None:
         """Run a user's action, and show its remarks. If it draws no picture, the old one is dimmed."""
@@ -185,6 +188,10 @@ class Walkthrough(Panel):
     def _load(self) -> list[str]:
         """Show the chosen example before its first step."""
         return self._draw(end=False)
+
+    def _tick(self) -> list[str]:
+        """Show the ticked versions. walkthrough.js then returns to the step that the reader had chosen."""
+        return self._draw(end=self.player.end)
 
     def _edit(self) -> list[str]:
         """Keep what was typed as an example of its own, and show how it ends."""
@@ -248,8 +255,17 @@ class Walkthrough(Panel):
         remarks = [chosen.remark]
         remarks += [f"⚠ {_as_sentence(doubt.place, doubt.reason)}" for doubt in doubts]
         if replicas != tuple(chosen.replicas):
-            remarks.append(f"Now taking part: {series(replicas)}.")
+            remarks.append(self._taking_part(replicas))
+        if "reset" not in self._family.events:  # a data type's own event of this name renames nobody
+            remarks += _new_names(events)
         return Case(events, replicas), remarks
+
+    def _taking_part(self, replicas: Sequence[str]) -> str:
+        """Say who takes part after an edit has added a name. Where members are waited for, it matters since when."""
+        said = f"Now taking part: {series(replicas)}."
+        if self._family.purging:
+            said += " Each has been a member from the start, because nobody can join later."
+        return said
 
     def _your_code(self) -> Callable | None:
         """Return the learner's rule or class, if it is defined."""
@@ -312,6 +328,15 @@ class Walkthrough(Panel):
         return player, player.html()
 
 
+def _new_names(events: Sequence[Event]) -> list[str]:
+    """Return a remark for each reset. A picture shows the new name only as a prime."""
+    resets = [(step, event[1]) for step, event in enumerate(events, 1) if event[0] == "reset"]
+    remarks = []
+    for (step, name), new_name in zip(resets, identities(events)):
+        remarks.append(f"In step {step}, {name} loses its data, and starts again with the new name {new_name}.")
+    return remarks
+
+
 def _as_sentence(place: str, reason: str) -> str:
     """Return a problem as a sentence. A walkthrough counts steps, where other messages count events and lines."""
     if isinstance(place, Place):
@@ -336,6 +361,6 @@ def _checkbox(label: str) -> w.Checkbox:
 
 
 def _page(player: Player) -> str:
-    """Return a player as HTML, with the script for full screen and the style of the controls."""
+    """Return a player as HTML, with the script for its buttons and its size, and the style of the controls."""
     template = TEMPLATES.get_template("walkthrough.html")
-    return template.render(player=Markup(player.html()), without_kernel=Markup(STYLE))
+    return template.render(player=Markup(player.html()), panel_style=Markup(STYLE))

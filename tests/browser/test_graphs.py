@@ -49,10 +49,41 @@ def test_next_to_the_list_of_files_the_columns_are_side_by_side_and_fit(plain, p
     plain.locator("[name=step]").last.check(force=True)
     player = plain.locator(".crdtviz")
     assert player.bounding_box()["height"] <= MOST_WITH_CODE and player.evaluate(SMALLEST) >= 12
-    code, below = (player.locator(parts).all() for parts in (".listing:visible", ":is(.plot, .world):visible"))
-    assert len({part.bounding_box()["y"] for part in below}) == 1
-    for listing, part in zip(code, below, strict=True):
-        assert abs(listing.bounding_box()["x"] - part.bounding_box()["x"]) < 10
+    columns = player.locator(":is(.plot, .world):visible").all()
+    assert len(columns) == 3 and len({column.bounding_box()["y"] for column in columns}) == 1
+
+
+@pytest.mark.parametrize("width", [254, 914])
+def test_without_scripts_each_view_is_one_click_away_and_has_its_own_legend(plain, width):
+    plain.set_content(document([player_of(LESSONS[2])], width))
+    plain.locator("[name=step]").last.check(force=True)
+    assert shown(plain, ".legend p") == []
+    plain.get_by_label("Legend").check()
+    legends = set()
+    for view, parts in {"Code": ".listing", "Phones": ".phones", "Merge graph": ".plot"}.items():
+        plain.get_by_label(view, exact=True).check()
+        assert plain.locator(f"{parts}:visible").count() == 3
+        assert plain.locator(":is(.listing, .phones, .plot):visible").count() == 3
+        legends.add(" ".join(shown(plain, ".legend p")))
+    assert len(legends) == 3 and all("!" in legend and "✗" in legend for legend in legends)
+
+
+def test_without_graphs_and_on_paper_code_needs_no_click(plain):
+    with_graphs = player_of(LESSONS[2])
+    plain.set_content(document([Player("mv_register", with_graphs.schedule, code=True)]))
+    assert plain.locator(".listing:visible").count() == 3
+    plain.emulate_media(media="print")
+    plain.set_content(document([with_graphs]))
+    assert plain.locator(".listing:visible").count() == plain.locator(".plot:visible").count() == 3
+
+
+def test_versions_that_do_the_same_have_one_group_of_phones_in_the_middle(plain):
+    plain.set_content(document([player_of(LESSONS[2])], 914))
+    plain.get_by_label("Phones", exact=True).check()
+    plain.locator("[name=step]").nth(4).check(force=True)
+    assert shown(plain, ".version") == [] and len(shown(plain, ".which")) == 1
+    phones, run = (plain.locator(part).bounding_box() for part in (".phones:visible", ".run"))
+    assert phones["x"] + phones["width"] / 2 == pytest.approx(run["x"] + run["width"] / 2, abs=2)
 
 
 @each_lesson
@@ -63,15 +94,16 @@ def test_the_graphs_stay_where_they_are_from_step_to_step(plain, path):
 
 
 @each_lesson
-@pytest.mark.parametrize("view", [slow("Merge graph"), "Phones"])
-def test_on_a_phone_each_version_follows_its_code_and_is_whole(plain, path, view):
+@pytest.mark.parametrize("view", [slow("Merge graph"), slow("Code"), "Phones"])
+def test_on_a_phone_each_version_follows_its_name_and_is_whole(plain, path, view):
     plain.set_viewport_size({"width": 390, "height": 700})
     plain.set_content(document([player_of(path)], 254))  # what JupyterLab leaves
     plain.get_by_label(view, exact=True).check()
     plain.locator("[name=step]").last.check(force=True)
     assert plain.evaluate("document.documentElement.scrollWidth") <= 390
-    code, below = (plain.locator(parts).all() for parts in (".listing:visible", ":is(.plot, .world):visible"))
-    tops = [part.bounding_box()["y"] for pair in zip(code, below, strict=True) for part in pair]
+    names = plain.locator(":is(.version, .which):visible").all()
+    below = plain.locator(":is(.plot, .phones, .listing):visible").all()
+    tops = [part.bounding_box()["y"] for pair in zip(names, below, strict=True) for part in pair]
     assert tops == sorted(set(tops))
     assert [part.evaluate("part => part.scrollWidth - part.clientWidth") for part in below] == [0] * 3
     assert plain.locator(".crdtviz").evaluate(SMALLEST) >= 12
@@ -151,6 +183,7 @@ def test_firefox_puts_them_side_by_side_again_after_it_has_tried_a_larger_size(t
 
 def test_the_fixed_rule_is_not_in_sight_below_the_exercise_until_a_step_is_taken(plain):
     plain.set_content(document([player_of(WITH_VERSIONS[-1])]))
+    plain.get_by_label("Code", exact=True).check()
     before = " ".join(shown(plain, ".listing span"))
     assert "sender_index" in before and "other.id" not in before
     plain.locator("[name=step]").nth(1).check(force=True)

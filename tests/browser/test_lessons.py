@@ -7,12 +7,12 @@ from crdtviz.pictures.graphs.model import StateGraph
 from tests.browser.lab import PATIENCE, step_through
 from tests.browser.screens import LEGIBLE, SCREENS, VIEWS, choose, smallest, whole
 from tests.browser.test_graphs import PLACES, SMALLEST
-from tests.browser.test_player import MOST_WITH_CODE
 from tests.browser.test_verdict import HEIGHT, MOST
 from tests.browser.test_walkthrough import EXECUTE, comparison, fills, leave, run_it, what_if
 from tests.notebooks.execute import CORE
 from tests.notebooks.test_graphs import player_of
 from tests.notebooks.test_lessons import LESSONS, WITH_VERSIONS
+from tests.notebooks.test_what_if import walkthrough_at_what_if
 
 ENOUGH = 200  # pixels of a player's height: its question or its buttons, and its timeline
 
@@ -29,10 +29,12 @@ def test_a_lesson_works_from_its_first_screen_to_its_verdicts(tab, path):
         the_editors_are_in_view_once_their_cell_has_run(tab)
     else:
         the_first_player_is_in_view_without_scrolling(tab)
+    if path in WITH_VERSIONS:
+        the_comparison_fits_the_window_from_its_first_step(tab, path)
+        it_still_fits_with_the_controls_after_an_edit_and_after_full_screen(tab, path)
     tab.command("application:toggle-left-area")
     expect(tab.raw.locator("#jp-left-stack")).to_be_hidden()
     if path in WITH_VERSIONS:
-        the_comparison_steps_through_code_result_and_graph_without_unfolding(tab, path)
         full_screen_shows_all_columns_also_with_a_fourth_and_after_an_edit(tab, path)
         tab.raw.set_viewport_size({"width": 1366, "height": 768})
         each_verdict_comes_into_view_below_a_cell_at_the_bottom_of_the_window(tab, path)
@@ -56,29 +58,60 @@ def the_editors_are_in_view_once_their_cell_has_run(tab):
     expect(tab.notebook.locator("h1")).to_be_in_viewport()
 
 
-def the_comparison_steps_through_code_result_and_graph_without_unfolding(tab, path):
-    player = tab.notebook.locator(".crdtviz:has(.listing)")
-    graphs, steps = [StateGraph(trace) for trace in player_of(path).traces], player.locator("[name=step]")
-    player.scroll_into_view_if_needed()
-    assert steps.count() == len(graphs[0].places)
-    for k, height in step_through(player):
+def is_inside_the_window(tab):
+    """Check that all of the comparison can be seen at once, with its controls if they are open, and can be read."""
+    area = comparison(tab)
+    expect(area).to_be_in_viewport(ratio=0.998)
+    expect(area.locator("[data-projector]:visible")).to_have_count(1)
+    assert area.locator(".crdtviz:visible").evaluate(SMALLEST) >= 12
+
+
+def the_comparison_fits_the_window_from_its_first_step(tab, path):
+    tab.notebook.get_by_role("link", name="compare the three versions").click()
+    area = comparison(tab)
+    player = area.locator(".crdtviz:visible")
+    expect(player.locator(".corner")).to_be_in_viewport(ratio=1)
+    player.locator(".run").click(position={"x": 85, "y": 15}, force=True)  # Next
+    expect(player.locator("[name=step]").nth(1)).to_be_checked()
+    is_inside_the_window(tab)
+
+    graphs = [StateGraph(trace) for trace in player_of(path).traces]
+    player.locator("[name=step]").first.check(force=True)
+    for k, _ in step_through(player):
         assert player.locator(".say svg:visible").evaluate_all(PLACES) == [graph.places[k] for graph in graphs]
-        assert height <= MOST_WITH_CODE
     assert player.locator(".version:visible").all_inner_texts() == ["broken", "attempt", "fixed"]
     assert player.locator(".lane:visible").count() == len(graphs[0].trace.replicas)
-    assert player.evaluate(SMALLEST) >= 12
-    tab.raw.keyboard.press("Shift+Tab")  # to "Full screen"
-    tab.raw.keyboard.press("Shift+Tab")
-    tab.raw.keyboard.press("ArrowLeft")
+    choose(player, "Phones")
     expect(player.locator(".phones:visible")).to_have_count(3)
-    assert steps.last.is_checked() and not player.locator(".say svg:visible").count()
+    is_inside_the_window(tab)
+    choose(player, "Code")
     assert player.locator(".listing:visible").count() == 3 and player.locator(".at-fault:visible").count() == 2
-    assert player.bounding_box()["height"] <= MOST_WITH_CODE
+    is_inside_the_window(tab)
     choose(player, "Merge graph")
 
 
-def full_screen_shows_all_columns_also_with_a_fourth_and_after_an_edit(tab, path):
+def it_still_fits_with_the_controls_after_an_edit_and_after_full_screen(tab, path):
+    area = comparison(tab)
+    field, steps = area.get_by_role("textbox"), area.locator(".crdtviz:visible [name=step]")
     run_it(tab)
+    expect(steps.last).to_be_checked()
+    is_inside_the_window(tab)
+    examples = area.get_by_role("combobox", name="Example")
+    original = field.input_value()
+    field.fill(walkthrough_at_what_if(path).steps.value)
+    field.press("Enter")
+    expect(area.locator(".crdtviz-live [name=step]").last).to_be_checked()
+    is_inside_the_window(tab)
+    area.get_by_role("button", name="Full screen").click()
+    fills(tab, 3)
+    leave(tab)
+    is_inside_the_window(tab)
+    examples.select_option(index=0)
+    expect(field).to_have_value(original)
+    expect(steps.first).to_be_checked()
+
+
+def full_screen_shows_all_columns_also_with_a_fourth_and_after_an_edit(tab, path):
     area = comparison(tab)
     exercise = next(cell.source for cell in tab.lab.read(path.stem).cells if "import Workshop" in cell.source)
     tab.raw.evaluate(EXECUTE, exercise.partition("\nWorkshop(")[0])

@@ -11,8 +11,8 @@ from tests.browser.test_walkthrough import FILLS
 from tests.notebooks.test_graphs import on_main_path, player_of
 from tests.notebooks.test_lessons import LESSONS, WITH_VERSIONS
 
-# The sizes of the graphs that are too tall to be as large as their captions
-TALL = {"three-way concurrency": 12.5, "gaps stay in the cloud": 15.5}
+# The sizes of the graphs that are too tall or too wide to be as large as their captions
+SMALLER = {"three-way concurrency": 12.5, "gaps stay in the cloud": 15.5, "Noah merges before he writes": 16}
 # Measures each step, from the first to the last. One call does it all: drawing each step would take much longer.
 EACH_STEP = f"""async () => {{
   const steps = [...document.getElementsByName("step")], found = [];
@@ -60,7 +60,7 @@ def test_every_example_is_large_and_stays_in_place_in_all_views(screen, path):
     for label in labels:
         walkthrough.example.value = label
         present(screen, walkthrough.player)
-        least = next((size for name, size in TALL.items() if name in label), LEGIBLE)
+        least = next((size for name, size in SMALLER.items() if name in label), LEGIBLE)
         for view in VIEWS:
             choose(screen, view)
             found = step_through(screen)
@@ -126,7 +126,7 @@ def test_the_bar_works_by_keyboard_and_a_clicker_only_steps(screen):
         screen.keyboard.press(key)
     expect(screen.get_by_role("radio", name="Code")).to_be_checked()
     expect(screen.locator("[name=step]").nth(2)).to_be_checked()
-    for key in ("Enter", "Enter", "Tab", "Enter"):
+    for key in ("Enter", "Enter", "Tab", "Space"):
         screen.keyboard.press(key)
     expect(screen.locator(".legend")).to_be_visible()
     whole(screen)
@@ -142,25 +142,39 @@ def test_a_key_does_not_repeat_a_click_on_the_bar(screen):
     expect(screen.get_by_role("radio", name="Code")).to_be_checked()
 
 
-def test_after_full_screen_code_and_graphs_are_together_below_one_row_of_buttons(screen):
+def test_after_full_screen_the_view_stays_below_one_row_of_buttons(screen):
     present(screen, player_of(LESSONS[2]))
     choose(screen, "Code")
     screen.keyboard.press("Escape")
-    expect(screen.locator(".plot svg:visible")).to_have_count(3)
+    expect(screen.get_by_role("button")).to_have_text(["What if", "Full screen"])
     expect(screen.locator(".listing:visible")).to_have_count(3)
-    switch = screen.get_by_role("radiogroup", name="View")
-    expect(switch.get_by_role("radio")).to_have_count(2)
-    assert screen.get_by_role("button").bounding_box()["y"] == switch.bounding_box()["y"]
+    switch = screen.get_by_role("radiogroup", name="View").bounding_box()
+    for button in screen.get_by_role("button").all():
+        assert button.bounding_box()["y"] == pytest.approx(switch["y"], abs=1)
 
 
-def test_a_saved_page_has_the_same_views_except_on_a_phone(screen):
+def test_captions_beside_tall_graphs_have_no_broken_words(screen):
+    steps = "add door tom; add door eva; door -> laptop; rem door tom; door -> laptop; ack laptop door; rem door eva"
+    present(screen, Player("tombstone_gc", f"{steps}; purge door; add door max", graph=True, code=True))
+    screen.locator("[name=step]").nth(8).check(force=True)
+    screen.add_style_tag(content=".caption { overflow-wrap: normal }")  # a word that is too long now sticks out
+    captions = screen.locator(".caption:visible")
+    expect(captions.first).to_contain_text("acknowledgement")
+    graph = screen.locator(".plot:visible").first.bounding_box()
+    assert captions.first.bounding_box()["y"] < graph["y"] + graph["height"] / 2
+    assert not captions.evaluate_all("all => all.some(one => one.scrollWidth > one.clientWidth)")
+
+
+def test_a_saved_page_has_the_same_views_and_scrolls_on_a_phone(screen):
     screen.set_content(player_of(LESSONS[2]).page())
     for view in VIEWS:
         choose(screen, view)
         assert smallest(whole(screen)) >= LEGIBLE
     screen.set_viewport_size({"width": 390, "height": 800})
-    expect(screen.locator(".listing:visible")).to_have_count(3)
-    expect(screen.locator(".plot svg:visible")).to_have_count(3)
+    expect(screen.locator("[data-projector]")).to_have_count(0)
+    for view in VIEWS:
+        choose(screen, view)
+        assert smallest(screen.evaluate(MEASURE)) >= 12
 
 
 def test_a_saved_page_scrolls_if_its_graphs_would_be_too_small(screen):

@@ -12,6 +12,7 @@ from contextlib import closing
 from pathlib import Path
 
 import pytest
+from playwright.sync_api import expect
 
 from binder.shared.links import LESSONS
 from binder.site.browser_python import TOOLS
@@ -463,12 +464,27 @@ def test_a_build_gives_the_same_bytes_and_no_more_than_50_mb(site, tmp_path):
 
 
 @pytest.mark.parametrize("window", ["chromium"], indirect=["window"])
+def test_what_if_waits_for_python_and_keeps_the_step(window, address):
+    learner, page = Visitor(window), window.page
+    page.set_viewport_size({"width": 1366, "height": 768})
+    window.goto(f"{address}live/notebooks/index.html?path=02_or_set.ipynb")
+    learner.see("Python is loading")
+    page.get_by_role("link", name="compare the three versions").click()
+    area = page.locator(".jp-OutputArea:has(.crdtviz-walkthrough)")
+    area.locator("[name=step]").nth(3).check(force=True)
+    area.get_by_role("button", name="What if").click()
+    learner.see("Edit the steps")
+    expect(area.locator("[name=step]").nth(3)).to_be_checked()
+    expect(area).to_be_in_viewport(ratio=0.99)
+
+
+@pytest.mark.parametrize("window", ["chromium"], indirect=["window"])
 def test_a_learner_asks_what_if(window, address):
     learner, page = Visitor(window), window.page
     window.goto(f"{address}03_mv_register.html")
     page.get_by_role("link", name="compare the three versions").tap()
     assert window.run("document.querySelector(':target + h2').innerText").startswith("Broken, attempt, fixed")
-    learner.tap("Run this part live", ":target ~ p a")
+    learner.tap("What if", ".views button")  # on this page, it leads to the live lesson
     learner.see("Edit the steps")
     steps = page.get_by_role("textbox", name="Steps")
     steps.fill("write mia Zoo; mia -> noah; write noah Lake; noah -> mia")
@@ -481,7 +497,9 @@ def test_a_learner_asks_what_if(window, address):
     # the edit is still on offer after the cell has run again
     learner.tap("▶", f"{EXERCISE} button")
     learner.see("Not yet")
-    learner.tap("▶", ".jp-Cell:has(.crdtviz-walkthrough) .run-cell")
+    steps.press("Escape")
+    page.locator(".crdtviz-live .what:visible").click()
+    page.keyboard.press("Control+Enter")
     learner.see("Edit the steps")
     page.get_by_role("combobox", name="Example").select_option("Your own steps")
     learner.tap("yours", ".crdtviz-controls label")

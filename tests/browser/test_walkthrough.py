@@ -10,9 +10,11 @@ from crdtviz import Trace
 from crdtviz.schedules.writing import sentence
 from tests.browser.conftest import require
 from tests.browser.firefox import FIREFOX, Firefox
+from tests.browser.lab import PATIENCE
 from tests.browser.screens import LEGIBLE, MEASURE, VIEWS, choose, smallest, whole
 from tests.browser.test_player import document
 from tests.browser.visitors import Visitor
+from tests.cases import everyday
 from tests.notebooks.test_graphs import on_main_path, player_of
 from tests.notebooks.test_lessons import LESSONS, cell_of
 from tests.notebooks.test_nbval import nbval
@@ -40,10 +42,8 @@ def comparison(page):
 
 
 def run_it(page):
-    page.wait_idle()
-    comparison(page).get_by_text("click here and press Ctrl+Enter").locator("visible=true").click()
-    page.raw.keyboard.press("Control+Enter")
-    expect(comparison(page).get_by_role("textbox")).to_be_visible()
+    what_if(page)
+    expect(comparison(page).get_by_role("textbox")).to_be_editable()
 
 
 def fills(page, columns):
@@ -88,8 +88,8 @@ def is_refused(page, text):
 
 
 def says_that_the_kernel_was_restarted(page):
-    note = "panel => getComputedStyle(panel, '::before').content.includes('run the cell again')"
-    page.raw.wait_for_function(note, arg=comparison(page).locator(".crdtviz-panel").element_handle())
+    note = "controls => getComputedStyle(controls, '::before').content.includes('What if')"
+    page.raw.wait_for_function(note, arg=comparison(page).locator(".crdtviz-controls").element_handle())
 
 
 def stored(path):
@@ -116,12 +116,12 @@ def test_through_a_teachers_day_the_picture_fits_the_steps(page, lab):
     for key in ("PageDown", "ArrowRight", "b", "ArrowDown", "PageUp"):
         keyboard.press(key)
     expect(steps.nth(2)).to_be_checked()
-    what_if(page)
-    expect(area.get_by_text("run this cell first")).to_be_in_viewport()
+    run_it(page)
+    fills(page, 3)
+    expect(steps.nth(2)).to_be_checked()
     leave(page)
     assert page.notebook.locator(".jp-Cell").count() == cells
 
-    run_it(page)
     assert page.findings(".jp-OutputArea:has(.crdtviz-walkthrough, .cases)") == []
     original = field.input_value()
     shows_its_steps(page, original)
@@ -171,9 +171,11 @@ def test_through_a_teachers_day_the_picture_fits_the_steps(page, lab):
     fills(page, 3)
     keyboard.press("PageDown")
     expect(field).to_be_hidden()
+    keyboard.press("PageUp")
     for key in ("Tab", "Tab", "Enter", "Tab", "Tab", "Space"):  # to "What if", and then to the first version
         keyboard.press(key)
     fills(page, 2)
+    expect(steps.nth(5)).to_be_checked()
     keyboard.press("Space")
     fills(page, 3)
     area.get_by_role("checkbox", name="yours").click()
@@ -202,7 +204,11 @@ def test_through_a_teachers_day_the_picture_fits_the_steps(page, lab):
     shows_its_steps(page, published)
     expect(area.locator(".graph:visible")).to_have_count(4)
 
-    page.wait_idle()
+    steps.nth(1).check(force=True)
+    run_it(page)
+    shows_its_steps(page, published)
+    expect(steps.nth(1)).to_be_checked()
+
     area.locator(".what:visible").click()
     keyboard.press("Control+Enter")
     expect(field).to_have_value(original)
@@ -214,6 +220,7 @@ def test_through_a_teachers_day_the_picture_fits_the_steps(page, lab):
     field.press("Enter")
     expect(area.get_by_text("Waiting for the kernel")).to_be_visible()
     expect(area.locator(".stage:visible")).not_to_have_css("opacity", "1")
+    expect(area.get_by_role("button", name="run the cell again")).to_be_visible()
 
     page.open(name)
     shows_its_steps(page, original)
@@ -240,7 +247,44 @@ def test_there_is_a_button_only_where_full_screen_is_possible(chromium, allowed,
         page = profile.new_page()
         page.set_content(f'<iframe allow="fullscreen {allowed}"></iframe>')
         page.frames[1].set_content(stored(LESSONS[0]))
-        assert page.frames[1].get_by_role("button").count() == buttons
+        assert page.frames[1].get_by_role("button", name="Full screen").count() == buttons
+
+
+def test_without_command_links_a_sentence_says_how_to_run_the_cell(context, plain):
+    with context.new_page() as with_scripts:
+        for page in (with_scripts, plain):
+            page.set_content(stored(LESSONS[0]))
+            expect(page.get_by_text("run this cell")).to_be_visible()
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("client", [everyday("lab"), "notebooks"])
+def test_what_if_runs_the_cell_by_keyboard_and_keeps_step_and_view(page, lab, client):
+    name = lab.add(f"what_if_{client}.ipynb", lab.read(LESSONS[0].stem))
+    page.opened.add(name)
+    page.raw.set_viewport_size({"width": 1366, "height": 768})
+    page.raw.goto(f"{lab.url}/{client.replace('lab', 'lab/workspaces/keys/tree')}/{name}?token={lab.token}")
+    page.notebook = page.raw.locator(".jp-Notebook")
+    page.notebook.get_by_role("link", name="compare the three versions").click(timeout=PATIENCE)
+    area, keyboard = comparison(page), page.raw.keyboard
+    area.locator("[name=step]").first.focus()
+    back = ["Shift+Tab"] * 4  # past the three buttons, to the views
+    for key in ("ArrowRight", "ArrowRight", *back, "ArrowRight", "Tab"):
+        keyboard.press(key)
+    expect(area.get_by_role("button", name="What if")).to_be_focused()
+    expect(area.get_by_text("run this cell")).to_be_hidden()
+    assert page.raw.locator(".jupyter-widgets").count() == 0, "nothing runs without a click"
+
+    keyboard.press("Enter")
+    expect(area.get_by_role("textbox")).to_be_editable()
+    expect(area.locator("[name=step]").nth(2)).to_be_checked()
+    expect(area.get_by_role("radio", name="Code")).to_be_checked()
+    expect(area).to_be_in_viewport(ratio=0.99)
+    keyboard.press("Tab")
+    expect(area.get_by_role("combobox", name="Example")).to_be_focused()
+    assert page.raw.locator(".jupyter-widgets.crdtviz-panel").count() == 1, "no other cell has run"
+    what_if(page)
+    expect(area.get_by_role("textbox")).to_be_hidden()
 
 
 @pytest.mark.slow

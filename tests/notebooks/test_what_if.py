@@ -1,5 +1,7 @@
 """Each lesson's "what if" has the answer that its text gives, and its table is that of its record."""
 
+import re
+
 import pytest
 
 from binder.shared.lessons import execute
@@ -9,12 +11,26 @@ from tests.notebooks.test_graphs import on_main_path
 from tests.notebooks.test_lessons import LESSONS, WITH_VERSIONS, prose
 
 
+def questions(path):
+    return re.findall(r"<summary>(What if [^?]*\?)", prose(path))
+
+
+def walkthrough_at_what_if(path, number=0):
+    walkthrough = execute(on_main_path(path, "Walkthrough(").source)
+    walkthrough.example.value = questions(path)[number]
+    return walkthrough
+
+
 def what_if(number, *order):
-    """Return the three runs of a lesson's walkthrough after an edit. A number stands for that step of the lesson."""
+    """Return the three runs of a lesson's walkthrough for its first "what if".
+
+    That example must have the steps that its question describes. A number stands for that step of the lesson.
+    """
     (path,) = [path for path in WITH_VERSIONS if path.stem.startswith(number)]
     walkthrough = execute(on_main_path(path, "Walkthrough(").source)
     steps = dict(enumerate(walkthrough.steps.value.split("; "), 1))
-    walkthrough.steps.value = "; ".join(steps.get(step, step) for step in order)
+    walkthrough.example.value = questions(path)[0]
+    assert walkthrough.steps.value == "; ".join(steps.get(step, step) for step in order)
     assert walkthrough.says.value == ""
     return walkthrough.player.traces
 
@@ -53,8 +69,7 @@ def test_05_the_broken_version_waits_for_a_member_that_has_reported():
 
 
 def test_05_the_laptop_brings_tom_back_in_all_three_versions():
-    walkthrough = execute(on_main_path(LESSONS[4], "Walkthrough(").source)
-    walkthrough.example.value = "The laptop comes back"
+    walkthrough = walkthrough_at_what_if(LESSONS[4], 1)
     traces = walkthrough.player.traces
     assert walkthrough.says.value == "" and ends(traces, "door") == [["tom"]] * 3 and at_fault(traces) == []
 
@@ -76,6 +91,13 @@ def test_the_lessons_other_examples_show_the_faults_of_the_wrong_versions(path):
         walkthrough.example.value = label
         assert walkthrough.says.value == "" and version in at_fault(walkthrough.player.traces)
         assert "merge" not in walkthrough.steps.value, "learners know merges only as arrows"
+
+
+@pytest.mark.parametrize("path", WITH_VERSIONS, ids=lambda path: path.stem)
+def test_each_what_if_is_in_the_menu(path):
+    source = on_main_path(path, "Walkthrough(").source
+    missing = [question for question in questions(path) if question not in source]
+    assert not missing, "give the Walkthrough an example for each question, with the question as its label"
 
 
 @pytest.mark.parametrize("path", LESSONS, ids=lambda path: path.stem)

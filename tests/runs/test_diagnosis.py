@@ -164,6 +164,31 @@ def test_a_remove_that_lost_is_still_explained_at_the_last_step(version, time, r
     assert says(captions(StateGraph(trace))[3].fault, remark)
 
 
+class DropsOverruledAdds(FAMILIES[LWW].fixed):
+    def merge(self, source):
+        own = self.adds
+        super().merge(source)
+        self.adds = {name: at for name, at in self.adds.items() if name in own or at >= self.removes.get(name, 0)}
+
+
+@pytest.mark.parametrize(
+    ("version", "schedule", "remark"),
+    [
+        (
+            "broken",
+            "add ana milk at 1; ana -> ben; rem ana milk at 2; rem ben milk at 3; add ben milk at 4; ben <-> ana",
+            "step 6 … ana … ignored … removal of milk … 3 … add … 4",
+        ),
+        (DropsOverruledAdds, "add a x at 1; rem a x at 2; a -> b", "step 3 … b … ignored … add of x … removal"),
+    ],
+)
+def test_right_replicas_in_different_boxes_say_what_a_merge_left_out(version, schedule, remark):
+    trace = Trace(LWW, version, schedule)
+    assert last(trace).status == "good" and not trace.fails("own")
+    assert all(says(words, remark) for words in last_words(trace))
+    assert not last(Trace(LWW, "fixed", schedule)).remark
+
+
 def test_it_is_not_explained_again_once_the_element_has_changed():
     trace = Trace(LWW, "fixed", "add a x at 5; a -> b; rem b x at 3; rem b x at 6; b -> a")
     assert diagnose(trace, 3, True).remark and not last(trace).remark

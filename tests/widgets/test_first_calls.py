@@ -167,11 +167,13 @@ def generation(self, replica, element, counter):
 CONCURRENT_REMOVE = "add ana tea; ana -> ben; rem ben tea; add ana tea; ben -> ana"
 
 
-def test_the_examples_of_a_walkthrough_say_which_of_its_own_versions_fail():
+def test_the_published_examples_of_a_walkthrough_are_run_by_its_own_versions():
     walkthrough = Walkthrough("or_set", CONCURRENT_REMOVE, versions=[generation, "fixed"])
-    (marked,) = [label for label in walkthrough.example.options if "✗" in label]
-    walkthrough.example.value = marked
-    assert "generation" in marked and walkthrough.player.traces[0].fails()
+    failing = []
+    for label in walkthrough.example.options[1:-1]:
+        walkthrough.example.value = label
+        failing += [trace.name for trace in walkthrough.player.traces if trace.fails()]
+    assert failing == ["generation"]
 
 
 def test_the_cause_says_where_a_tag_was_removed_concurrently():

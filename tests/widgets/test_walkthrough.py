@@ -1,5 +1,6 @@
 """The controls of a walkthrough: examples, edited steps, and the learner's column."""
 
+import re
 from dataclasses import replace
 from html import unescape
 from types import SimpleNamespace
@@ -40,6 +41,7 @@ def test_the_examples_include_the_published_cases(family):
         (walkthrough.example.value,) = [label for label in walkthrough.example.options if case.case in label]
         traces = walkthrough.player.traces
         assert not walkthrough.player.end
+        assert not re.search("✗|broken|attempt", walkthrough.example.value + walkthrough.says.value), "no result yet"
         if family not in SOLVES:
             assert {trace.name: trace.views(len(trace)) for trace in traces} == case.actual
             assert walkthrough.says.value == ""
@@ -105,6 +107,28 @@ def test_edited_steps_are_kept_while_another_example_is_shown():
     assert walkthrough.player.html() == Walkthrough(*PARTY).player.html()
     walkthrough.example.value = EDITED
     assert walkthrough.steps.value == typed and walkthrough.player.traces[0].view(2, "cleo") == ["Zoo"]
+
+
+def test_ticking_a_version_does_not_show_the_end():
+    walkthrough = Walkthrough(*PARTY)
+    walkthrough.shown["broken"].value = False
+    assert not walkthrough.player.end
+    walkthrough.steps.value = "write mia Zoo"
+    walkthrough.shown["broken"].value = True
+    assert walkthrough.player.end
+
+
+@pytest.mark.parametrize(
+    ("family", "steps", "remark"),
+    [
+        ("tombstone_gc", "add ana tom; ana -> phone; rem ana tom", "phone … member from the start"),
+        ("or_set", "add ana x; reset ana; add ana y; reset ana; ana -> ben", "step 2 … ana\u2032 … ana\u2032\u2032"),
+    ],
+)
+def test_a_new_name_is_explained_whichever_step_is_shown(family, steps, remark):
+    walkthrough = Walkthrough(family, "add ana tea; ana -> ben")
+    walkthrough.steps.value = steps
+    assert says(walkthrough.says.value, remark) and not is_dimmed(walkthrough)
 
 
 def test_without_a_version_the_last_picture_stays():

@@ -1,8 +1,8 @@
 // The answers to a lesson's questions are still there after a reload.
 import { HERE, notebook, pause } from "./lesson.js";
 
-// all but the steps and the views of a player, and the widgets of a walkthrough
-const ANSWERS = "input:not([name=step], [name=view], .crdtviz-editor *)";
+// all but the steps and the bar of a player, and the widgets of a walkthrough
+const ANSWERS = "input:not([name=step], .views *, .crdtviz-editor *)";
 const KEY = `answers ${HERE}`;
 
 // The inputs have no names of their own: each is known by its cell, and its place there.

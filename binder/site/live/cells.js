@@ -10,9 +10,7 @@ function addButtons() {
     button.title = "Run this cell (Ctrl+Enter)";
     button.setAttribute("aria-label", "Run this cell");
     button.onclick = () => run(cell);
-    // The code of a walkthrough is folded, but it has to run for its controls to appear.
-    const isWalkthrough = cell.inputHidden && cell.model.sharedModel.getSource().includes("Walkthrough(");
-    (isWalkthrough ? cell.node : cell.inputArea.node).prepend(button);
+    cell.inputArea.node.prepend(button);
     buttons.set(cell, button);
     cell.disposed.connect(() => buttons.delete(cell));
   }
@@ -34,6 +32,13 @@ async function run(cell) {
   const { top } = cell.outputArea.node.getBoundingClientRect();
   if (top < bar.offsetHeight || top > innerHeight * 0.7) notebook.outerNode.scrollBy(0, top - innerHeight / 2);
 }
+
+// A button in a result, such as "What if", has to wait for Python too.
+notebook.node.addEventListener("click", event => {
+  if (!event.target.matches("[data-commandlinker-command='notebook:run-cell']")) return;
+  event.stopPropagation();
+  run(notebook.widgets.find(cell => cell.node.contains(event.target)));
+});
 
 // How many cells run or wait. Their buttons show it.
 export function running() {

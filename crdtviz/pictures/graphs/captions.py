@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
 from typing import NamedTuple
 
 from ...base.words import capitalized, series
@@ -10,13 +9,10 @@ from ...runs.diagnosis import Diagnosis, diagnose
 from ...runs.trace import Trace
 from ...runs.verdicts import CORRECT, corrections, items, steps_that, wrong_views
 from ...schedules.writing import predicate, sentence
-from ...types.notation import Tombstone, initials
+from ...types.notation import Tombstone
 from ...types.operations import sends_operations
 from .model import Move, StateGraph
 
-LEGEND = "Each box is a state, above the states it includes. Dotted arrows start at the sender."
-REMOVED = "Struck through: removed."
-MARKS = "!\xa0marks the fault, ✗\xa0a wrong screen."
 ACTIONS = {"merge": "merges {0}", "reset": "is reset and renamed"}  # where the sentence of an event is too long
 REMARKS = {"same": "no change", "sideways": "goes sideways", "equivalent": "nothing new"}
 UNKNOWN_CAUSE = "a screen turns wrong; the cause may be in an earlier step"
@@ -35,21 +31,6 @@ class Caption(NamedTuple):
     result: str
     step: int = 0
     fault: str = ""
-
-
-def legend(graphs: Sequence[StateGraph], explain: bool = True) -> str:
-    """Return the legend of some graphs. Without `explain`, they show neither stored data nor faults."""
-    if not explain:
-        return LEGEND
-    trace = graphs[0].trace
-    notations = [graph.notation for graph in graphs if graph.notation]
-    marks = f"{REMOVED} {MARKS}" if trace.family.display.has_parts else MARKS
-    if not notations:
-        return f"{LEGEND} {marks}"
-    name = trace.replicas[0]
-    initial = initials(trace.worlds[0])[name]
-    key = notations[0].legend.format(name=name, initial=initial)
-    return f"{LEGEND} {key} {marks}"
 
 
 def action(trace: Trace, move: Move) -> str:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
+from ...runs.diagnosis import blamed_steps
 from ...types.notation import ZONES, Position, detail, differing
 from .boxes import FrozenRows, plain_rows, shown_rows, stored_rows
 from .captions import Caption, captions, step_caption
@@ -69,6 +70,7 @@ class Column:
         else:
             self.states = list(graph.numbers)
             self.captions = captions(graph, explain)
+        self.blamed = blamed_steps(graph.trace) if explain and not focus else set()  # as on the timeline
         self.lasting = lasting_moves(graph)
         self.faults: dict[int, Fault] = {}
         for caption in self.captions:

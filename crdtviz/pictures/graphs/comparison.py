@@ -6,7 +6,6 @@ from collections.abc import Sequence
 from dataclasses import replace
 from math import ceil, floor, inf
 
-from .captions import legend
 from .column import Column, Track
 from .drawing import Drawing, Positions
 from .focus import focus_on
@@ -14,14 +13,14 @@ from .grid import Grid
 from .labels import add_labels
 from .layout import ROOM, Edge, Layout, Slot
 from .model import StateGraph
-from .shapes import Arrow, Point, Shape, extent
+from .shapes import Arrow, Point, Shape, extent, text_width
 from .space import Bounds, Space, length
 
 MARGIN = 1  # for the width of lines
 
 
 class Comparison:
-    """The `drawings` of some graphs of one schedule, and their `legend`.
+    """The `drawings` of some graphs of one schedule.
 
     Each drawing is inside the same rectangle, which has the corner (`x`, `y`), a `width` and a `height`.
 
@@ -37,7 +36,6 @@ class Comparison:
         step: int | None = None,
     ):
         focus = focus_on(graphs, step) if step else None
-        self.legend = legend(graphs, explain)
         by_version = {graph.trace.version: graph for graph in graphs}
         first = graphs[0].trace
         fixed = by_version.get(first.family.fixed) or StateGraph(first.twin)
@@ -74,9 +72,9 @@ class Comparison:
         bounds = Bounds(extent(shapes), ROOM)
         space = Space(shapes, bounds)
         numbers: dict[Track, Point] = {}
-        steps = self.numbered()
-        for track in sorted(steps, key=lambda track: length(lines[track])):  # a short arrow has the least choice
-            numbers[track] = space.number_spot(steps[track], lines[track])
+        widest = self.numbered()
+        for track in sorted(widest, key=lambda track: length(lines[track])):  # a short arrow has the least choice
+            numbers[track] = space.number_spot(widest[track], lines[track])
         return Positions(layout.frames, token_rooms, lines, numbers, bounds)
 
     def edges(self) -> dict[Track, Edge]:
@@ -94,14 +92,15 @@ class Comparison:
             edges[track] = Edge(track.start, track.end, weight, frozenset(drawn_by))
         return edges
 
-    def numbered(self) -> dict[Track, int]:
-        """Return the tracks on which a step number stays, each with its highest one."""
-        steps: dict[Track, int] = {}
+    def numbered(self) -> dict[Track, str]:
+        """Return the tracks on which a step number stays, each with its widest one."""
+        widest: dict[Track, str] = {}
         for drawing in self.drawings:
             for track, style, move in drawing.all_links:
                 if style == "past":
-                    steps[track] = max(move.step, steps.get(track, 0))
-        return steps
+                    number = drawing.number(move).text
+                    widest[track] = max(number, widest.get(track, ""), key=text_width)
+        return widest
 
     def box(self, place: int) -> Slot:
         """Return the room that a place needs in the version that needs most."""

@@ -13,8 +13,8 @@ from .boxes import Content
 from .column import Column, Link, Track
 from .grid import Grid
 from .layout import DOT, GAP, Slot
-from .model import StateGraph
-from .shapes import LEADING, Arrow, Point, Rect, Shape, Text, moved, shortened, text_width
+from .model import Move, StateGraph
+from .shapes import LEADING, Arrow, Point, Rect, Shape, Text, moved, shifted, shortened, text_width
 from .space import Bounds
 
 MOST_STATES, MOST_STEPS = 20, 30
@@ -193,18 +193,18 @@ class Drawing:
         colour = self.colours[link.move.replica] if link.style in ("past", "now") else ""
         return Arrow(self.positions.lines[link.track], link.style, colour)
 
-    def number(self, link: Link) -> Text:
-        """Return the step number of an arrow."""
-        x, y = self.positions.numbers[link.track]
-        colour = self.colours[link.move.replica]
-        return Text(x, y, str(link.move.step), "bold own", colour)
+    def number(self, move: Move) -> Text:
+        """Return the step number of a move, at (0, 0). That of a step at fault has its sign."""
+        if move.step in self.column.blamed:
+            return Text(0, 0, f"{move.step}!", "bold wrong")
+        return Text(0, 0, str(move.step), "bold own", self.colours[move.replica])
 
     def arrows(self, k: int) -> Iterator[Shape]:
         """Yield the arrows after k steps, with the numbers of earlier steps."""
         for link in self.links[k]:
             yield self.arrow(link)
             if link.style == "past":
-                yield self.number(link)
+                yield shifted(self.number(link.move), *self.positions.numbers[link.track])
 
     def reached(self, k: int) -> list[int]:
         """Return the places of the states that are drawn after k steps."""

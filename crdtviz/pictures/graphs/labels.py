@@ -27,7 +27,8 @@ def add_labels(drawings: Sequence[Drawing]) -> None:
         for drawing in drawings:
             shapes = drawing.shapes[k] + drawing.token_rects(k)
             covered = _covered_moves(drawing, k).values()
-            look = *shapes, *evidence_of(drawing, k), *covered
+            numbers = [drawing.number(move) for move in (*covered, *drawing.graph.moves_in(k))]
+            look = *shapes, *evidence_of(drawing, k), *covered, *numbers
             if look not in labels:
                 labels[look] = list(current_labels(drawing, k))
             drawing.shapes[k] += labels[look]
@@ -40,17 +41,20 @@ def add_fault(drawing: Drawing, fault: Fault) -> None:
     link = drawing.links[steps[0]][-1]
     on_arrow = along(drawing.positions.lines[link.track])
     says = remark(drawing.graph, move) or action(drawing.graph.trace, move)
-    badge, words = fault_badge(move.step), forms(drawing, move, says, "wrong")
-    together = [with_badge(badge, form) for form in words]
+    number = badge(f"{move.step}!")
+    words = forms(drawing, move, says, "wrong")
+    together = [with_badge(number, form) for form in words]
     label = space.place_near(together, on_arrow)
-    alone = [] if label else space.place([badge], on_arrow)
+    alone = [] if label else space.place([number], on_arrow)
     directions = directions_by_step(drawing, fault, steps, space)
     if alone:
         anchors = beside(extent(alone))
+        at_badge = space.place_near(words, anchors)
         start, end = drawing.frame(move.start), drawing.frame(move.end)
         if start.bottom == end.bottom:  # in one row, there is little room next to an arrow
             anchors += sides(end)
-        label = alone + space.place(words, anchors)
+        numbered = forms(drawing, move, f"{move.step}:\xa0{says}", "wrong")  # further away, they need their number
+        label = alone + (at_badge or space.place(numbered, anchors))
     for k in steps:
         drawing.shapes[k] += label + directions.get(k, [])
 
@@ -86,32 +90,31 @@ def current_labels(drawing: Drawing, k: int) -> Iterator[Shape]:
             yield from arrow_label(drawing, link, space)
         for link, move in _covered_moves(drawing, k).items():
             anchors = along(drawing.positions.lines[link.track])
-            yield from space.place_near([_number(drawing, move)], anchors)
+            yield from space.place_near([[drawing.number(move)]], anchors)
     elif drawing.reached(k) and not at_fault and evidence_of(drawing, k):
         move = drawing.graph.moves_in(k)[0]
-        words = forms(drawing, move, f"{k}:\xa0no change", "own")
+        words = _numbered_forms(drawing, move, "no change")
         anchors = beside(drawing.frame(move.end))
         yield from free_space(drawing, [k]).place_near(words, anchors)
 
 
 def arrow_label(drawing: Drawing, link: Link, space: Space) -> Form:
-    """Return the label of a current arrow. Where it is crowded, it has fewer words: the heading of the step has all."""
+    """Return the label of a current arrow. Where it is crowded, that is its number: the step's heading has the rest."""
     move, anchors = link.move, along(drawing.positions.lines[link.track])
-    says = f"{move.step}:\xa0{action(drawing.graph.trace, move)}"
-    verb = says.partition(" ")[0]
-    for text in (says, verb):
-        if label := space.place_near(forms(drawing, move, text, "own"), anchors):
-            return label
-    label = space.place([_number(drawing, move)], anchors)
+    words = _numbered_forms(drawing, move, action(drawing.graph.trace, move))
+    if label := space.place_near(words, anchors):
+        return label
+    label = space.place([[drawing.number(move)]], anchors)
     if evidence_of(drawing, move.step):
-        label += space.place(forms(drawing, move, says, "own"), anchors)
+        label += space.place(words, anchors)
     return label
 
 
-def _number(drawing: Drawing, move: Move) -> Form:
-    """Return a label that has only the number of a step."""
-    colour = drawing.colours[move.replica]
-    return [Text(0, 0, str(move.step), "bold own", colour)]
+def _numbered_forms(drawing: Drawing, move: Move, says: str) -> list[Form]:
+    """Return the ways to wrap the number of a move and its words."""
+    if move.step in drawing.column.blamed:
+        return forms(drawing, move, f"{move.step}!\xa0{says}", "wrong")
+    return forms(drawing, move, f"{move.step}:\xa0{says}", "own")
 
 
 def _covered_moves(drawing: Drawing, k: int) -> dict[Link, Move]:
@@ -169,16 +172,16 @@ def forms(drawing: Drawing, move: Move, says: str, ink: str) -> list[Form]:
     return found
 
 
-def fault_badge(step: int) -> Form:
-    """Return the number of a step at fault, with the sign that it has on the timeline."""
-    number = Text(3, 0, f"{step}!", "bold light")
-    return [Rect(0, 0, number.width + 6, LEADING, "fault", radius=3), number]
+def badge(sign: str) -> Form:
+    """Return a short text on a red ground, like the marks of the timeline."""
+    text = Text(3, 0, sign, "bold light")
+    return [Rect(0, 0, text.width + 6, LEADING, "fault", radius=3), text]
 
 
-def with_badge(badge: Form, words: Form) -> Form:
-    """Return a badge with words on its right."""
-    dx = extent(badge).width + 3
-    return badge + moved(words, dx, 0)
+def with_badge(number: Form, words: Form) -> Form:
+    """Return the badge of a step with words on its right."""
+    dx = extent(number).width + 3
+    return number + moved(words, dx, 0)
 
 
 def centred_lines(text: str, width: int) -> Form:

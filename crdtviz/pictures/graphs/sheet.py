@@ -9,6 +9,7 @@ from ...schedules.writing import plot, sentence
 from .captions import limitation
 from .comparison import Comparison
 from .drawing import Drawing
+from .legend import legend
 from .model import StateGraph
 from .shapes import LEADING, Rect, Shape, Text, moved, text_width, wrap
 
@@ -44,7 +45,7 @@ class Sheet:
         for drawing in self.comparison.drawings:
             bottom = max(bottom, self.add_column(drawing, left, top, width))
             left += width + 2 * MARGIN
-        bottom = self.write(self.comparison.legend, MARGIN, bottom + MARGIN, room, "quiet")
+        bottom = self._add_legend(bottom + MARGIN, room)
         self.height = bottom + MARGIN
         self.alt = "\n".join(self.said)
 
@@ -72,6 +73,20 @@ class Sheet:
         ink = "wrong" if caption.status == "bad" else ""
         y = self.write(caption.result, left, floor + MARGIN, width, ink)
         return self.write(remarks, left, y, width)
+
+    def _add_legend(self, top: int, room: int) -> int:
+        """Add the symbols with their meanings, as many in a line as fit. Return the y below them."""
+        drawings = self.comparison.drawings
+        x, y, bottom = 0, top, top
+        for symbol in legend(drawings, drawings[0].steps[-1:]):
+            indent = symbol.width + 5
+            width = indent + text_width(symbol.meaning)
+            if x and x + width > room:
+                x, y = 0, bottom + 3
+            self.shapes += moved(symbol.shapes, MARGIN + x, y)
+            bottom = self.write(symbol.meaning, MARGIN + x + indent, y, room - indent, "quiet")
+            x += width + 2 * MARGIN
+        return bottom
 
     def write(self, text: str, x: int, y: int, width: int, style: str = "") -> int:
         """Add a paragraph, and return the y below it."""

@@ -61,9 +61,9 @@ class Space:
             return self.place(forms, anchors)
         return []
 
-    def number_spot(self, number: int, line: Points) -> Point:
+    def number_spot(self, number: str, line: Points) -> Point:
         """Return where to write a number, in bold, next to the line of an arrow."""
-        area = Rect(0, 2, text_width(str(number), True), DIGITS, "")
+        area = Rect(0, 2, text_width(number, True), DIGITS, "")
         _, x, y = self.claim([area], along(line))
         return x, y
 

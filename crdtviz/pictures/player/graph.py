@@ -12,13 +12,14 @@ from ..graphs.captions import description, limitation
 from ..graphs.comparison import Comparison
 from ..graphs.drawing import too_large
 from ..graphs.focus import figure_graphs
+from ..graphs.legend import Symbol, legend
 from ..graphs.model import StateGraph
 from ..graphs.sheet import Sheet
 from ..graphs.svg import element, frames
 from ..timeline import Traces
 from .pages import PAGES, render
 
-# In pixels: the height that graphs, lanes and lines of code share on a laptop's screen; that of a lane, and of a line.
+# In pixels: the height that graphs, lanes and calls share on a laptop's screen; that of a lane, and of a line.
 HEIGHT, LANE, LINE = 435, 31, 15
 MOST_ZOOM = 1.35
 
@@ -31,7 +32,7 @@ def graph_view(
 ) -> dict[str, Any]:
     """Return what graph.html shows: the pictures of each version and their size, or a message if they are too large.
 
-    lines_above: how many lines of code and calls are above the pictures. They grow to fill the rest of a screen.
+    lines_above: how many lines of calls are above the pictures. They grow to fill the rest of a screen.
     """
     graphs = [StateGraph(trace) for trace in traces]
     if message := too_large(graphs):
@@ -45,7 +46,14 @@ def graph_view(
         versions.append({"captions": drawing.captions, "pictures": pictures, "limitation": limitation(graph)})
     room = HEIGHT - LANE * len(traces[0].replicas) - LINE * lines_above
     zoom = min(max(room / comparison.height, 1), MOST_ZOOM)
-    return {"versions": versions, "legend": comparison.legend, "size": comparison, "zoom": round(zoom, 2)}
+    symbols = legend(comparison.drawings, comparison.drawings[0].steps)
+    return {"versions": versions, "legend": [*map(_in_page, symbols)], "size": comparison, "zoom": round(zoom, 2)}
+
+
+def _in_page(symbol: Symbol) -> dict[str, Any]:
+    """Return an entry of the legend, with its shapes as SVG."""
+    svg = Markup("".join(map(element, symbol.shapes)))
+    return {"svg": svg, "width": symbol.width, "meaning": symbol.meaning, "on_timeline": symbol.on_timeline}
 
 
 class GraphFigure:

@@ -79,11 +79,12 @@ class Player(CellOutput):
     clocks: which replicas have a wrong clock, as for `Trace`.
     graph: True adds the merge graph of each version, and a switch between graphs and phones. With "offered", the page
         has the same switch, but opens with the phones. Boxes show stored data if `explain` includes the faults.
-    code: True shows the rule of each version above its column: its source, in which the lines that differ stand out,
-        and its call in the current step, with the result. The call of a step at fault stays in view. With "calls", the
-        source is left out. The calls of a class of your own are shown only if it adds a rule to the data type's class.
-        Next to other versions, the source of the fixed rule appears with the first step. Of several calls in one step,
-        the first that differs from those of the fixed version is shown.
+    code: True shows the rule of each version: its source, in which the lines that differ stand out, and its call in the
+        current step, with the result. That is above its phones or, with merge graphs, in a third view, "Code". The call
+        of a step at fault stays in view. With "calls", the source is left out, and the calls are in every view.
+        The calls of a class of your own are shown only if it adds a rule to the data type's class. Next to other
+        versions, the source of the fixed rule appears with the first step. Of several calls in one step, the first that
+        differs from those of the fixed version is shown.
 
     Raises ScheduleError for a malformed or impossible schedule, and for an unknown data type, version, question or
     explanation.
@@ -142,12 +143,12 @@ class Player(CellOutput):
     def html(self) -> str:
         """Return the player as HTML, with its style, for use in any page. Raises ScheduleError if it is too large."""
         check_picture(self.schedule, [*self.lanes])
-        rules, lines, graphs = None, 0, {}
+        rules, graphs = None, {}
         if self.code:
             recorded = cast(list[RecordedTrace], self.traces)
             rules = Rules(recorded, self.code != "calls", self.faults)
-            lines = rules.code_lines + rules.call_lines
         if self.graph:
+            lines = rules.call_lines if rules and self.code == "calls" else 0
             graphs = graph_view(self.traces, self.faults, lines_above=lines)
         steps = [self.step(k) for k in range(len(self.schedule) + 1)]
         return render(

@@ -1,4 +1,4 @@
-"""The rule of each version above its column: its source, and what its calls returned."""
+"""The rule of each version in a player: its source, and what its calls returned."""
 
 from __future__ import annotations
 
@@ -62,7 +62,8 @@ class Rules:
             for calls, step in zip(decisive, steps):
                 self.calls[k].append(in_view(calls, k, step, max(steps)))
         self.call_lines = max(lines_of(calls) for versions in self.calls for calls in versions)
-        self.code_lines = max(sum(map(wrapped_lines, listing)) for listing in self.listings)
+        # In the view "Code", each version has the same share of the height in all steps: for its lines and two calls.
+        self.row_shares = " ".join(f"{len(listing) + 2}fr" for listing in self.listings)
 
 
 def in_view(calls: CallByStep, k: int, at_fault: int, compared: int) -> Calls:
@@ -177,11 +178,6 @@ def source_lines(rule: Any) -> list[str]:
     if len(lines) > MOST_LINES:
         lines[MOST_LINES - 1 :] = [f"# … and {len(lines) - MOST_LINES + 1} more lines"]
     return lines
-
-
-def wrapped_lines(line: Line) -> int:
-    """Return about how many lines a line of source code takes in a column."""
-    return ceil((line.indent / 2 + len(line.text)) / COLUMNS)
 
 
 def lines_of(calls: Calls) -> int:

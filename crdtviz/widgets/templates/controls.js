@@ -1,7 +1,69 @@
-// What the widgets of a walkthrough cannot do themselves. A widget runs no scripts, so the stored picture has this one.
+// The controls of a walkthrough: how "What if" brings them, and what their widgets cannot do themselves.
+const CONTROLS = ".crdtviz-editor:not(.jupyter-widgets-disconnected) .crdtviz-controls";
+const ERRORS = ".crdtviz-problem, .crdtviz-refused";
 const STEPS = ".crdtviz-controls [type=text]";
 const PATIENCE = 1500; // in milliseconds
-const VIEWS = [".views [value=graph]", ".views [value=code]", ".views input:not([value])", ".more input"];
+
+// In JupyterLab and Jupyter Notebook, an output can have a link to the command that runs its cell.
+const hasCommandLinks = area => Boolean(area.closest(".jp-NotebookPanel"));
+
+const mustRunCell = area => hasCommandLinks(area) && !area.querySelector(CONTROLS);
+
+// Without controls and links, a sentence says how to run the cell. Only in full screen can that be closed.
+const isOpen = area => {
+  if (area.classList.contains("crdtviz-closed") || mustRunCell(area)) return false;
+  return Boolean(area.querySelector(CONTROLS) || fullScreenIn(area));
+};
+
+const setOpen = (area, open) => area.classList.toggle("crdtviz-closed", !open);
+
+const showControls = area => {
+  area.tabIndex = -1;
+  area.focus({preventScroll: true}); // from here, Tab leads to the first control
+  const controls = area.querySelector(CONTROLS) ?? area.querySelector(".crdtviz-hint p");
+  controls.scrollIntoView({block: "nearest"});
+  controls.animate({opacity: [0.2, 1]}, 400);
+};
+
+// The height of the controls, or of the sentence that says how to get them
+const controlsHeight = area => {
+  const parts = [...area.querySelectorAll(".crdtviz-controls, .crdtviz-hint p")];
+  return Math.max(0, ...parts.map(part => part.getBoundingClientRect().height));
+};
+
+// Running a cell removes its outputs. Until there are new ones, the stored picture stands in for them.
+const keepWhileRunning = (area, picture) => {
+  const outputs = new MutationObserver(() => {
+    if (area.querySelector(".jp-OutputArea-child")) {
+      if (picture.parentElement != area) return; // the cell has not started yet
+      picture.remove();
+      outputs.disconnect();
+    } else if (picture.parentElement != area) {
+      picture.querySelector("[name=what-if]").textContent = "Starting …";
+      area.append(picture);
+    }
+  });
+  outputs.observe(area, {childList: true});
+};
+
+// Run the cell, and leave the reader's choices and steps for its new script. JupyterLab does not trust a link in a
+// widget, so all buttons use that of the stored picture.
+const runCell = area => {
+  const picture = area.querySelector(".crdtviz-walkthrough");
+  if (picture.parentElement == area) return; // it is running already
+  const chosen = choicesIn(shownPlayer(area));
+  area.crdtvizResume = {chosen, steps: area.querySelector(STEPS)?.value};
+  restore(picture, chosen, true);
+  keepWhileRunning(area, picture);
+  picture.querySelector("[data-commandlinker-command]").click();
+};
+
+const enterSteps = (area, steps) => {
+  const field = area.querySelector(STEPS);
+  if (!steps || field.value == steps) return;
+  field.value = steps;
+  field.dispatchEvent(new Event("change", {bubbles: true}));
+};
 
 // A text field would turn the line breaks between steps into spaces.
 const pasteLines = event => {
@@ -37,43 +99,7 @@ const awaitAnswer = ({target}) => {
   if (target.matches(STEPS) && target.value == receipt.dataset.steps) return; // then nothing is sent
   setTimeout(() => {
     receipt.className = "crdtviz-refused";
-    receipt.textContent = "Waiting for the kernel to draw this change. If it has stopped, run the cell again (▶).";
+    const button = "<button class=crdtviz-run data-lm-suppress-shortcuts>run the cell again</button>";
+    receipt.innerHTML = `Waiting for the kernel to draw this change. If it has stopped, ${button} (▶).`;
   }, PATIENCE);
 };
-
-// Serve the controls in an area, and give each new picture its buttons and the view that was chosen.
-const serve = area => {
-  area.crdtvizListeners?.abort(); // the area stays when its cell runs again
-  area.crdtvizListeners = new AbortController();
-  const {signal} = area.crdtvizListeners;
-  const chosen = new Map();
-
-  const rememberView = ({target}) => {
-    const player = target.closest(PICTURES);
-    if (!player?.offsetHeight || !target.matches(VIEWS.join())) return;
-    for (const view of VIEWS) chosen.set(view, player.querySelector(view)?.checked);
-  };
-  const preparePictures = () => {
-    for (const player of area.querySelectorAll(PICTURES)) {
-      if (player.crdtvizPrepared) continue;
-      player.crdtvizPrepared = true;
-      addButtons(player);
-      for (const [view, checked] of chosen) {
-        const input = player.querySelector(view);
-        if (input && checked !== undefined) input.checked = checked;
-      }
-      if (!document.fullscreenElement) stopProjecting(player); // only full screen has the view "Code"
-    }
-  };
-
-  const changes = new MutationObserver(preparePictures);
-  changes.observe(area, {childList: true, subtree: true});
-  signal.onabort = () => changes.disconnect();
-  area.addEventListener("change", rememberView, {signal});
-  area.addEventListener("change", awaitAnswer, {capture: true, signal});
-  area.addEventListener("paste", pasteLines, {signal});
-  area.addEventListener("keydown", pressInControls, {capture: true, signal});
-  preparePictures();
-};
-
-serve(document.currentScript?.closest(".jp-OutputArea") ?? document.body);

@@ -9,6 +9,7 @@ from matplotlib.colors import to_rgb
 
 from crdtviz import FAMILIES, Player, Trace
 from crdtviz.pictures.colours import replica_colours
+from crdtviz.pictures.graphs.captions import action
 from crdtviz.pictures.graphs.shapes import Arrow, Rect, Text
 from crdtviz.pictures.timeline import PEOPLE
 from tests import says
@@ -142,6 +143,36 @@ def test_a_purge_says_who_had_acknowledged():
 def test_of_several_tombstones_a_purge_names_the_one_at_fault():
     schedule = "add a x; rem a x; merge a b; ack b a; add a y; rem a y; merge a c; ack c a; purge a"
     assert says(texts(drawing_of("tombstone_gc", "broken", schedule, "abcd"), 9), "for x … ack: a, b, c … no ack: d")
+
+
+PURGE = "add a x; a -> b; a -> c; rem a x; a -> b; ack b a; purge a; c -> a"
+DELTAS = "add ana pills; add ana food; delta ana ben 2; rem ben food; delta ben ana 1"
+
+
+def all_versions(family, schedule):
+    return compared(Player(family, schedule).traces).drawings
+
+
+def test_words_that_are_not_at_their_arrow_have_the_number_of_their_step():
+    broken, _, _ = all_versions("tombstone_gc", PURGE.replace(" b", " laptop").replace(" c", " phone"))
+    _, attempt, _ = all_versions("causal_context", DELTAS)
+    assert "7: tries to purge" in texts(broken, 7) and "1: adds pills" in texts(attempt, 5)
+
+
+def test_a_label_has_all_its_words_or_only_its_number():
+    for drawing in [*all_versions("causal_context", DELTAS), *lesson(3)]:
+        for move in drawing.graph.changes_in(drawing.steps[-1]):
+            words = texts(drawing, move.step)
+            whole = f"{move.step}: {action(drawing.graph.trace, move)}"
+            assert whole in words or f"{move.step}:" not in words
+
+
+@pytest.mark.parametrize("k", [3, 4, 6])
+def test_every_step_that_the_timeline_blames_has_its_sign_in_the_graph(k):
+    swapped = "write mia Park; mia -> noah; write noah Beach; noah -> pia; write pia Garden; pia -> noah"
+    broken, attempt, _ = all_versions("mv_register", swapped)
+    assert set(re.findall(r"(\d)!", texts(attempt, k))) == {step for step in "35" if int(step) <= k}
+    assert "!" not in texts(broken, k)
 
 
 def test_a_replica_that_has_left_has_another_token():

@@ -48,7 +48,8 @@ def test_an_earlier_fault_is_named_but_not_drawn():
     runs = traces("counter", "inc a; inc a; inc b; inc b; a -> b; dec a")
     sheet = sheet_of(runs[:1], 6)
     assert "step 3" in sheet.alt
-    assert not [shape for shape in sheet.shapes if shape.style == "fault"]
+    (drawing,) = sheet.comparison.drawings
+    assert not [shape for shape in drawing.picture(6) if shape.style in ("fault", "bold wrong")]
 
 
 def test_both_kinds_of_figure_name_the_step_and_have_the_same_words():

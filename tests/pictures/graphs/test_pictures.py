@@ -18,7 +18,7 @@ from crdtviz import FAMILIES, Player, Playground, Trace, Workshop, draw_merge_gr
 from crdtviz.cli.entry import main
 from crdtviz.pictures.graphs.comparison import Comparison
 from crdtviz.pictures.graphs.model import StateGraph
-from crdtviz.pictures.graphs.shapes import Arrow, Rect, Text
+from crdtviz.pictures.graphs.shapes import Arrow, Rect, Text, shifted
 from crdtviz.pictures.player.graph import GraphFigure
 from tests import says
 from tests.cases import slow, slow_except
@@ -44,7 +44,7 @@ def random_traces(family, seed):
 
 def area(shape):
     """The inside of a text or a rectangle. Shapes may touch, and digits have nothing below the line."""
-    if isinstance(shape, Text) and shape.text.isdigit():
+    if isinstance(shape, Text) and shape.text.removesuffix("!").isdigit():
         return Bbox.from_bounds(shape.x, shape.y + 2, shape.width, 10)
     return Bbox.from_bounds(shape.x, shape.y, shape.width, shape.height).padded(-0.1)
 
@@ -156,7 +156,8 @@ def test_a_step_number_is_next_to_its_arrow_except_where_arrows_crowd(family):
         for drawing in random_comparison(family, seed).drawings:
             for link in drawing.all_links:
                 if link.style == "past":
-                    line, number = Path(drawing.arrow(link).points), area(drawing.number(link))
+                    line = Path(drawing.arrow(link).points)
+                    number = area(shifted(drawing.number(link.move), *drawing.positions.numbers[link.track]))
                     near.append(line.intersects_bbox(number.padded(8), filled=False))
                     assert line.intersects_bbox(number.padded(50), filled=False), seed
     assert sum(near) >= 0.95 * len(near)

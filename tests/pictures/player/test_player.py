@@ -427,6 +427,6 @@ def test_each_new_fault_has_a_mark_and_a_cause_and_a_repeated_one_has_neither():
 
 
 def test_the_legend_of_an_operation_based_type_speaks_of_no_merge():
-    html = Player("text", "a inserts x at 0; a -> b", ["a", "b"], graph=True).html()
-    legend = html.partition('class="legend">')[2].partition("</p>")[0]
-    assert legend and "merge" not in legend
+    html = Player("text", "a inserts x at 0; b inserts y at 0; a -> b", ["a", "b"], graph=True).html()
+    legend = html.partition('class="legend">')[2].partition("</div>")[0]
+    assert "sender" in legend and "merge" not in legend

@@ -1,0 +1,93 @@
+"""The legend of some merge graphs: each symbol that they have, with its meaning."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from math import ceil
+from typing import NamedTuple
+
+from ...types.notation import Field, initials
+from .boxes import field_shapes, field_width, space_between
+from .drawing import Drawing
+from .labels import badge
+from .shapes import LEADING, Arrow, Rect, Shape, extent, shortened
+
+WIDTH = 24  # of a box or an arrow
+BOX = Rect(0, 0, WIDTH, LEADING, "", radius=4)
+LINE = (0, LEADING / 2), (WIDTH, LEADING / 2)
+LONGEST = 12  # characters of a field in a sample
+
+
+class Symbol(NamedTuple):
+    """An entry of a legend. Its shapes are one line high, and begin at (0, 0). A plain sentence has none."""
+
+    shapes: Sequence[Shape]
+    meaning: str
+    on_timeline: bool = False
+
+    @property
+    def width(self) -> int:
+        """The room for its shapes."""
+        return ceil(extent(self.shapes).right) if self.shapes else 0
+
+
+def legend(drawings: Sequence[Drawing], steps: Sequence[int]) -> list[Symbol]:
+    """Return the symbols that some drawings have after any of these steps."""
+    return [*_boxes_and_arrows(drawings, steps), *_marks(drawings, steps), *_notation(drawings)]
+
+
+def _boxes_and_arrows(drawings: Sequence[Drawing], steps: Sequence[int]) -> Iterator[Symbol]:
+    styles = {link.style for drawing in drawings for k in steps for link in drawing.links[k]}
+    yield Symbol([BOX._replace(style="state")], "a state, above the states it includes")
+    if styles:
+        yield Symbol([Arrow(LINE, "past")], "a step")
+    if "dotted" in styles:
+        yield Symbol([Arrow(LINE, "dotted")], "from the sender's state")
+
+
+def _marks(drawings: Sequence[Drawing], steps: Sequence[int]) -> Iterator[Symbol]:
+    captions = [drawing.captions[k] for drawing in drawings for k in steps]
+    shapes = [shape for drawing in drawings for k in steps if drawing.column.fault(k) for shape in drawing.picture(k)]
+    frames = {shape.style for shape in shapes if isinstance(shape, Rect)}
+    if any(caption.step or caption.status == "soon" for caption in captions):
+        yield Symbol(badge("!"), "a step at fault", on_timeline=True)
+    if any(caption.status == "bad" for caption in captions):
+        yield Symbol(badge("✗"), "a wrong screen", on_timeline=True)
+    if "missed" in frames:
+        yield Symbol([BOX._replace(style="missed")], "the state that a step should have reached")
+    if "wrong" in frames:
+        yield Symbol([BOX._replace(style="wrong")], "wrong data")
+    if "lacking" in frames:
+        yield Symbol([BOX._replace(style="lacking")], "missing data")
+
+
+def _notation(drawings: Sequence[Drawing]) -> Iterator[Symbol]:
+    """Yield what is in the boxes. Each sample is taken from the first box that has one."""
+    columns = [drawing.column for drawing in drawings]
+    rows = [row for column in columns for state in column.states for row in column.rows(state)]
+    notations = [column.graph.notation for column in columns if column.explain and column.graph.notation]
+    meanings = notations[0].legend if notations else {}
+    trace = columns[0].graph.trace
+    name = trace.replicas[0]
+    names = {"name": name, "initial": initials(trace.worlds[0])[name]}
+    if isinstance(meanings, str):
+        yield Symbol([], meanings.format(**names))
+        meanings = {}
+    for word, meaning in {**meanings, "removed": "removed"}.items():
+        for row in rows:
+            if fields := [field for field in row if field.has(word)]:
+                yield Symbol(_sample(fields), meaning.format(**names))
+                break
+
+
+def _sample(fields: Sequence[Field]) -> list[Shape]:
+    """Return the shapes of the first field or, for the cells of a vector, of all."""
+    if not fields[0].has("cell") or fields[0].has("removed"):
+        fields = fields[:1]
+    shapes: list[Shape] = []
+    x = 0.0
+    for field in fields:
+        short = field._replace(text=shortened(field.text, LONGEST), note=shortened(field.note, LONGEST))
+        shapes += field_shapes(short, x, 0)
+        x += field_width(short) + space_between(field, field)
+    return shapes
