@@ -38,14 +38,20 @@ def example(schedule: Any, replicas: Sequence[str], family: Family) -> Example:
     return Example(write_steps(events, family, wording), replicas)
 
 
-def further_example(schedule: Any, family: Family) -> Example:
-    """Return the example for a schedule, or for the name of a question of the lessons that has one."""
+def further_example(schedule: Any, family: Family, order: Sequence[str]) -> Example:
+    """Return the example for a schedule, or for the name of a question of the lessons that has one.
+
+    Of the replicas in a schedule, those in `order` come first, so that they keep their lanes and colours.
+    """
     if isinstance(schedule, str) and "schedule" in questions().get(schedule, {}):
         asked = questions()[schedule]
         steps = with_arrows(asked["schedule"], family)
         story = example(steps, asked["replicas"], family)
         return story._replace(clocks=asked.get("clocks", {}))
-    return example(schedule, named_replicas(schedule, family.events), family)
+    named = named_replicas(schedule, family.events)
+    known = [name for name in order if name in named]
+    new = [name for name in named if name not in order]
+    return example(schedule, [*known, *new], family)
 
 
 def published_examples(data_type: str | Family) -> Iterator[tuple[str, Example]]:

@@ -96,7 +96,7 @@ class Walkthrough(Panel):
         first = example(schedule, replicas, self._family)
         self._examples = {FIRST: first}
         for label, steps in (examples or {}).items():
-            self._examples[label] = further_example(steps, self._family)
+            self._examples[label] = further_example(steps, self._family, replicas)
         self._examples.update(published_examples(family))
         self._examples[EDITED] = first
         self._busy = False  # whether a control is being changed by this class, and not by the user
@@ -301,7 +301,8 @@ class Walkthrough(Panel):
         """Replace the picture by one with the learner's column. If that fails, return the problem and its remedy."""
         yours = self._your_code()
         if yours is None:
-            return f"There is no function or class `{self._yours}` yet. Run the cell that defines it."
+            remedy = "Run the cell that defines it: click into its code, and press Ctrl+Enter or ▶."
+            return f"There is no function or class `{self._yours}` yet. {remedy}"
         if problem := self._draw_versions(case, versions | {YOURS: yours}, end):
             return f"{problem}. Correct your code, and run its cell."
         return ""

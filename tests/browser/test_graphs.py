@@ -207,5 +207,9 @@ def test_a_screen_reader_hears_the_moves_and_the_fault(chromium, theme):
         page.get_by_role("radio", name="5 pia writes Garden").check(force=True)
         assert page.get_by_role("radio", name="Merge graph", exact=True).is_checked()
         heard = page.get_by_role("status").aria_snapshot()
-        assert says(heard, "seen() … broken … img … pia … sideways … Garden … Step 5 … fixed … img … pia … up")
+        assert says(heard, "broken … img … pia … sideways … Garden … Step 5 … fixed … img … pia … up")
+        page.get_by_label("Legend").check()
+        assert serious_findings(page) == []
+        page.get_by_role("radio", name="Code").check()
+        assert says(page.get_by_role("status").aria_snapshot(), "broken … seen() … fixed … Step 5")
         assert serious_findings(page) == []

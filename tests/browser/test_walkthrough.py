@@ -1,10 +1,10 @@
 """An instructor walks a class through the three versions, in JupyterLab on a projector."""
 
 import re
-from contextlib import closing
+from contextlib import closing, suppress
 
 import pytest
-from playwright.sync_api import expect
+from playwright.sync_api import Error, expect
 
 from crdtviz import Trace
 from crdtviz.schedules.writing import sentence
@@ -42,6 +42,7 @@ def comparison(page):
 
 
 def run_it(page):
+    page.wait_idle()
     what_if(page)
     expect(comparison(page).get_by_role("textbox")).to_be_editable()
 
@@ -263,6 +264,15 @@ def test_what_if_runs_the_cell_by_keyboard_and_keeps_step_and_view(page, lab, cl
     name = lab.add(f"what_if_{client}.ipynb", lab.read(LESSONS[0].stem))
     page.opened.add(name)
     page.raw.set_viewport_size({"width": 1366, "height": 768})
+    held = []  # the request for a kernel, which a busy server is slow to answer
+
+    def hold(route):
+        if route.request.method == "POST":
+            held.append(route)
+        else:
+            route.continue_()
+
+    page.raw.route("**/api/sessions*", hold)
     page.raw.goto(f"{lab.url}/{client.replace('lab', 'lab/workspaces/keys/tree')}/{name}?token={lab.token}")
     page.notebook = page.raw.locator(".jp-Notebook")
     page.notebook.get_by_role("link", name="compare the three versions").click(timeout=PATIENCE)
@@ -275,7 +285,13 @@ def test_what_if_runs_the_cell_by_keyboard_and_keeps_step_and_view(page, lab, cl
     expect(area.get_by_text("run this cell")).to_be_hidden()
     assert page.raw.locator(".jupyter-widgets").count() == 0, "nothing runs without a click"
 
+    expect(page.raw.locator("[data-status=initializing]").first).to_be_visible()
     keyboard.press("Enter")
+    expect(area.get_by_role("button", name="Starting")).to_be_visible()
+    page.raw.unroute("**/api/sessions*")
+    for route in held:
+        with suppress(Error):  # removing the handler may have let it through
+            route.continue_()
     expect(area.get_by_role("textbox")).to_be_editable()
     expect(area.locator("[name=step]").nth(2)).to_be_checked()
     expect(area.get_by_role("radio", name="Code")).to_be_checked()

@@ -109,6 +109,12 @@ def test_edited_steps_are_kept_while_another_example_is_shown():
     assert walkthrough.steps.value == typed and walkthrough.player.traces[0].view(2, "cleo") == ["Zoo"]
 
 
+def test_replicas_keep_their_lanes_in_another_example():
+    walkthrough = Walkthrough(*PARTY, examples={"other": "write pia Zoo; write noah Lake; noah -> mia"})
+    walkthrough.example.value = "other"
+    assert list(walkthrough.player.lanes) == ["mia", "noah", "pia"]
+
+
 def test_ticking_a_version_does_not_show_the_end():
     walkthrough = Walkthrough(*PARTY)
     walkthrough.shown["broken"].value = False

@@ -10,6 +10,7 @@ from ...types.notation import Field, initials
 from .boxes import field_shapes, field_width, space_between
 from .drawing import Drawing
 from .labels import badge
+from .layout import DOT
 from .shapes import LEADING, Arrow, Rect, Shape, extent, shortened
 
 WIDTH = 24  # of a box or an arrow
@@ -39,6 +40,8 @@ def legend(drawings: Sequence[Drawing], steps: Sequence[int]) -> list[Symbol]:
 def _boxes_and_arrows(drawings: Sequence[Drawing], steps: Sequence[int]) -> Iterator[Symbol]:
     styles = {link.style for drawing in drawings for k in steps for link in drawing.links[k]}
     yield Symbol([BOX._replace(style="state")], "a state, above the states it includes")
+    if any(drawing.dot is not None for drawing in drawings):
+        yield Symbol([Rect(0, 2, DOT, DOT, "state")], "the empty state")
     if styles:
         yield Symbol([Arrow(LINE, "past")], "a step")
     if "dotted" in styles:

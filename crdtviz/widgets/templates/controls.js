@@ -2,6 +2,7 @@
 const CONTROLS = ".crdtviz-editor:not(.jupyter-widgets-disconnected) .crdtviz-controls";
 const ERRORS = ".crdtviz-problem, .crdtviz-refused";
 const STEPS = ".crdtviz-controls [type=text]";
+const WHAT_IF = "What if", STARTING = "Starting …"; // the labels of the button
 const PATIENCE = 1500; // in milliseconds
 
 // In JupyterLab and Jupyter Notebook, an output can have a link to the command that runs its cell.
@@ -39,21 +40,34 @@ const keepWhileRunning = (area, picture) => {
       picture.remove();
       outputs.disconnect();
     } else if (picture.parentElement != area) {
-      picture.querySelector("[name=what-if]").textContent = "Starting …";
+      picture.querySelector("[name=what-if]").textContent = STARTING;
       area.append(picture);
     }
   });
   outputs.observe(area, {childList: true});
 };
 
+// Before a notebook has its kernel, running a cell would only remove its outputs.
+const untilKernelExists = async area => {
+  const panel = area.closest(".jp-NotebookPanel");
+  const indicator = ".jp-Notebook-ExecutionIndicator[data-status=initializing]";
+  while (panel?.querySelector(indicator)?.offsetWidth) await new Promise(resolve => setTimeout(resolve, 100));
+};
+
 // Run the cell, and leave the reader's choices and steps for its new script. JupyterLab does not trust a link in a
 // widget, so all buttons use that of the stored picture.
-const runCell = area => {
+const runCell = async area => {
   const picture = area.querySelector(".crdtviz-walkthrough");
-  if (picture.parentElement == area) return; // it is running already
+  const buttons = area.querySelectorAll("[name=what-if]");
+  const label = text => buttons.forEach(button => (button.textContent = text));
+  if (buttons[0].textContent == STARTING) return;
+  label(STARTING);
+  await untilKernelExists(area);
+  if (!isActive(area)) return label(WHAT_IF); // the command would run the cell that the reader has moved on to
   const chosen = choicesIn(shownPlayer(area));
   area.crdtvizResume = {chosen, steps: area.querySelector(STEPS)?.value};
   restore(picture, chosen, true);
+  label(WHAT_IF); // until the cell really starts
   keepWhileRunning(area, picture);
   picture.querySelector("[data-commandlinker-command]").click();
 };

@@ -103,7 +103,7 @@ const serve = area => {
   const prepare = player => {
     player.crdtvizPrepared = true;
     const bar = player.querySelector(".views");
-    bar.firstElementChild.after(newButton(player, "what-if", "What if", whatIf));
+    bar.firstElementChild.after(newButton(player, "what-if", WHAT_IF, whatIf));
     if (canFillScreen()) {
       const enter = newButton(player, "full-screen", "Full screen", () => fillScreen(player));
       const exit = newButton(player, "exit", "Exit (Esc)", () => document.exitFullscreen());
