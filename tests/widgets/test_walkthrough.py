@@ -110,7 +110,7 @@ def test_edited_steps_are_kept_while_another_example_is_shown():
 
 
 def test_replicas_keep_their_lanes_in_another_example():
-    walkthrough = Walkthrough(*PARTY, examples={"other": "write pia Zoo; write noah Lake; noah -> mia"})
+    walkthrough = Walkthrough(*PARTY, examples={"other": "write pia Zoo; pia -> noah; noah -> mia"})
     walkthrough.example.value = "other"
     assert list(walkthrough.player.lanes) == ["mia", "noah", "pia"]
 
