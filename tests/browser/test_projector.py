@@ -155,7 +155,7 @@ def test_after_full_screen_the_view_stays_below_one_row_of_buttons(screen):
 
 def test_captions_beside_tall_graphs_have_no_broken_words(screen):
     steps = "add door tom; add door eva; door -> laptop; rem door tom; door -> laptop; ack laptop door; rem door eva"
-    screen.set_viewport_size({"width": 1366, "height": 600})  # so low that the captions move beside the graphs
+    screen.set_viewport_size({"width": 1280, "height": 600})  # so low that the captions move beside the graphs
     present(screen, Player("tombstone_gc", f"{steps}; purge door", graph=True, code=True, end=True))
     screen.add_style_tag(content=".caption { overflow-wrap: normal }")  # a word that is too long now sticks out
     captions = screen.locator(".caption:visible")
