@@ -49,7 +49,7 @@ TABLE = """
 | | |
 |---|---|
 | a step | `interact`, where the kernel draws the same picture again, takes {} times as long as a player. |
-| a merge graph | From key to screen, a step takes {} ms with graph and code, and {} ms without; a frame lasts 17 \
+| a merge graph | From key to screen, a step takes {} ms with graphs, and {} ms with phones; a frame lasts 17 \
 ms. With the graph, a player takes {} times as long to build. |
 | an edit | In the walkthrough of lesson 03, edited steps are on the screen {} ms after Enter, and {} ms in full \
 screen. |
