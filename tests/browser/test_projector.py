@@ -158,7 +158,7 @@ def test_captions_beside_tall_graphs_have_no_broken_words(screen):
     screen.set_viewport_size({"width": 1280, "height": 600})  # so low that the captions move beside the graphs
     present(screen, Player("tombstone_gc", f"{steps}; purge door", graph=True, code=True, end=True))
     screen.add_style_tag(content=".caption { overflow-wrap: normal }")  # a word that is too long now sticks out
-    screen.add_style_tag(content=".columns { --graph-width: 1000px }")  # the graphs take all the room that they may
+    screen.add_style_tag(content=".columns { --graph-width: 1000px }")  # make the captions as narrow as possible
     captions = screen.locator(".caption:visible")
     expect(captions.first).to_contain_text("acknowledgement")
     graph = screen.locator(".plot:visible").first.bounding_box()

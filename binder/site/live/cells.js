@@ -10,7 +10,7 @@ function addButtons() {
     button.title = "Run this cell (Ctrl+Enter)";
     button.setAttribute("aria-label", "Run this cell");
     button.onclick = () => run(cell);
-    // The code of a walkthrough is folded. If a run was stopped, there is no picture, and so no button "What if".
+    // A walkthrough shows this button even though its code is folded, because a stopped run leaves no "What if".
     const isWalkthrough = cell.inputHidden && cell.model.sharedModel.getSource().includes("Walkthrough(");
     (isWalkthrough ? cell.node : cell.inputArea.node).prepend(button);
     buttons.set(cell, button);

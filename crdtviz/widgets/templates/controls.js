@@ -2,7 +2,8 @@
 const CONTROLS = ".crdtviz-editor:not(.jupyter-widgets-disconnected) .crdtviz-controls";
 const ERRORS = ".crdtviz-problem, .crdtviz-refused";
 const STEPS = ".crdtviz-controls [type=text]";
-const WHAT_IF = "What if", STARTING = "Starting …"; // the labels of the button
+const WHAT_IF = "What if"; // the label of the button
+const STARTING = "Starting …"; // its label while it waits for the kernel or the cell
 const PATIENCE = 1500; // in milliseconds
 
 // In JupyterLab and Jupyter Notebook, an output can have a link to the command that runs its cell.
@@ -51,7 +52,10 @@ const keepWhileRunning = (area, picture) => {
 const untilKernelExists = async area => {
   const panel = area.closest(".jp-NotebookPanel");
   const indicator = ".jp-Notebook-ExecutionIndicator[data-status=initializing]";
-  while (panel?.querySelector(indicator)?.offsetWidth) await new Promise(resolve => setTimeout(resolve, 100));
+  const isWaiting = () => panel?.querySelector(indicator)?.offsetWidth > 0;
+  while (isWaiting()) {
+    await new Promise(resolve => setTimeout(resolve, 100));
+  }
 };
 
 // Run the cell, and leave the reader's choices and steps for its new script. JupyterLab does not trust a link in a
@@ -59,15 +63,17 @@ const untilKernelExists = async area => {
 const runCell = async area => {
   const picture = area.querySelector(".crdtviz-walkthrough");
   const buttons = area.querySelectorAll("[name=what-if]");
-  const label = text => buttons.forEach(button => (button.textContent = text));
+  const setLabel = text => {
+    for (const button of buttons) button.textContent = text;
+  };
   if (buttons[0].textContent == STARTING) return;
-  label(STARTING);
+  setLabel(STARTING);
   await untilKernelExists(area);
-  if (!isActive(area)) return label(WHAT_IF); // the command would run the cell that the reader has moved on to
+  setLabel(WHAT_IF); // keepWhileRunning changes it again when the cell starts
+  if (!isActive(area)) return; // the command would run the cell that the reader has moved on to
   const chosen = choicesIn(shownPlayer(area));
   area.crdtvizResume = {chosen, steps: area.querySelector(STEPS)?.value};
   restore(picture, chosen, true);
-  label(WHAT_IF); // until the cell really starts
   keepWhileRunning(area, picture);
   picture.querySelector("[data-commandlinker-command]").click();
 };
