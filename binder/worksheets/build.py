@@ -141,13 +141,14 @@ def scene(piece: Piece) -> Part:
 
 
 def worked_example(piece: Piece) -> Part:
-    """Return a test, or a run that the text goes on to explain: what it prints, and all steps of its player."""
+    """Return a cell that the text explains: what it prints, and all steps of its player or, without one, its code."""
     part: Part = {"kind": "printed", "text": printed(piece.code)}
-    if piece.html:
-        player = run(piece.code)
-        (trace,) = player.traces
-        part |= {"version": player.versions[0], "names": trace.replicas}
-        part["steps"] = steps(player, trace, covered=len(trace) + 1)
+    if not piece.html:
+        return part | {"code": piece.code}
+    player = run(piece.code)
+    (trace,) = player.traces
+    part |= {"version": player.versions[0], "names": trace.replicas}
+    part["steps"] = steps(player, trace, covered=len(trace) + 1)
     return part
 
 

@@ -18,6 +18,7 @@ from ..schedules.events import Event
 from ..types.operations import sends_operations
 from .colours import replica_colours
 from .messages import departure, lost_deltas
+from .replicas import refuse_replicas
 
 STEPS, PEOPLE = LONG, 8  # most events and replicas in a picture: drawing time grows with the square
 LABEL = 14  # most characters that a page shows of an event's short form
@@ -60,6 +61,7 @@ def _renamed(trace: Trace, name: str) -> Trace:
 
 def one_schedule(given: Traces) -> list[Trace]:
     """Return the traces for a picture as a list. Raises ScheduleError if their schedules differ, or are too large."""
+    refuse_replicas(given)
     if isinstance(given, LabelledTraces):
         given = list(map(_renamed, given.traces, given.versions))
     traces = list(given) if isinstance(given, Iterable) else [given]

@@ -10,11 +10,12 @@ from functools import partial, wraps
 from math import inf
 from typing import Any, Self, TypeVar, cast
 
+from ..models.text import Text
 from ..schedules.events import Event
 from ..schedules.writing import sentence
 from ..types import Family
 from ..types.family import Version
-from ..types.text import Text, adds_only_place, misplaced
+from ..types.text import adds_only_place, misplaced
 from ..types.text_judge import Mistake
 from .clocks import stamped, wrong_clock
 from .letter_order import Cause, LetterOrder

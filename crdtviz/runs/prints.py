@@ -5,11 +5,11 @@ Searches and pictures run each step many times. So the schedule is run once more
 
 from __future__ import annotations
 
-from reprlib import Repr
 from typing import Any
 
 from ..base.guard import Case, guarded, users_call
 from ..base.limits import captured
+from ..models.common import Printable
 from ..schedules.writing import sentence
 from ..types import Family
 from ..types.operations import original
@@ -17,10 +17,6 @@ from .run import Run
 
 SECONDS = 1  # for the whole schedule
 STEPS, LINES, CHARACTERS = 10, 10, 300  # shown at most: steps that print, lines of a step, characters of a line
-
-VALUES = Repr()  # unlike `repr`, it sorts sets
-VALUES.maxdict = VALUES.maxlist = VALUES.maxtuple = VALUES.maxset = VALUES.maxfrozenset = CHARACTERS
-VALUES.maxstring = VALUES.maxother = CHARACTERS
 
 
 def prints(family: Family, version: type, case: Case) -> list[str]:
@@ -65,10 +61,4 @@ def _printable(version: Any) -> Any:
     """Return a class whose objects print as their fields instead of an address."""
     if version.__repr__ is not object.__repr__:
         return version
-    return type(version.__name__, (version,), {"__repr__": _fields})
-
-
-def _fields(replica: Any) -> str:
-    names = [*getattr(replica, "__slots__", ()), *vars(replica)]
-    fields = [f"{name}={VALUES.repr(getattr(replica, name))}" for name in names if hasattr(replica, name)]
-    return f"Replica({', '.join(fields)})"
+    return type(version.__name__, (version,), {"__repr__": Printable.__repr__})

@@ -203,14 +203,16 @@ class Reader:
         """Read a line without its decoration. One that begins with a verb is a row if it can be."""
         if merges := nested(text):
             return [*map(Step, merges[0])]
-        is_call = CALL.fullmatch(text)
+        call = CALL.fullmatch(text)
         text = as_sentence(text)
         tokens = tokens_of(text)
         if tokens and self.kind(tokens[0].text):
             steps = self.row(text, tokens, time) or self.sentences(text, tokens, time)
         else:
             steps = self.sentences(text, tokens, time) or self.row(text, tokens, time)
-        return [as_call(step) for step in steps] if is_call else steps
+        if call and call[1]:
+            steps = [_as_method_call(step) for step in steps]
+        return [as_call(step) for step in steps] if call else steps
 
     def row(self, text: str, tokens: Sequence[Token], time: str) -> list[Step]:
         """Read a row of a table without a header, in which a cell can have several words: `add,phone,oat milk`."""
@@ -389,6 +391,15 @@ def as_call(step: Step) -> Step:
         return step
     lowered = [Trust.GUESS if trust == Trust.LITERAL else trust for trust in step.trust]
     return step._replace(trust=lowered)
+
+
+def _as_method_call(step: Step) -> Step:
+    """Return `door.ack(phone)` with a doubt: in English the door acknowledges, but in our model the phone does."""
+    if step.kind != "ack" or len(step.event) != 3:
+        return step
+    _, caller, other = step.event
+    doubt = f'it does not say who acknowledges; write "ack {other} {caller}" if {other} does, or "ack {caller} {other}"'
+    return step._replace(doubt=doubt)
 
 
 def split(tokens: Sequence[Token], marks: Sequence[str] | Mapping[str, str]) -> Iterator[Sequence[Token]]:

@@ -1,4 +1,4 @@
-"""The models: one file for each data type, with its events, its invariant, and three versions of its rule.
+"""What the package needs to know about each data type in `models/`: its events, its invariant, and how it is drawn.
 
 `replica` is the contract that each of these classes follows, `family` describes a data type to the rest of the package,
 `roles` says which arguments its events can have, and `purging` when it may forget a tombstone. `displays` reads and

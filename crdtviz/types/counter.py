@@ -1,9 +1,11 @@
-"""Counter with increments and decrements. The fixed version is the PN-Counter (Shapiro et al. 2011, INRIA RR-7506)."""
+"""The events, invariant and pictures of the counter in `models/counter.py`."""
 
-from collections import defaultdict
 from collections.abc import Iterator
 
 from ..base.messages import Message
+from ..models.counter import Counter, CounterAttempt, CounterBroken, CounterFixed
+from ..models.counter import keep_higher as keep_higher
+from ..models.variants import GrowOnly
 from ..schedules.events import Event, grammar
 from .family import Family
 from .notation import Field, Notation, Row, cells, detail, initials, item, lane, picture_of
@@ -11,56 +13,6 @@ from .replica import World
 
 TABLES = "up", "down"
 BLANK = "\xa0"
-
-
-class Counter:
-    """A counter that shows the sum of the entries in `up` minus the sum of those in `down`."""
-
-    def __init__(self, me, members):
-        self.me = me
-        self.up = defaultdict(int)  # when this replica first changes an entry, it starts at 0
-        self.down = defaultdict(int)
-
-    def increment(self):
-        self.count(+1)
-
-    def decrement(self):
-        self.count(-1)
-
-    def merge(self, source):
-        keep_higher(self.up, source.up)
-        keep_higher(self.down, source.down)
-
-    def view(self):
-        return sum(self.up.values()) - sum(self.down.values())
-
-
-def keep_higher(mine, theirs):
-    for name, number in theirs.items():
-        if name not in mine or number > mine[name]:
-            mine[name] = number
-
-
-class CounterBroken(Counter):
-    def count(self, change):
-        self.up["all"] += change
-
-
-class CounterAttempt(Counter):
-    def count(self, change):
-        self.up[self.me] += change
-
-
-class CounterFixed(Counter):
-    def count(self, change):
-        if change > 0:
-            self.up[self.me] += 1
-        else:
-            self.down[self.me] += 1
-
-
-class GrowOnly(CounterFixed):
-    decrement = None  # type: ignore[assignment]
 
 
 def reaches_a_new_high(event: Event, before: World, after: World) -> Iterator[tuple]:

@@ -1,74 +1,15 @@
-"""Last-writer-wins map: a last-writer-wins register for each key (after Shapiro et al. 2011, INRIA RR-7506)."""
+"""The events, invariant and pictures of the last-writer-wins map in `models/lww_map.py`."""
 
 from collections.abc import Iterator
-from sys import intern
 
+from ..models.lww_map import NOTHING, MapAttempt, MapBroken, MapFixed
+from ..models.lww_map import LwwMap as LwwMap
+from ..models.variants import MapLargerName, MapLargerValue
 from ..schedules.events import grammar
 from .displays import key_and_value
 from .family import Family
 from .notation import Field, Notation, Row, Surprise, detail, item, picture_of
 from .replica import World
-
-NOTHING = -1, "", 0, ""  # the entry of a key that was never written
-
-
-class LwwMap:
-    """A map in which the latest write counts, for each key. A removal writes an empty value.
-
-    An entry is (time, writer, number, value): a write that has seen another one with the same time has a larger number.
-    """
-
-    def __init__(self, me, members):
-        self.me, self.entries = me, {}
-
-    def set(self, element, value, time):
-        new, old = self.written(element, value, time), self.entries.get(element, NOTHING)
-        if self.order(*new) >= self.order(*old):  # of two equal ones, a write stores the new one, a merge does not
-            self.store(element, new)
-
-    def rem(self, element, time):
-        self.set(element, "", time)
-
-    def written(self, element, value, time):
-        last, _, number, _ = self.entries.get(element, NOTHING)
-        return time, self.me, number + 1 if last == time else 1, value
-
-    def merge(self, source):
-        for element, new in source.entries.items():
-            if self.order(*new) > self.order(*self.entries.get(element, NOTHING)):
-                self.store(element, new)
-
-    def store(self, element, entry):
-        self.entries = dict(sorted({**self.entries, element: entry}.items()))
-
-    def view(self):
-        items = (f"{element}: {value}" for element, (*_, value) in self.entries.items() if value)
-        return sorted(map(intern, items))  # a long run keeps many views, which then share their strings
-
-
-class MapBroken(LwwMap):
-    def order(self, time, writer, number, value):
-        return time
-
-
-class MapAttempt(LwwMap):
-    def order(self, time, writer, number, value):
-        return time, writer
-
-
-class MapFixed(LwwMap):
-    def order(self, time, writer, number, value):
-        return time, number, writer
-
-
-class MapLargerValue(LwwMap):
-    def order(self, time, writer, number, value):
-        return time, value
-
-
-class MapLargerName(LwwMap):
-    def order(self, time: int, writer: str, number: int, value: str) -> tuple:
-        return time, writer, number
 
 
 def one_is_later(event, before, after):
@@ -178,6 +119,6 @@ FAMILY = Family(
     surprises=overruled,
     picture=latest,
     names=key_and_value,
-    promises={"larger-value": MapLargerValue, "larger-name": MapLargerName},  # on a tie
+    promises={"larger-value": MapLargerValue, "larger-name": MapLargerName},
     stores=Notation(stores, rows, {"time": "the time of the write"}),
 )

@@ -1,98 +1,20 @@
-"""Collaborative text. The fixed version is RGA, the Replicated Growable Array (Roh, Jeon, Kim and Lee, JPDC 2011)."""
+"""The events, invariant and pictures of the collaborative text in `models/text.py`."""
 
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import islice, pairwise
-from typing import Any, NamedTuple
+from typing import Any
 
 from ..base.messages import Message
 from ..base.words import shown
+from ..models.text import Delete as Delete
+from ..models.text import Insert, Text, TextAttempt, TextBroken, TextFixed
 from ..schedules.events import Event, grammar
 from .family import Family, previous
 from .notation import Branch, Field, Notation, Row, initials, lane
 from .replica import World
 from .subclasses import kind_of, overridden
 from .text_judge import Letter, called
-
-
-class Insert(NamedTuple):
-    id: tuple  # (Lamport timestamp, replica)
-    letter: str
-    after: tuple | None  # the id of the letter to its left when it was typed; None at the start of the text
-    sender_index: int  # its index in the sender's `letters`
-
-    def __str__(self) -> str:
-        return self.letter
-
-
-class Delete(NamedTuple):
-    id: tuple
-    target: tuple  # the id of the letter
-
-
-class Text:
-    """A text in which each edit becomes an operation, which every replica applies once."""
-
-    sends_operations = True  # for the words in the pictures
-
-    def __init__(self, me, members):
-        self.me, self.clock = me, 0
-        self.letters = []  # the inserts in the order of the text, also those of deleted letters
-        self.deletes = set()
-
-    def insert(self, position, letter):  # prepare
-        after = self.visible()[position - 1].id if position > 0 else None
-        new_id = (self.clock + 1, self.me)
-        self.apply(Insert(new_id, letter, after, self.right_of(after)))
-
-    def delete(self, position):  # prepare
-        target = self.visible()[position].id
-        new_id = (self.clock + 1, self.me)
-        self.apply(Delete(new_id, target))
-
-    def apply(self, operation):  # effect
-        self.clock = max(self.clock, operation.id[0])
-        if isinstance(operation, Insert):
-            self.letters.insert(self.place(operation), operation)
-        else:
-            self.deletes.add(operation)
-
-    def merge(self, source):  # stands for the network
-        missing = {*source.letters, *source.deletes} - {*self.letters, *self.deletes}
-        for operation in sorted(missing):  # by id, which is a causal order
-            self.apply(operation)
-
-    def right_of(self, id):
-        """Return the index just after the letter with this id, or 0 for None."""
-        ids = [None] + [letter.id for letter in self.letters]
-        return ids.index(id)
-
-    def visible(self):
-        deleted = {delete.target for delete in self.deletes}
-        return [letter for letter in self.letters if letter.id not in deleted]
-
-    def view(self):
-        return "".join([letter.letter for letter in self.visible()])
-
-
-class TextBroken(Text):
-    def place(self, new):
-        return new.sender_index
-
-
-class TextAttempt(Text):
-    def place(self, new):
-        return self.right_of(new.after)
-
-
-class TextFixed(Text):
-    def place(self, new):
-        index = self.right_of(new.after)
-        for other in self.letters[index:]:
-            if other.id < new.id:
-                break
-            index += 1
-        return index
 
 
 def has_letter_ids(version: type) -> bool:

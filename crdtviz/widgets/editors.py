@@ -10,11 +10,12 @@ import ipywidgets as w
 
 from ..base.errors import ScheduleError
 from ..base.words import common_start
+from ..models.text import Text
 from ..pictures.colours import replica_colours
 from ..pictures.player.pages import css
 from ..runs.run import Run
 from ..schedules.events import Event
-from ..types.text import FAMILY, Text, tree
+from ..types.text import FAMILY, tree
 from .break_it import run_versions
 from .panel import Panel, paragraphs, touchable
 from .phones import WIRES
@@ -58,7 +59,7 @@ class Editors(Panel):
 
     >>> Editors("broken", "hot tea")
 
-    version: "broken", "attempt", "fixed", your own function `place`, or a subclass of `crdtviz.types.text.Text`.
+    version: "broken", "attempt", "fixed", your own function `place`, or a subclass of `crdtviz.models.Text`.
     text: what both see at the start.
 
     There is room for 80 characters, including deleted ones. The widget sees only the text of a field, not its cursor,

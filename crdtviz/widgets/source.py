@@ -25,18 +25,29 @@ class Program(str):
         return code + rest if self.whole else code
 
 
-def program(*parts: Any, only: Sequence[str] = (), whole: type | None = None) -> Program:
+def program(
+    *parts: Any,
+    only: Sequence[str] = (),
+    whole: type | None = None,
+    imports: Sequence[Any] = (),
+) -> Program:
     """Return the source code of classes and functions, for a notebook to show.
 
     parts: the classes and functions.
     only: the methods to show in full, by name; of the others, only the signature is shown. By default, all of them.
     whole: a class whose source can be unfolded below, for example the one that a method belongs to.
+    imports: classes and functions that the parts need. The source begins with a line that imports each.
 
     For example, `program(MvRegister, only=["write"])` or `program(MvRegister.write, whole=MvRegister)`.
     """
     gap = "\n\n\n" if isinstance(parts[0], type) else "\n\n"
     sources = [dedent(_source(part)).rstrip() for part in parts]
-    source = Program(gap.join(folded(source, only) if only else source for source in sources))
+    if only:
+        sources = [folded(source, only) for source in sources]
+    if imports:
+        lines = [f"from {needed.__module__} import {needed.__name__}" for needed in imports]
+        sources.insert(0, "\n".join(lines))
+    source = Program(gap.join(sources))
     if whole:
         source.whole = program(whole)._repr_markdown_()
     return source

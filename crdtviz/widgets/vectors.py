@@ -7,10 +7,10 @@ from typing import NamedTuple
 
 import ipywidgets as w
 
+from ..models.common import covers
 from ..pictures.colours import replica_colours
 from ..pictures.player.pages import PAGES, css
 from ..runs.trace import Trace
-from ..types.mv_register import covers
 from .break_it import BreakIt
 
 TITLES = ("Lake", "Zoo", "Pool", "Roof", "Barn", "Boat", "Hall", "Farm")  # each is written at most once
@@ -24,7 +24,7 @@ class Write(NamedTuple):
 
     def knew(self, other: Write) -> bool:
         """Return whether this write's vector covers that of another one."""
-        return bool(covers(self.vector, other.vector))  # type: ignore[no-untyped-call]
+        return covers(self.vector, other.vector)
 
     def covered(self, writes: Sequence[Write]) -> list[Write]:
         """Return the other writes that this one knew of."""

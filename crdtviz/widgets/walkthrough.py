@@ -16,6 +16,7 @@ from ..base.errors import Place, ScheduleError
 from ..base.guard import Case, users_call
 from ..base.words import capitalized, isolate, series
 from ..pictures.player import Player
+from ..pictures.replicas import refuse_replicas
 from ..pictures.timeline import check_picture
 from ..runs.clocks import wrong_clock
 from ..runs.trace import Trace
@@ -80,6 +81,7 @@ class Walkthrough(Panel):
         explain: str | None = None,
         elements: Sequence[str] = (),
     ):
+        refuse_replicas(family, schedule, replicas, versions)
         self._family = find(family)
         self._yours = yours
         self._elements = check_replicas(elements, "elements") if elements else ()

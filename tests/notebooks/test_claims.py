@@ -12,7 +12,7 @@ from binder.shared.lessons import run
 from crdtviz import FAMILIES, Dots, Player, Quiz, Trace
 from crdtviz.pictures.player.quiz import questions
 from crdtviz.search.random_runs import random_schedules
-from crdtviz.types.causal_context import DeltaBroken, DeltaFixed
+from crdtviz.types.causal_context import DeltaAttempt, DeltaBroken, DeltaFixed
 from crdtviz.types.family import joined
 from crdtviz.types.lww_element_set import LwwAttempt, LwwBroken, LwwFixed, LwwSet
 from crdtviz.types.mv_register import covers
@@ -193,6 +193,12 @@ def test_02_who_stands_in_the_rain():
     assert rain == [[], ["park"], ["lake", "park"]]
 
 
+def test_02_the_broken_replicas_agree_and_are_both_wrong_only_after_omar_merges():
+    trace = Trace("or_set", "broken", told("02", "rain") + "nora -> omar", ["nora", "omar"])
+    assert trace.views(6) == trace.views(7) == [[], []]
+    assert trace.wrong(6) == ["nora"] and trace.wrong(7) == ["nora", "omar"]
+
+
 def test_02_a_new_phone_with_an_old_name_starts_to_count_again():
     class SameOwner(OrSet):
         def tag(self, replica, element, counter):
@@ -344,6 +350,17 @@ def test_04_a_delta_has_its_dots_in_the_cloud():
     add, remove = world["ana", 1], world["ana", 2]
     assert add.cloud == remove.cloud == {("ana", 1)} and add.vector == remove.vector == {}
     assert add.view() == ["pills"] and remove.view() == []
+
+
+def test_04_with_dots_numbered_from_the_whole_context_the_attempt_loses_no_note():
+    class CountsTheCloud(DeltaAttempt):
+        def add(self, element):
+            own = [counter for replica, counter in self.cloud if replica == self.me]
+            dot = self.me, max([self.vector.get(self.me, 0), *own]) + 1
+            return self.delta(DeltaAttempt(self.me, dots=[(element, *dot)], cloud=[dot]))
+
+    trace = Trace("causal_context", CountsTheCloud, told("04", "evening"), ["ana", "ben"])
+    assert trace.views(5) == [["food", "pills"]] * 2 and trace.worlds[5]["ana"].vector == {}
 
 
 def test_04_the_attempt_gives_both_notes_one_dot_and_drops_them():

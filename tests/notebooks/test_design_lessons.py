@@ -75,7 +75,7 @@ def test_a_question_ends_as_its_replies_say(name, screens):
 
 @pytest.mark.parametrize(("cells", "family"), [(COUNTER, "counter"), (TEXT, "text")], ids=["counter", "text"])
 def test_the_rules_in_the_text_are_those_that_run(cells, family):
-    source = getsource(import_module(f"crdtviz.types.{family}"))
+    source = getsource(import_module(f"crdtviz.models.{family}"))
     runs = {ast.dump(node) for node in ast.walk(ast.parse(source))}
     rule = FAMILIES[family].rule
     shown = re.findall(rf"```python\n(def {rule}.*?)```", "\n".join(cells.values()), flags=re.S)

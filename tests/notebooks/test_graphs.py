@@ -13,6 +13,7 @@ from crdtviz.pictures.graphs.column import Column
 from crdtviz.pictures.graphs.grid import Grid
 from crdtviz.pictures.graphs.model import StateGraph
 from crdtviz.types.notation import item
+from tests import says
 from tests.cases import slow_except
 from tests.notebooks.execute import NOTEBOOKS
 from tests.notebooks.test_lessons import LESSONS, WITH_VERSIONS
@@ -32,8 +33,9 @@ def player_of(path):
 
 
 def step_of_figure(path):
-    (step,) = re.findall(r"step=(\d+)", on_main_path(path, "draw_merge_graph(").source)
-    return int(step)
+    """The one step that the figure shows, or None if it shows all."""
+    found = re.search(r"step=(\d+)", on_main_path(path, "draw_merge_graph(").source)
+    return int(found[1]) if found else None
 
 
 def graphs(number):
@@ -52,9 +54,11 @@ def test_all_three_versions_end_differently_and_the_figure_shows_the_same_run(pa
 
 @pytest.mark.parametrize("path", WITH_VERSIONS, ids=lambda path: path.stem)
 def test_the_figure_shows_a_step_at_fault_and_the_text_names_it(path):
+    at_fault = {captions(StateGraph(trace))[-1].step for trace in player_of(path).traces} - {0}
     step = step_of_figure(path)
-    assert step in [captions(StateGraph(trace))[-1].step for trace in player_of(path).traces]
-    assert f"step {step}" in lesson(path.stem).sections[-1].pieces[0].text.lower()
+    shown = {step} if step else at_fault
+    text = lesson(path.stem).sections[-1].pieces[0].text.lower()
+    assert shown <= at_fault and all(f"step {k}" in text for k in shown)
 
 
 def test_the_steps_at_fault():
@@ -77,7 +81,7 @@ def test_00_only_the_upper_box_has_the_milk_struck_through():
     assert column.rows(graph.places[5]["ana"]) == ((item("eggs"), item("milk", removed=True)),)
 
 
-def test_00_on_a_shared_grid_a_higher_box_need_not_include_a_lower_one():
+def test_01_on_a_shared_grid_a_higher_box_need_not_include_a_lower_one():
     comparison = player_of(LESSONS[1])
     *start, removal, merge = comparison.schedule
     broken, attempt, fixed = map(StateGraph, Player("or_set", [*start, merge, removal]).traces)
@@ -131,3 +135,8 @@ def test_04_the_receiver_lands_above_the_sender():
 def test_05_a_purge_goes_down():
     purges = [[taken(graph, step)["door"][2] for step in (4, 8)] for graph in graphs(5)]
     assert purges == [["down", "same"], ["same", "same"], ["same", "down"]]
+
+
+def test_05_the_figure_shows_both_the_wrong_and_the_right_purge_going_down():
+    (figure,) = on_main_path(LESSONS[4], "draw_merge_graph(").outputs
+    assert says(figure.metadata["image/png"]["alt"], "broken … Step 4 … down … fixed … Step 8 … down")

@@ -87,7 +87,8 @@ def test_08_without_concurrent_edits_all_versions_are_right():
 @pytest.mark.parametrize("path", slow_except(WITH_VERSIONS, LESSONS[0]), ids=lambda path: path.stem)
 def test_the_lessons_other_examples_show_the_faults_of_the_wrong_versions(path):
     walkthrough = execute(on_main_path(path, "Walkthrough(").source)
-    for label, version in (("The opening story", "broken"), ("Where the attempt fails", "attempt")):
+    for_attempt = "A dot that stays in the cloud" if path.stem == "04_causal_context" else "Where the attempt fails"
+    for label, version in (("The opening story", "broken"), (for_attempt, "attempt")):
         walkthrough.example.value = label
         assert walkthrough.says.value == "" and version in at_fault(walkthrough.player.traces)
         assert "merge" not in walkthrough.steps.value, "learners know merges only as arrows"

@@ -109,7 +109,7 @@ def test_the_readme_links_to_every_page(page):
 
 def test_the_readme_names_the_five_models_and_the_fixed_rule_of_the_or_set():
     core = read("README.md").split("## The core of the code")[1].split("\n## ")[0]
-    assert re.findall(r"crdtviz/types/(\w+)\.py", core) == [*crdtviz.FAMILIES][:5]
+    assert re.findall(r"crdtviz/models/(\w+)\.py", core) == [*crdtviz.FAMILIES][:5]
     or_set = crdtviz.FAMILIES["or_set"]
     assert f"`{or_set.fixed.__name__}.{or_set.rule}`" in core
 

@@ -45,7 +45,8 @@ STRICT = """
     search/twins search/spaces search/exhaustive search/random_runs search/stopping search/hunt
 """
 LENIENT, STRICT = ([f"crdtviz/{name}.py" for name in names.split()] for names in (LENIENT, STRICT))
-FILES = [*sorted(map(str, Path("crdtviz/types").glob("*.py"))), *STRICT, *LENIENT]
+DATA_TYPES = [*Path("crdtviz/models").glob("*.py"), *Path("crdtviz/types").rglob("*.py")]
+FILES = [*sorted(map(str, DATA_TYPES)), *STRICT, *LENIENT]
 TESTS = [f"tests/{folder}" for folder in "schedules types runs pictures search records widgets cli earlier".split()]
 OPTIONS = ["-qq", "-s", "--tb=native", "--assert=plain", "--disable-plugin-autoload"]
 REASONS = Path(__file__).with_name("mutants.txt")  # a line for each: the survivor as it is printed, "  # ", its reason

@@ -183,3 +183,37 @@ def test_the_cause_says_where_a_tag_was_removed_concurrently():
 def test_the_last_step_of_a_merge_graph_does_not_hide_an_earlier_one():
     ax = crdtviz.draw_merge_graph(Trace("or_set", generation, CONCURRENT_REMOVE))
     assert {"3", "5"} <= {text.get_text().partition(":")[0] for text in ax.texts}
+
+
+@pytest.mark.parametrize(
+    "call",
+    [
+        Player,
+        crdtviz.timeline,
+        crdtviz.draw_merge_graph,
+        crdtviz.merge_graph,
+        lambda replica: Player([replica, replica]),
+        lambda replica: Player("or_set", replica),
+        lambda replica: Player("or_set", STEPS, [replica]),
+        lambda replica: Walkthrough("or_set", [replica]),
+    ],
+)
+def test_a_picture_of_a_replica_asks_for_its_steps(call):
+    with pytest.raises(ScheduleError) as error:
+        call(OrBroken("nora"))
+    assert says(str(error.value), "replica … steps … schedule … nora.merge(omar)")
+
+
+@pytest.mark.filterwarnings("error")
+@pytest.mark.parametrize("name", FAMILIES)
+def test_the_example_in_that_message_works_for_the_data_type_of_the_replica(name):
+    with pytest.raises(ScheduleError) as error:
+        Player(FAMILIES[name].fixed("nora", ["nora"]))
+    example = str(error.value).partition("as in ")[2]
+    fixed = eval(example).traces[-1]
+    assert fixed.family is FAMILIES[name] and fixed.view(2, "nora") == fixed.view(1, "omar") != fixed.view(0, "omar")
+
+
+def test_a_call_of_ack_does_not_silently_reverse_who_acknowledges():
+    with pytest.warns(crdtviz.ScheduleWarning, match="ack phone door"):
+        Player("tombstone_gc", 'door.add("tom"); phone.merge(door); door.ack(phone)', ["door", "phone"])

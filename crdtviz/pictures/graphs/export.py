@@ -11,6 +11,7 @@ from ...runs.states import states
 from ...runs.trace import Trace
 from ...schedules.writing import sentence
 from ..messages import departure
+from ..replicas import refuse_replicas
 from .captions import limitation
 from .grid import Grid
 from .model import StateGraph
@@ -54,6 +55,7 @@ def merge_graph(trace: Trace, *, nodes: str = "events") -> networkx.DiGraph:
     wrong: whether that is wrong.
     lane, column: the position in a timeline, as the number of the replica and k.
     """
+    refuse_replicas(trace)
     if not isinstance(trace, Trace):
         raise ScheduleError(f"merge_graph needs one Trace, not {short(trace)}; call it for each version")
     with loading("networkx", "import networkx", elsewhere=False):

@@ -19,6 +19,7 @@ from ...runs.verdicts import Verdict, verdict
 from ...types import Family
 from ...types.family import Versions, version_list
 from ...types.roles import gone
+from ..replicas import refuse_replicas
 from ..timeline import LABEL, Timeline, check_picture, neighbours
 from .graph import graph_view
 from .pages import PAGES, CellOutput, render
@@ -104,6 +105,7 @@ class Player(CellOutput):
         graph: bool | Literal["offered"] = False,
         code: bool | Literal["calls"] = False,
     ):
+        refuse_replicas(family, schedule, replicas, versions)
         self.graph = pick(graph, (False, True, "offered"), "value of graph")
         self.code = pick(code, (False, True, "calls"), "value of code")
         asked = question(ask) if ask else {}

@@ -1,0 +1,68 @@
+"""The events of the set in `models/tombstone_gc.py`, and what happens to it when a replica is reset.
+
+`invariant` checks and explains a purge, `drawing` has the pictures, and `schedules` says when a purge is safe.
+"""
+
+from itertools import accumulate, repeat
+
+from ...models.common import joined as joined
+from ...models.tombstone_gc import GcAttempt, GcBroken, GcFixed
+from ...models.tombstone_gc import TombstoneGc as TombstoneGc
+from ...models.variants import NeverPurges
+from ...models.variants import PlainSet as PlainSet
+from ...schedules.events import grammar
+from ..family import Family
+from ..notation import VECTOR, Notation, Tombstone
+from ..purging import Purging
+from .drawing import acknowledgements as acknowledgements
+from .drawing import confirmations, evidence, rows, stores
+from .drawing import decisive_tombstone as decisive_tombstone
+from .invariant import asked_and_acks as asked_and_acks
+from .invariant import outdated_acks, purge_results, purges_known
+from .invariant import unconfirmed as unconfirmed
+from .invariant import why_kept as why_kept
+from .schedules import NO_FORMER_MEMBER as NO_FORMER_MEMBER
+from .schedules import NO_OLD_STATE, broken_assumption, confirmed_removals, first_tombstone
+from .schedules import overtaken as overtaken
+
+
+def rejoin(world, me, before):
+    """Let a replica that lost its data start again: its acks are dropped, and its old removals get a new origin."""
+    known = {who for replica in world.values() for who in replica.delivered}
+    past = next(name for name in accumulate(repeat("\u2032"), initial=me) if name not in known)
+
+    def renamed(table):
+        return {past if who == me else who: number for who, number in table.items()}
+
+    for replica in world.values():
+        replica.tombstones = {(what, past if who == me else who, number) for what, who, number in replica.tombstones}
+        replica.delivered = renamed(replica.delivered)
+        replica.acks = {who: renamed(table) for who, table in replica.acks.items() if who != me}
+    new = world[me]
+    new.me, new.members, new.departed, new.added = me, before.members, before.departed, before.added
+
+
+FAMILY = Family(
+    title="Set with tombstone garbage collection",
+    events=grammar(
+        "add: replica, new element; rem: replica, seen element; merge: source, destination; ack: source, destination; "
+        "observe: outsider, destination; depart: leaver; purge: replica"
+    ),
+    rule="acknowledgers",
+    versions={"broken": GcBroken, "attempt": GcAttempt, "fixed": GcFixed},
+    law=purges_known,
+    picture=confirmations,
+    surprises=outdated_acks,
+    private=("me", "members", "added", "acks", "departed"),
+    rejoin=rejoin,
+    beside=lambda replica: [Tombstone(element) for element, *_ in sorted(replica.tombstones)],
+    stores=Notation(stores, rows, VECTOR, evidence),
+    purging=Purging(
+        assumption=NO_OLD_STATE,
+        violation=broken_assumption,
+        reference=NeverPurges,
+        opening=first_tombstone,
+        rounds=confirmed_removals,
+        results=purge_results,
+    ),
+)

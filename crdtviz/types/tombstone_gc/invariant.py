@@ -1,0 +1,86 @@
+"""The invariant of a purge, and the sentences that say why a tombstone stays or goes."""
+
+from collections.abc import Iterable, Iterator, Sequence
+from typing import Any
+
+from ...base.messages import Message
+from ...base.words import series
+from ...schedules.events import Event
+from ..replica import World
+
+
+def unconfirmed(stone: tuple, asked: Iterable[str], acks: dict) -> list[str]:
+    """Return who in `asked` has not acknowledged the remove that left a tombstone (element, origin, number)."""
+    return [name for name in sorted(asked) if acks.get(name, {}).get(stone[1], 0) < stone[2]]
+
+
+def _missing_acks(silent: Sequence[str], acks: dict) -> str:
+    """Say why some replicas count as not having acknowledged a removal: they sent nothing, or too early."""
+    early = [name for name in silent if name in acks]
+    missing = [name for name in silent if name not in acks]
+    reasons = []
+    if missing:
+        reasons.append(f"there is no acknowledgement from {series(missing)}")
+    for name in early:
+        reasons.append(f"{name}'s acknowledgement does not cover the removal")
+    return series(reasons)
+
+
+def purges_known(event, before, after):
+    """Yield each violation of the invariant: a purge drops exactly what all remaining members have acknowledged."""
+    if event[0] == "purge":
+        me, left = before[event[1]], after[event[1]].tombstones
+        for stone in sorted(me.tombstones):
+            who, what = me.me, stone[0]
+            silent = unconfirmed(stone, me.members - me.departed, {**me.acks, who: me.delivered})
+            if silent and stone not in left:
+                how = f" without an acknowledgement from {series(silent)}"
+                if me.acks.keys() & silent:
+                    how = f", although {_missing_acks(silent, me.acks)}"
+                yield what, Message(f"{who} purges the tombstone of {what}{how}", "purges-early")
+            if not silent and stone in left:
+                yield what, Message(why_kept(me, stone), "keeps-stable")
+
+
+def asked_and_acks(replica: Any) -> tuple[Iterable[str], dict]:
+    """Return whose acknowledgements a purge at this replica needs, and those that it has, including its own."""
+    acks = {**replica.acks, replica.me: replica.delivered}
+    return replica.acknowledgers(replica.members - replica.departed, frozenset(acks), replica.departed) or (), acks
+
+
+def why_kept(replica: Any, stone: tuple) -> str:
+    """Describe a tombstone that a replica keeps although all remaining members have acknowledged its removal."""
+    asked, acks = asked_and_acks(replica)
+    keeps = f"{replica.me} keeps the tombstone of {stone[0]}"
+    if awaited := unconfirmed(stone, asked, acks):
+        outside = "is not a member" if len(awaited) == 1 else "are not members"
+        return f"{keeps} and waits for {series([*map(str, awaited)])}, which {outside}"
+    if others := sorted(replica.members - replica.departed - {replica.me}):
+        return f"{keeps}, although {series(others)} acknowledged the removal"
+    return f"{keeps}, although nobody else is left"
+
+
+def purge_results(replica: Any) -> list[str]:
+    """Say for each tombstone whether a right purge keeps it, and whose acknowledgement is missing."""
+    acks = {**replica.acks, replica.me: replica.delivered}
+    sentences = []
+    for stone in sorted(replica.tombstones):
+        if silent := unconfirmed(stone, replica.members - replica.departed, acks):
+            sentences.append(f"The tombstone of {stone[0]} stays: {_missing_acks(silent, acks)}.")
+        else:
+            sentences.append(f"The tombstone of {stone[0]} is dropped: all members have acknowledged the removal.")
+    return sentences or ["There is no tombstone."]
+
+
+def outdated_acks(schedule: Sequence[Event], worlds: Sequence[World]) -> Iterator[str]:
+    """Explain why an acknowledgement does not count, if the last event is a purge or a reset."""
+    kind, name, *_ = schedule[-1]
+    before = worlds[-2]
+    if kind == "reset" and any(name in replica.acks for replica in before.values()):
+        yield f"{name} counts as a new member, so its earlier acknowledgements are dropped"
+    if kind == "purge":
+        me = before[name]
+        reporting_members = me.acks.keys() & (me.members - me.departed)
+        for stone in sorted(me.tombstones):
+            if early := unconfirmed(stone, reporting_members, me.acks):
+                yield f"the tombstone of {stone[0]} has to stay, because {_missing_acks(early, me.acks)}"

@@ -1,0 +1,66 @@
+"""The schedules in which a purge is not safe even in the fixed version, and those that a search should try."""
+
+from collections.abc import Iterator, Sequence
+from itertools import permutations
+
+from ...schedules.events import Event
+from ..roles import OUTSIDER
+
+NO_OLD_STATE = "no state older than an acknowledgement still arrives"
+NO_FORMER_MEMBER = "no state of a former member still arrives"
+
+
+def overtaken(schedule: Sequence[Event]) -> str:
+    """Say so if the state that the last event delivers is older than an acknowledgement by its sender; else ""."""
+    _, sender, _, sent = schedule[-1]
+    changed = False
+    for k, event in enumerate(schedule[sent:-1], sent + 1):
+        updates = event[0] in ("add", "rem") and event[1] == sender
+        receives = event[0] in ("merge", "deliver") and event[2] == sender
+        if updates or receives:
+            changed = True
+        if changed and event[:2] == ("ack", sender):
+            return f"{sender}'s copy from step {sent} arrives after {sender}'s acknowledgement in step {k}"
+    return ""
+
+
+def broken_assumption(schedule: Sequence[Event]) -> str:
+    """Say which assumption of the fixed version the last event violates, a merge or a late state; or return ""."""
+    kind, sender, *_ = schedule[-1]
+    if ("depart", sender) in schedule:
+        left = schedule.index(("depart", sender)) + 1
+        text = f"{sender}'s copy arrives after {sender} left in step {left}"
+        return f"{text}, but even the fixed rule is safe only if {NO_FORMER_MEMBER}"
+    if kind == "deliver" and (text := overtaken(schedule)):
+        return f"{text}, but even the fixed rule is safe only if {NO_OLD_STATE}"
+    return ""
+
+
+def first_tombstone(replicas: Sequence[str], element: str) -> list[Event]:
+    """Return events after which all replicas have had an element, and only the first knows that it was removed."""
+    first, *others = replicas
+    return [("add", first, element), *(("merge", first, other) for other in others), ("rem", first, element)]
+
+
+def confirmed_removals(replicas: Sequence[str], element: str) -> Iterator[list[Event]]:
+    """Yield schedules in which all members acknowledge a removal and purge: also with an outsider or a leaver."""
+
+    def removal(members: Sequence[str], remover: str) -> list[Event]:
+        adder, *others = members  # the last one to purge is not the adder, who may remember the name in `added`
+        return [
+            ("add", adder, element),
+            *(("merge", adder, other) for other in others),
+            ("rem", remover, element),
+            *(("merge", remover, other) for other in members if other != remover),
+            *(("ack", *pair) for pair in permutations(members, 2)),
+            *(("purge", member) for member in members),
+        ]
+
+    *staying, last = replicas
+    yield removal(replicas, last)
+    yield removal(replicas, replicas[0])
+    if OUTSIDER not in replicas:
+        yield [("observe", OUTSIDER, last), *removal(replicas, last)]
+    if staying:
+        yield [("depart", last), *removal(staying, staying[-1])]
+        yield [("ack", last, staying[-1]), ("depart", last), *removal(staying, staying[-1])]

@@ -1,0 +1,103 @@
+"""The folder of models stands alone, and its replicas can be made, printed and looked up by hand."""
+
+import inspect
+import os
+import pydoc
+import shutil
+import subprocess
+import sys
+from importlib import import_module
+from pathlib import Path
+
+import pytest
+
+from crdtviz import FAMILIES, models
+from crdtviz.models import DeltaFixed, OrFixed, OrSet
+from crdtviz.types.subclasses import Kind, kind_of
+
+FOLDER = Path(models.__file__).parent
+each_family = pytest.mark.parametrize("name", FAMILIES)
+
+RUN_EXAMPLES = """
+import doctest, importlib, sys
+for name in sys.argv[1:]:
+    failed, tried = doctest.testmod(importlib.import_module(name))
+    assert tried and not failed, name
+assert importlib.util.find_spec("crdtviz") is None
+"""
+
+
+def python(*arguments, folder=None, seed="0"):
+    """Run a Python without any installed package, and return what it prints."""
+    environment = os.environ | {"PYTHONPATH": "", "PYTHONHASHSEED": seed}
+    command = [sys.executable, "-S", *arguments]
+    done = subprocess.run(command, cwd=folder, env=environment, capture_output=True, text=True)
+    assert done.returncode == 0, done.stdout + done.stderr
+    return done.stdout
+
+
+@pytest.mark.parametrize("seed", ["1", "2", "3"])
+def test_a_copy_of_the_folder_passes_the_examples_of_each_file_without_any_package(tmp_path, seed):
+    shutil.copytree(FOLDER, tmp_path / "copied")
+    names = [f"copied.{file.stem}".removesuffix(".__init__") for file in sorted(FOLDER.glob("*.py"))]
+    assert len(names) > len(FAMILIES)
+    python("-c", RUN_EXAMPLES, *names, folder=tmp_path, seed=seed)
+
+
+@each_family
+def test_each_class_is_exported_and_can_still_be_imported_from_types(name):
+    family = FAMILIES[name]
+    former = import_module(f"crdtviz.types.{name}")
+    for made in (family.base, *family.versions.values()):
+        assert made.__module__ == f"crdtviz.models.{name}" and made.__name__ in models.__all__
+        assert getattr(models, made.__name__) is getattr(former, made.__name__) is made
+
+
+@each_family
+def test_help_says_why_a_version_is_wrong_or_right_and_what_each_method_does(name):
+    family = FAMILIES[name]
+    for version in family.versions.values():
+        comment = inspect.getcomments(version).splitlines()[0]
+        assert comment.removeprefix("# ") in pydoc.render_doc(version)
+    for method in [*family.events, "view"]:
+        assert method == family.rule or getattr(family.base, method).__doc__, method
+
+
+@pytest.mark.parametrize("name", [name for name in FAMILIES if name != "tombstone_gc"])
+def test_a_replica_that_does_not_use_the_members_needs_only_its_name(name):
+    for version in FAMILIES[name].versions.values():
+        assert vars(version("nora")) == vars(version("nora", ["nora", "omar"]))
+
+
+@each_family
+def test_a_replica_prints_its_class_and_all_its_fields(name):
+    replica = FAMILIES[name].fixed("nora", ["nora", "omar"])
+    text = repr(replica)
+    assert text.startswith(type(replica).__name__) and all(f"{field}=" in text for field in vars(replica))
+    assert "0x" not in text and "class" not in text
+
+
+def test_a_delta_prints_its_sets_in_numerical_order():
+    ana = DeltaFixed("ana")
+    for _ in range(12):
+        ana.add("tea")
+    dots = ", ".join(str(("ana", number)) for number in range(1, 13))
+    assert dots in repr(ana.rem("tea"))
+
+
+def test_a_replica_that_contains_itself_can_be_printed():
+    class Selfish(OrSet):
+        def tag(self, replica, element, counter):
+            return self
+
+    nora = Selfish("nora")
+    nora.add("lake")
+    assert repr(nora).count("lake") == 1
+
+
+def test_a_subclass_that_prints_itself_in_its_own_way_is_judged_like_any_other():
+    class Quiet(OrFixed):
+        def __repr__(self):
+            return "a replica"
+
+    assert kind_of(FAMILIES["or_set"], Quiet) is Kind.ONLY_RULE

@@ -1,0 +1,115 @@
+"""Lessons 01 to 05 show their class and run it with plain objects, and every listing of a program can be pasted."""
+
+import ast
+import re
+from inspect import getsource
+
+import nbformat
+import pytest
+
+from binder.shared.lessons import lesson, printed, run
+from crdtviz import FAMILIES, Trace
+from crdtviz.records.cases import RECORDS
+from crdtviz.runs.possible import first_schedule
+from tests import says
+from tests.notebooks.cells import Sources, code_cell_with
+from tests.notebooks.test_lessons import LESSONS, WITH_VERSIONS
+
+each_lesson = pytest.mark.parametrize("path", LESSONS, ids=lambda path: path.stem)
+
+
+def before_the_exercise(path):
+    cells = nbformat.read(path, as_version=4).cells
+    return cells[: cells.index(code_cell_with(path, "Workshop("))]
+
+
+def by_hand(number, old="", new=""):
+    """Run the cell of a lesson, after replacing a part of it. Return its variables."""
+    source = Sources(LESSONS[number - 1])["by-hand"]
+    assert old in source
+    names = {}
+    exec(source.replace(old, new, 1), names)
+    return names
+
+
+@each_lesson
+def test_the_cell_replays_the_opening_story_and_prints_what_is_stored(path):
+    cells = before_the_exercise(path)
+    (cell,) = [cell for cell in cells if "by-hand" in cell.metadata.get("tags", [])]
+    assert "jupyter" not in cell.metadata, "its code is not folded"
+    assert cell.outputs[0].text.strip() == printed(cell.source)
+
+    opening = next(cell for cell in cells if cell.cell_type == "code")
+    (story,) = run(opening.source).traces
+    names = by_hand(LESSONS.index(path) + 1)
+    for replica in story.replicas:
+        assert vars(names[replica]) == vars(story.worlds[-1][replica])
+
+
+@each_lesson
+def test_the_broken_version_is_shown_before_the_exercise_and_the_fixed_one_is_not(path):
+    family = FAMILIES[path.stem[3:]]
+    text = "\n".join(cell.source for cell in before_the_exercise(path))
+    assert family.base.__name__ in text and getsource(family.versions["broken"]) in text
+    assert family.fixed.__name__ not in text
+
+
+@pytest.mark.parametrize("path", LESSONS[:3], ids=lambda path: path.stem)
+def test_a_short_class_is_shown_whole_and_the_story_runs_with_the_pasted_code(path):
+    cells = Sources(path)
+    text = "\n".join(cell.source for cell in before_the_exercise(path))
+    whole, broken, *_ = re.findall(r"```python\n(.*?)```", text, flags=re.S)
+    assert getsource(FAMILIES[path.stem[3:]].base) in whole
+    _import, _, story = cells["by-hand"].partition("\n")
+    assert printed(whole + broken + story) == printed(cells["by-hand"])
+
+
+@pytest.mark.parametrize("path", WITH_VERSIONS, ids=lambda path: path.stem)
+def test_the_whole_program_runs_when_it_is_pasted_into_a_new_notebook(path):
+    family = FAMILIES[path.stem[3:]]
+    listing = run(code_cell_with(path, "program(").source)
+    defined = [getattr(node, "name", "") for node in ast.parse(listing).body]
+    assert family.base.__name__ in defined and family.fixed.__name__ in defined
+
+    names = {"__name__": "__main__"}
+    exec(listing, names)
+    comparison = run(code_cell_with(path, "Walkthrough(").source).traces[-1]
+    for schedule in (comparison.schedule, first_schedule(family, comparison.replicas)):
+        assert not Trace(family, names[family.fixed.__name__], schedule, comparison.replicas).fails()
+
+
+@each_lesson
+def test_the_main_path_ends_with_the_record_at_a_glance(path):
+    last = lesson(path.stem).sections[-1].pieces[-1].text
+    assert says(last, f"{RECORDS[path.stem[3:]]} … Failure … Root cause … attempt … Repair")
+
+
+# The changes that the lessons invite
+
+
+def test_01_another_merge_does_not_bring_the_milk_back_to_ben():
+    names = by_hand(1, "ana.merge(ben)", "ana.merge(ben); ben.merge(ana)")
+    assert names["ana"].view() == ["milk"] and names["ben"].view() == []
+
+
+def test_02_nora_loses_whichever_stop_she_added_first():
+    names = by_hand(2, 'nora.add("park")', 'nora.add("school"); nora.add("park")')
+    assert names["nora"].live == {("park", 2)}
+
+
+def test_03_a_second_write_does_not_replace_the_forgotten_title():
+    names = by_hand(3, 'noah.write("Garden")', 'noah.write("Garden"); noah.write("Garden")')
+    assert names["mia"].siblings == [("Park", {"mia": 1}), ("Garden", {"noah": 3})]
+
+
+def test_04_the_delta_of_a_remove_has_only_a_dot_in_its_cloud():
+    delta = by_hand(4)["ana"].rem("food")
+    assert (delta.dots, delta.vector, delta.cloud) == (set(), {}, {("ana", 2)})
+
+
+def test_05_the_minimum_decides_the_purge():
+    names = by_hand(5)
+    assert names["reported"] == {"door": 2, "phone": 2} and not names["door"].tombstones
+
+    names = by_hand(5, "phone.merge(door)\ndoor.ack(phone)", "door.ack(phone)\nphone.merge(door)")
+    assert names["reported"] == {"door": 2, "phone": 0} and names["door"].view() == []
