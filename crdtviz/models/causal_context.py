@@ -41,16 +41,16 @@ class DeltaSet(Printable):
         change = DeltaSet(self.me)
         change.dots = {(element, self.me, counter)}
         change.cloud = {(self.me, counter)}
-        return self.delta(change)  # merges it into self
+        return self.delta(change)
 
     def rem(self, element):
-        """Remove an element, and return the delta. It has seen the dots, but lacks the element."""
+        """Remove an element, and return a delta that has its dots only in the cloud."""
         change = DeltaSet(self.me)
         change.cloud = {(replica, counter) for name, replica, counter in self.dots if name == element}
         return self.delta(change)
 
     def delta(self, change):
-        """Merge a delta, and return it."""
+        """Merge a delta into this replica, and return that delta."""
         self.merge(change)
         return change
 
@@ -60,7 +60,7 @@ class DeltaSet(Printable):
         return in_vector or (replica, counter) in self.cloud
 
     def news(self, other):
-        """Return the elements, with their dots, that the other state has not seen."""
+        """Return those of our elements, with their dots, that are new to the other state."""
         unseen = set()
         for element, replica, counter in self.dots:
             if not other.claims(replica, counter):
@@ -96,7 +96,7 @@ class DeltaBroken(DeltaSet):
         return counter > (known or 0)
 
 
-# The vector never gets a first entry, so the cloud never empties. Because `add` reads only the vector, it reuses dots.
+# The vector never gets a first entry, so dots stay in the cloud. Because `add` reads only the vector, it reuses dots.
 class DeltaAttempt(DeltaSet):
     def absorbs(self, counter, known):
         return known is not None and counter == known + 1

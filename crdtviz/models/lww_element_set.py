@@ -23,7 +23,7 @@ from .common import Printable, joined
 class LwwSet(Printable):
     """A set in which the latest add or remove of an element wins."""
 
-    def __init__(self, me, members=()):  # this set uses neither of the two
+    def __init__(self, me, members=()):  # its name and all names; not needed here
         self.adds = {}  # for each element, the time of its latest add
         self.removes = {}  # for each element, the time of its latest remove
 

@@ -24,7 +24,7 @@ from .common import Printable, covers, joined
 class MvRegister(Printable):
     """A register in which a write replaces only the values that its writer saw."""
 
-    def __init__(self, me, members=()):
+    def __init__(self, me, members=()):  # members: all names; not needed here
         self.me = me  # the name of this replica
         self.siblings = []  # pairs (value, version vector), in order of arrival
 

@@ -23,7 +23,7 @@ from .common import Printable
 class OrSet(Printable):
     """A set in which each add gets a tag, and a remove buries the tags it has seen."""
 
-    def __init__(self, me, members=()):
+    def __init__(self, me, members=()):  # members: all names; not needed here
         self.me = me  # the name of this replica
         self.count = 0  # the number of adds that it has made
         self.live = set()  # pairs (element, tag)
@@ -32,7 +32,7 @@ class OrSet(Printable):
     def add(self, element):
         """Add an element with a new tag."""
         self.count += 1
-        tag = self.tag(self.me, element, self.count)
+        tag = self.tag(self.me, element, self.count)  # each version has its own `tag`
         self.live.add((element, tag))
 
     def rem(self, element):

@@ -21,7 +21,7 @@ The three versions differ only in `acknowledgers`, which returns the replicas th
 
 Even the fixed version assumes that no element is added twice, and that no state older than an acknowledgement, and no
 state of a former member, still arrives. Causal stability (Baquero, Almeida, Shoker, arXiv 1710.04469) is stricter than
-our rule: no concurrent change may still arrive. Under these assumptions, that makes no difference.
+our rule: no concurrent change may still arrive. Under these assumptions, our weaker rule is safe too.
 """
 
 from .common import Printable, joined
@@ -82,9 +82,9 @@ class TombstoneGc(Printable):
         reporters = frozenset(acks)
         asked = set(self.acknowledgers(devices, reporters, self.departed) or ())
 
-        # The rule may leave out this replica. But if it names nobody, only the last member purges.
-        is_last_member = devices == {self.me}
-        if self.me in devices & reporters and (asked or is_last_member):
+        # This replica counts too. But if nobody is asked, only a sole member purges.
+        is_sole_member = devices == {self.me}
+        if self.me in devices & reporters and (asked or is_sole_member):
             asked.add(self.me)
 
         purgeable = set()
@@ -111,7 +111,7 @@ class GcAttempt(TombstoneGc):
         return devices | reporters
 
 
-# Exactly the current members are waited for, because only their states are still merged.
+# Exactly the current members are waited for. The application must reject the states of former members.
 class GcFixed(TombstoneGc):
     def acknowledgers(self, devices, reporters, departed):
         return devices

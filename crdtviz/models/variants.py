@@ -41,7 +41,7 @@ class DeltaAddReplaces(DeltaFixed):
 
 
 class PlainSet(TombstoneGc):
-    """The set without tombstones: a remove leaves nothing that a merge could know."""
+    """The set without tombstones: a remove leaves no trace."""
 
     def rem(self, element):
         self.live.discard(element)

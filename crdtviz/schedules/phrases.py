@@ -398,7 +398,8 @@ def _as_method_call(step: Step) -> Step:
     if step.kind != "ack" or len(step.event) != 3:
         return step
     _, caller, other = step.event
-    doubt = f'it does not say who acknowledges; write "ack {other} {caller}" if {other} does, or "ack {caller} {other}"'
+    remedy = f'write "ack {other} {caller}" for that, or else "ack {caller} {other}"'
+    doubt = f"in our Python class, this call means that {other} acknowledges; {remedy}"
     return step._replace(doubt=doubt)
 
 

@@ -19,7 +19,7 @@ FOLDER = Path(models.__file__).parent
 each_family = pytest.mark.parametrize("name", FAMILIES)
 
 RUN_EXAMPLES = """
-import doctest, importlib, sys
+import doctest, importlib.util, sys
 for name in sys.argv[1:]:
     failed, tried = doctest.testmod(importlib.import_module(name))
     assert tried and not failed, name

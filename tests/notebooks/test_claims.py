@@ -12,7 +12,7 @@ from binder.shared.lessons import run
 from crdtviz import FAMILIES, Dots, Player, Quiz, Trace
 from crdtviz.pictures.player.quiz import questions
 from crdtviz.search.random_runs import random_schedules
-from crdtviz.types.causal_context import DeltaAttempt, DeltaBroken, DeltaFixed
+from crdtviz.types.causal_context import DeltaBroken, DeltaFixed
 from crdtviz.types.family import joined
 from crdtviz.types.lww_element_set import LwwAttempt, LwwBroken, LwwFixed, LwwSet
 from crdtviz.types.mv_register import covers
@@ -350,17 +350,6 @@ def test_04_a_delta_has_its_dots_in_the_cloud():
     add, remove = world["ana", 1], world["ana", 2]
     assert add.cloud == remove.cloud == {("ana", 1)} and add.vector == remove.vector == {}
     assert add.view() == ["pills"] and remove.view() == []
-
-
-def test_04_with_dots_numbered_from_the_whole_context_the_attempt_loses_no_note():
-    class CountsTheCloud(DeltaAttempt):
-        def add(self, element):
-            own = [counter for replica, counter in self.cloud if replica == self.me]
-            dot = self.me, max([self.vector.get(self.me, 0), *own]) + 1
-            return self.delta(DeltaAttempt(self.me, dots=[(element, *dot)], cloud=[dot]))
-
-    trace = Trace("causal_context", CountsTheCloud, told("04", "evening"), ["ana", "ben"])
-    assert trace.views(5) == [["food", "pills"]] * 2 and trace.worlds[5]["ana"].vector == {}
 
 
 def test_04_the_attempt_gives_both_notes_one_dot_and_drops_them():

@@ -6,7 +6,7 @@ import pytest
 
 from binder.shared.lessons import run
 from crdtviz import Cases, Trace
-from crdtviz.pictures.graphs.captions import step_caption
+from crdtviz.pictures.graphs.captions import captions, step_caption
 from crdtviz.pictures.graphs.model import StateGraph
 from crdtviz.pictures.player.screens import transfer
 from crdtviz.types.causal_context import DeltaAttempt, DeltaFixed, DeltaSet
@@ -64,10 +64,11 @@ def test_05_a_purged_tombstone_is_not_said_to_be_ignored(message):
 def test_a_summary_ticks_only_the_fixed_version_and_says_what_goes_wrong(path):
     step = step_of_figure(path)
     for trace in player_of(path).traces:
-        caption = step_caption(StateGraph(trace), step)
+        graph = StateGraph(trace)
+        caption = step_caption(graph, step) if step else captions(graph)[-1]
         assert (caption.status == "good") == (trace.name == "fixed")
         assert ("should show" in caption.result) == trace.fails()
-        if trace.name != "fixed" and caption.step != step:
+        if step and trace.name != "fixed" and caption.step != step:
             assert says(caption.fault, "fault … step")
 
 
