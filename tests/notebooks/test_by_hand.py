@@ -58,8 +58,10 @@ def test_the_broken_version_is_shown_before_the_exercise_and_the_fixed_one_is_no
 def test_a_short_class_is_shown_whole_and_the_story_runs_with_the_pasted_code(path):
     cells = Sources(path)
     text = "\n".join(cell.source for cell in before_the_exercise(path))
-    whole, broken, *_ = re.findall(r"```python\n(.*?)```", text, flags=re.S)
-    assert getsource(FAMILIES[path.stem[3:]].base) in whole
+    family = FAMILIES[path.stem[3:]]
+    listings = re.findall(r"```python\n(.*?)```", text, flags=re.S)
+    (whole,) = [listing for listing in listings if getsource(family.base) in listing]
+    broken = getsource(family.versions["broken"])
     _import, _, story = cells["by-hand"].partition("\n")
     assert printed(whole + broken + story) == printed(cells["by-hand"])
 
