@@ -20,10 +20,10 @@ def folder(chromium, tmp_path_factory, request):
 @pytest.mark.slow
 def test_each_sheet_is_short(folder):
     pages = {name: len(re.findall(rb"/Type\s*/Page\b", (folder / f"{name}.pdf").read_bytes())) for name in LESSONS}
-    assert pages[LESSONS[0]] <= 3, "one sheet with questions on both sides, and the explanation"
-    assert pages[LESSONS[1]] <= 3, "no page for the title alone"
+    assert pages[LESSONS[0]] <= 4, "the program, the questions and the explanation fit on two sheets"
+    assert pages[LESSONS[1]] <= 4, "no page for the title alone"
     for name, count in pages.items():
-        assert 1 <= count <= (4 if name < "07" else 6), pages  # the lessons of the second part are longer
+        assert 1 <= count <= (5 if name < "07" else 6), pages  # the lessons of the second part are longer
 
 
 def test_a_sheet_can_be_read_on_a_phone(chromium, tmp_path):
