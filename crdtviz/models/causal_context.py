@@ -96,7 +96,7 @@ class DeltaBroken(DeltaSet):
         return counter > (known or 0)
 
 
-# The vector never gets a first entry, so dots stay in the cloud. Because `add` reads only the vector, it reuses dots.
+# Compaction never starts an entry, so dots stay in the cloud. Because `add` reads only the vector, it reuses dots.
 class DeltaAttempt(DeltaSet):
     def absorbs(self, counter, known):
         return known is not None and counter == known + 1

@@ -20,8 +20,8 @@ set()
 The three versions differ only in `acknowledgers`, which returns the replicas that a purge waits for.
 
 Even the fixed version assumes that no element is added twice, and that no state older than an acknowledgement, and no
-state of a former member, still arrives. Causal stability (Baquero, Almeida, Shoker, arXiv 1710.04469) is stricter than
-our rule: no concurrent change may still arrive. Under these assumptions, our weaker rule is safe too.
+state of a former member, still arrives. Baquero, Almeida and Shoker (arXiv 1710.04469) define causal stability more
+strictly: no concurrent change may still arrive. Under these assumptions, our weaker rule is safe too.
 """
 
 from .common import Printable, joined

@@ -7,6 +7,7 @@ from importlib import import_module
 from importlib.util import module_from_spec, spec_from_file_location
 from inspect import isfunction, signature
 from pathlib import Path
+from types import ModuleType
 from typing import Any
 
 from ..base.errors import ScheduleError
@@ -31,15 +32,21 @@ def load(name: str | Path) -> Any:
         raise ScheduleError(f"{short(name)} cannot be loaded: {describe(result.error)}")
     module = result.value
     if not hasattr(module, called):
-        classes = [
-            key for key, held in vars(module).items() if isinstance(held, type) and held.__module__ == module.__name__
-        ]
+        classes = _class_names(module)
         raise ScheduleError(f"{short(place)} has no class {short(called)}; it has {listed(classes) or 'none'}")
     found = getattr(module, called)
     is_rule = isfunction(found) and "self" in signature(found).parameters
     if not isinstance(found, type) and not is_rule:
         raise ScheduleError(f"{short(name)} is not a class or a function that takes self, but {short(found)}")
     return found
+
+
+def _class_names(module: ModuleType) -> list[str]:
+    """Return the classes that a module defines. For a module of this package, these are the models that it offers."""
+    classes = {name: held for name, held in vars(module).items() if isinstance(held, type)}
+    if module.__name__.startswith("crdtviz."):
+        return [name for name in classes if classes[name].__module__.startswith("crdtviz.models.")]
+    return [name for name in classes if classes[name].__module__ == module.__name__]
 
 
 def import_file(file: str) -> Any:

@@ -11,7 +11,7 @@ from pathlib import Path
 
 import pytest
 
-from crdtviz import FAMILIES, models
+from crdtviz import FAMILIES, ScheduleError, load, models
 from crdtviz.models import DeltaFixed, OrFixed, OrSet
 from crdtviz.types.subclasses import Kind, kind_of
 
@@ -101,3 +101,9 @@ def test_a_subclass_that_prints_itself_in_its_own_way_is_judged_like_any_other()
             return "a replica"
 
     assert kind_of(FAMILIES["or_set"], Quiet) is Kind.ONLY_RULE
+
+
+@pytest.mark.parametrize("module", ["crdtviz.models", "crdtviz.models.or_set", "crdtviz.types.or_set"])
+def test_a_misspelled_class_gets_the_names_of_the_models(module):
+    with pytest.raises(ScheduleError, match='"OrFixed"'):
+        load(f"{module}:OrFix")
