@@ -60,7 +60,7 @@ class DeltaSet(Printable):
         return in_vector or (replica, counter) in self.cloud
 
     def news(self, other):
-        """Return those of our elements, with their dots, that are new to the other state."""
+        """Return the entries of `self.dots` that the other state has not seen."""
         unseen = set()
         for element, replica, counter in self.dots:
             if not other.claims(replica, counter):

@@ -36,7 +36,8 @@ class Printable:
         fields = []
         for name in names:
             if hasattr(self, name):  # a slot can be empty
-                fields.append(f"{name}={_InOrder().repr(getattr(self, name))}")
+                text = _InOrder().repr(getattr(self, name))
+                fields.append(f"{name}={text}")
         return f"{type(self).__name__}({', '.join(fields)})"
 
 

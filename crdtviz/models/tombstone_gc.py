@@ -82,14 +82,15 @@ class TombstoneGc(Printable):
         reporters = frozenset(acks)
         asked = set(self.acknowledgers(devices, reporters, self.departed) or ())
 
-        # This replica counts too. But if nobody is asked, only a sole member purges.
+        # This replica is asked too. If the rule names nobody, it purges only as the sole member.
         is_sole_member = devices == {self.me}
         if self.me in devices & reporters and (asked or is_sole_member):
             asked.add(self.me)
 
         purgeable = set()
         for element, origin, number in tombstones:
-            reported = [acks.get(name, {}).get(origin, 0) for name in sorted(asked)]
+            vectors = [acks.get(name, {}) for name in sorted(asked)]
+            reported = [vector.get(origin, 0) for vector in vectors]
             if reported and min(reported) >= number:
                 purgeable.add((element, origin, number))
         return purgeable

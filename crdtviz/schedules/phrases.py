@@ -210,9 +210,12 @@ class Reader:
             steps = self.row(text, tokens, time) or self.sentences(text, tokens, time)
         else:
             steps = self.sentences(text, tokens, time) or self.row(text, tokens, time)
-        if call and call[1]:
-            steps = [_as_method_call(step) for step in steps]
-        return [as_call(step) for step in steps] if call else steps
+        if not call:
+            return steps
+        receiver, _method, _arguments = call.groups()
+        if receiver:
+            steps = [_with_doubt_about_ack(step) for step in steps]
+        return [as_call(step) for step in steps]
 
     def row(self, text: str, tokens: Sequence[Token], time: str) -> list[Step]:
         """Read a row of a table without a header, in which a cell can have several words: `add,phone,oat milk`."""
@@ -393,7 +396,7 @@ def as_call(step: Step) -> Step:
     return step._replace(trust=lowered)
 
 
-def _as_method_call(step: Step) -> Step:
+def _with_doubt_about_ack(step: Step) -> Step:
     """Return `door.ack(phone)` with a doubt: in English the door acknowledges, but in our model the phone does."""
     if step.kind != "ack" or len(step.event) != 3:
         return step

@@ -42,11 +42,17 @@ def load(name: str | Path) -> Any:
 
 
 def _class_names(module: ModuleType) -> list[str]:
-    """Return the classes that a module defines. For a module of this package, these are the models that it offers."""
-    classes = {name: held for name, held in vars(module).items() if isinstance(held, type)}
-    if module.__name__.startswith("crdtviz."):
-        return [name for name in classes if classes[name].__module__.startswith("crdtviz.models.")]
-    return [name for name in classes if classes[name].__module__ == module.__name__]
+    """Return the classes that a module defines. For a module of this package, add the models that it imports."""
+    is_ours = module.__name__.startswith("crdtviz.")
+    names = []
+    for name, held in vars(module).items():
+        if not isinstance(held, type):
+            continue
+        is_defined_here = held.__module__ == module.__name__
+        is_model = held.__module__.startswith("crdtviz.models.")
+        if is_defined_here or (is_ours and is_model):
+            names.append(name)
+    return names
 
 
 def import_file(file: str) -> Any:

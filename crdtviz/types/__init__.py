@@ -5,6 +5,8 @@
 compares its views; `text_judge` judges those of a text, which has more than one right result. `looks` and `notation`
 say how pictures show it. `operations` wraps an operation-based class, so that it can be run like the others.
 `subclasses` decides how much of a user's class is ours, and what follows from that.
+
+An import of the form `OrSet as OrSet` is there because earlier releases offered that name in that module.
 """
 
 import re

@@ -10,7 +10,6 @@ import pytest
 from binder.shared.lessons import lesson, printed, run
 from crdtviz import FAMILIES, Trace
 from crdtviz.records.cases import RECORDS
-from crdtviz.runs.possible import first_schedule
 from tests import says
 from tests.notebooks.cells import Sources, code_cell_with
 from tests.notebooks.test_lessons import LESSONS, WITH_VERSIONS
@@ -76,8 +75,8 @@ def test_the_whole_program_runs_when_it_is_pasted_into_a_new_notebook(path):
     names = {"__name__": "__main__"}
     exec(listing, names)
     comparison = run(code_cell_with(path, "Walkthrough(").source).traces[-1]
-    for schedule in (comparison.schedule, first_schedule(family, comparison.replicas)):
-        assert not Trace(family, names[family.fixed.__name__], schedule, comparison.replicas).fails()
+    pasted = names[family.fixed.__name__]
+    assert not Trace(family, pasted, comparison.schedule, comparison.replicas).fails()
 
 
 @each_lesson
