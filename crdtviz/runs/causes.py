@@ -225,7 +225,7 @@ class ExplainedRun(Run):
         for at in self.received_steps(k, name):
             event = self.schedule[at - 1]
             updated = self.family.roles(event).get("element", element)
-            if self.family.element(updated) == element and stamped(event, self.family) != event:
+            if updated == element and stamped(event, self.family) != event:
                 steps[event[1]] = at
         return steps
 

@@ -13,6 +13,7 @@ from ..base.guard import Case, record_origin
 from ..schedules.events import Event, event_place
 from ..schedules.writing import plot, sentence
 from ..types import Family
+from ..types.displays import plain
 from ..types.replica import World
 from ..types.roles import gone, refusal
 from ..types.subclasses import kind_of
@@ -243,7 +244,7 @@ class Run:
 
     def view(self, k: int, name: str) -> list:
         """Return what `name` shows after k events, always as a list: `[2]`, `['cat']`, or `[]` for an empty text."""
-        return list(self.screens[k][name][0])
+        return plain(self.screens[k][name][0])
 
     def views(self, k: int) -> list[list]:
         """Return what each replica shows after k events, in the order of `replicas`."""
@@ -251,7 +252,7 @@ class Run:
 
     def right(self, k: int) -> list[list]:
         """Return what each replica should show after k events, in the order of `replicas`."""
-        return [list(right) for _, right in self.screens[k].values()]
+        return [plain(right) for _, right in self.screens[k].values()]
 
     def wrong(self, k: int) -> list[str]:
         """Return the replicas that show a wrong state after k events."""

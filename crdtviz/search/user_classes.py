@@ -18,6 +18,7 @@ from ..runs.wording import contrast
 from ..schedules.events import Event
 from ..schedules.writing import plot, sentence
 from ..types import Family
+from ..types.displays import plain
 from ..types.operations import Logged, original
 from .advice import IDS, IGNORED, RANDOM, SHARED, clock_use, without_event
 from .class_data import shared_container
@@ -141,7 +142,7 @@ def likely_cause(trace: Trace, k: int, name: str) -> str:
         if not stores_element(trace, k, name):
             return IGNORED
     seen, right = trace.screens[k][name]
-    if len({type(item) for item in seen + right}) > 1:
+    if len({type(item) for item in plain(seen + right)}) > 1:
         return "Let view return the items as the methods got them"
     return ""
 

@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Callable
 from dataclasses import dataclass
+from functools import lru_cache
 from itertools import islice
 from numbers import Integral
 from typing import Any
@@ -33,13 +34,34 @@ def unreadable(view: Any, remedy: str) -> TypeError:
     return TypeError(f"view returned {short(view)}. {remedy}")
 
 
+class Entry(str):
+    """An item of a map. It reads as "key: value", and has both as its `names`, because a key can contain ": " too."""
+
+    names: tuple[str, str]
+
+
+@lru_cache(EVENTS)  # a long run keeps many views, which then share their items
+def entry(key: str, value: str) -> Entry:
+    """Return the item for a key and its value."""
+    item = Entry(f"{key}: {value}")
+    item.names = key, value
+    return item
+
+
+def plain(view: list) -> list:
+    """Return a view as programs get it: a new list, in which the items of a map are ordinary strings."""
+    return [str(item) if type(item) is Entry else item for item in view]
+
+
 def only_element(item: Any) -> tuple:
     """Return the names in an item of a set."""
     return (item,)
 
 
 def key_and_value(item: Any) -> tuple:
-    """Return the names in an item of a map."""
+    """Return the names in an item of a map. If a user's class has written the text, its key ends at the first ": "."""
+    if isinstance(item, Entry):
+        return item.names
     return tuple(str(item).split(": ", 1))
 
 
@@ -64,7 +86,7 @@ class Items:
         """Return a view as a sorted list. Raises TypeError if it cannot be compared."""
         if isinstance(view, dict):
             if all(isinstance(value, self.entries) for value in view.values()):
-                view = [f"{key}: {value}" for key, value in view.items()]
+                view = [entry(f"{key}", f"{value}") for key, value in view.items()]
         try:
             some = view if type(view) is list else islice(view, EVENTS + 1)  # it may have no end
             items = sorted(some)

@@ -37,7 +37,8 @@ def plain_rows(graph: StateGraph, number: int) -> list[Row]:
     rows = shown_rows(graph, number)
     if trace.version is trace.family.fixed and not trace.family.purging:
         removed = set(removals(trace, state.step, state.replica))
-        removed -= {trace.family.element(one) for one in state.shows}
+        seen, _ = trace.screens[state.step][state.replica]
+        removed -= {trace.family.element(one) for one in seen}
         rows[0] += [item(name, removed=True) for name in sorted(removed)]
     return rows
 

@@ -3,6 +3,7 @@
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Any
 
+from ...base.copies import Freezer
 from ...base.messages import Message
 from ...base.words import series
 from ...schedules.events import Event
@@ -45,7 +46,10 @@ def purges_known(event, before, after):
 def asked_and_acks(replica: Any) -> tuple[Iterable[str], dict]:
     """Return whose acknowledgements a purge at this replica needs, and those that it has, including its own."""
     acks = {**replica.acks, replica.me: replica.delivered}
-    return replica.acknowledgers(replica.members - replica.departed, frozenset(acks), replica.departed) or (), acks
+    devices = replica.members - replica.departed
+    copy = Freezer().copy(replica)  # the rule may have side effects
+    asked = copy.acknowledgers(devices, frozenset(acks), replica.departed)
+    return set(asked or ()), acks
 
 
 def why_kept(replica: Any, stone: tuple) -> str:
