@@ -5,7 +5,7 @@ from __future__ import annotations
 import sys
 import warnings
 from collections.abc import Iterable, Sequence, Sized
-from numbers import Integral
+from numbers import Integral, Real
 from types import FrameType
 from typing import Any
 
@@ -95,7 +95,7 @@ def check_integer(value: Any, what: str, where: str, least: int) -> int:
 
 def check_seconds(seconds: Any) -> None:
     """Raise ScheduleError unless a value can be a time limit."""
-    if not (is_integer(seconds) or isinstance(seconds, float)) or not seconds > 0:
+    if isinstance(seconds, bool) or not isinstance(seconds, Real) or not float(seconds) > 0:
         raise ScheduleError(f"seconds must be a positive number, not {short(seconds)}")
 
 

@@ -63,6 +63,11 @@ def do_check(options: argparse.Namespace) -> tuple[str, int]:
         raise ScheduleError("--json and --table are two forms of the answer; choose one")
     if options.json and options.version is None:
         raise ScheduleError("name a data type and a version, as in: check or_set broken --json")
+    law = options.law or "shows"
+    if law != "shows" and options.version is None:
+        raise ScheduleError("name a data type and a version or class, as in: check or_set broken --law agrees")
+    if law != "shows" and (options.table or options.variant):
+        raise ScheduleError("the published cases test only the law shows; leave out --law, or --table and --variant")
     if options.family is None:
         if options.variant or options.table:
             raise ScheduleError("name a data type, as in: check or_set --variant 2")
@@ -70,9 +75,9 @@ def do_check(options: argparse.Namespace) -> tuple[str, int]:
     if options.table or options.version is None:
         return _table_of_cases(options)
     version = version_of(options)
-    results = run_cases(options.family, version, options.variant)
+    results = run_cases(options.family, version, options.variant) if law == "shows" else []
     cases = [observation(case, result) for case, result in results]
-    parts = [] if options.variant else marks(options.family, version, options.seconds)
+    parts = [] if options.variant else marks(options.family, version, options.seconds, law=law)
     passed = all(one["passed"] for one in (*cases, *parts))
     if options.json:
         return as_json({"observations": cases + parts, "passed": passed}), 0 if passed else 1

@@ -58,7 +58,7 @@ def check_arguments(command: Parser) -> None:
     )
     says = "the time limit for each stage of the search (default: %(default)s)"
     command.add_argument("--seconds", type=count, metavar="S", default=score.SECONDS, help=says)
-    add_shared(command, "--json")
+    add_shared(command, "--law", "--json")
 
 
 def run_arguments(command: Parser) -> None:
@@ -73,10 +73,7 @@ def hunt_arguments(command: Parser) -> None:
         "and longer ones until the time limit. "
         "With --replicas, --elements, --max-events or --clocks, only schedules within these limits are tried."
     )
-    add_shared(command, "family", "version")
-    command.add_argument(
-        "--law", help="the property to check: " + "; ".join(f"{law} ({says})" for law, says in LAWS.items())
-    )
+    add_shared(command, "family", "version", "--law")
     command.add_argument("--replicas", type=count, metavar="R", help="how many replicas take part (default: 2)")
     command.add_argument("--elements", type=count, metavar="E", help="how many elements or values (default: 2)")
     command.add_argument(
@@ -186,5 +183,6 @@ SHARED: dict[str, dict] = {  # the arguments that several commands have
         "help": "replicas with a wrong clock: a=-5 is behind by 5 in the unit of the schedule's times, a=-5min by five "
         "minutes (also s, h, d); b=+3@8 is ahead by 3 from time 8",
     },
+    "--law": {"help": "the property to check: " + "; ".join(f"{law} ({says})" for law, says in LAWS.items())},
     "--json": {"action": "store_true", "help": "print the result as JSON"},
 }

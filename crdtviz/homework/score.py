@@ -14,6 +14,7 @@ from ..runs.network import Network
 from ..runs.storage import STORAGE_LAWS
 from ..runs.world import new_world
 from ..search.found import Found
+from ..search.hunt import check_law
 from ..search.judge import Judge
 from ..search.random_runs import STORIES, random_schedules
 from ..search.trial import Subject, failure
@@ -28,6 +29,8 @@ def marks(
     family: str,
     version: Version,
     seconds: float = SECONDS,
+    *,
+    law: str = "shows",
 ) -> list[dict[str, Any]]:
     """Score a version or a class of your own in the search of `seek` and on random schedules.
 
@@ -35,10 +38,15 @@ def marks(
     possible). A complete search without a find earns 5 points; otherwise, one for each length up to which every
     schedule of its first stage passes, at most 4. A random schedule earns one if it passes.
     Each stage may take `seconds`. A part that reached a limit before it found a mistake has `"unfinished": True`.
+    With another `law` than "shows", only that law is tested.
     """
     data_type, report = find(family), []
     version = data_type.version(version)
     data_type = data_type.for_version(version)
+    check_law(data_type, version, law)
+    laws = [law]
+    if law == "shows":
+        laws.append("own" if data_type.knows(version) else "agrees")
 
     def part(
         check: str,
@@ -53,16 +61,16 @@ def marks(
             result["unfinished"] = True
         report.append({**result, "points": points, "note": note})
 
-    for law in ("shows", "own" if data_type.knows(version) else "agrees"):
+    for tested in laws:
         try:
-            judge = Judge(family, version, law, seconds=seconds)
+            judge = Judge(family, version, tested, seconds=seconds)
             found = judge.verdict()
             passed = judge.tally.done
             unfinished = found.outcome is Outcome.UNFINISHED
         except ScheduleError as error:
             found, passed, unfinished = Found(None, 0, (), str(error)), 0, False
         wrong = None if found.outcome is Outcome.PASSED else str(found)
-        check = "the search finds no mistake" if law == "shows" else LAWS[law]
+        check = "the search finds no mistake" if tested == "shows" else LAWS[tested]
         earned = min(passed, 4) if wrong else 5
         part(check, wrong, None, earned, 5, note=found.note, unfinished=unfinished)
         if found.law in STORAGE_LAWS:
@@ -70,7 +78,7 @@ def marks(
         if not wrong and not data_type.knows(version):
             break  # if every state is right, replicas with the same updates show the same
     right = tried = 0
-    subject, names = Subject(data_type, version, "shows"), ("a", "b", "c")
+    subject, names = Subject(data_type, version, law), ("a", "b", "c")
 
     def try_random_schedules() -> None:
         nonlocal right, tried
@@ -82,7 +90,7 @@ def marks(
 
     timed_out = guarded(try_random_schedules, seconds=seconds).timed_out
     note = "The time limit was reached before all were tried." if timed_out else ""
-    check = f"{LAWS['shows']} (random schedules)"
+    check = f"{LAWS[law]} (random schedules)"
     part(check, right, STORIES, right, STORIES, note=note, unfinished=timed_out and right == tried)
     if data_type.bounded:
         wrong = growth(data_type, version, seconds=seconds)

@@ -26,18 +26,23 @@ def covers(vector: dict, other: dict) -> bool:
     return all(vector.get(replica, 0) >= counter for replica, counter in other.items())
 
 
+def fields_of(held: object) -> dict:
+    """Return the attributes of an object by name, also those in `__slots__`."""
+    state = object.__getstate__(held)
+    attributes, slots = state if isinstance(state, tuple) else (state, {})
+    return slots | (attributes or {})
+
+
 class Printable:
     """An object that prints as the name of its class and its fields."""
 
     @recursive_repr()
     def __repr__(self) -> str:
         """Return the fields as text, with sets in order. Very long values are shortened."""
-        names = [*getattr(self, "__slots__", ()), *vars(self)]
         fields = []
-        for name in names:
-            if hasattr(self, name):  # a slot can be empty
-                text = _InOrder().repr(getattr(self, name))
-                fields.append(f"{name}={text}")
+        for name, value in fields_of(self).items():
+            text = _InOrder().repr(value)
+            fields.append(f"{name}={text}")
         return f"{type(self).__name__}({', '.join(fields)})"
 
 

@@ -21,6 +21,7 @@ from .clocks import stamped, wrong_clock
 from .letter_order import Cause, LetterOrder
 from .network import Network
 from .run import LONG, Run, step_number
+from .world import as_version
 
 Violation = tuple[Any, str]  # an element, and a sentence
 Function = TypeVar("Function", bound=Callable[..., Any])
@@ -374,7 +375,7 @@ def _violated_after_repair(run: ExplainedRun, repaired: int, last: int) -> dict[
             violations = run.family.violations(run.version, *network.last_step(before))
             found[at] = [element for element, _ in violations]
             for name in run.replicas:
-                network.world[name].__class__ = run.version
+                network.world[name] = as_version(network.world[name], run.version)
     return found
 
 

@@ -16,6 +16,7 @@ from ..base.messages import Message
 from .states import state_of
 from .trace import Trace
 from .wording import contrast
+from .world import as_version
 
 LAST_STEPS, MOST_PARTS = 15, 5  # how many steps are examined, and how many replicas and deltas are combined in each
 
@@ -146,8 +147,8 @@ class Experiments:
         parts = {name: world[name] for name in self.trace.replicas}
         for key, delta in world.items():
             if self.known and isinstance(key, tuple) and isinstance(delta, self.trace.family.base):
-                parts[f"{key[0]}'s change {key[1]}"] = state = self.freezer.copy(delta)
-                state.__class__ = self.trace.version  # our deltas are states without a rule
+                state = as_version(delta, self.trace.version)  # our deltas are states without a rule
+                parts[f"{key[0]}'s change {key[1]}"] = state
         for (x, first), (y, second), (z, third) in permutations([*parts.items()][:MOST_PARTS], 3):
             left = f"before step {k}, merge(merge({x}, {y}), {z})", self.merged(first, second, third)
             right = f"merge({x}, merge({y}, {z}))", self.merged(first, self.merged(second, third))

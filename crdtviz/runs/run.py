@@ -21,7 +21,7 @@ from ..types.text import has_letter_ids, letters_with_ids
 from ..types.text_judge import Mistake, TextJudge
 from .laws import LAWS, Knowledge, diverged
 from .network import Network
-from .world import copied, identities, new_world
+from .world import as_version, copied, identities, new_world
 
 LONG = 100  # a run with more events is long: no picture shows it, and to examine each pair of steps would be too slow
 
@@ -220,7 +220,7 @@ class Run:
         network.world = copied(self.worlds[k], freezer=network.freezer)
         if version is not self.version:
             for name in self.replicas:
-                network.world[name].__class__ = version  # the same data, another rule
+                network.world[name] = as_version(network.world[name], version)
         return network
 
     def parties(self, k: int) -> tuple[str | None, str]:
@@ -233,12 +233,16 @@ class Run:
     def is_merge(self, k: int) -> bool:
         """Return whether event k merges a whole state: the current one of its source, or an earlier one."""
         k = step_number(k, self.schedule)
+        if k == 0:
+            return False
         event = self.schedule[k - 1]
         return event[0] == "merge" or self.family.is_late(event)
 
     def source_step(self, k: int) -> int:
         """Return the step after which event k reads its source: k - 1, unless that state arrives late."""
         k = step_number(k, self.schedule)
+        if k == 0:
+            return 0
         event = self.schedule[k - 1]
         return event[3] if self.family.is_late(event) else k - 1
 

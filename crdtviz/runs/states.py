@@ -6,6 +6,7 @@ from typing import Any
 
 from ..base.errors import ScheduleError
 from ..base.words import shown
+from ..models.common import fields_of
 from ..types import Family
 from .trace import Trace
 
@@ -37,7 +38,7 @@ def states(trace: Trace) -> list[dict[str, str]]:
 def state_of(replica: Any, family: Family) -> dict[str, str]:
     """Return what a replica of one of our versions stores, without what merges never copy."""
     state = {}
-    for key, held in vars(replica).items():
+    for key, held in fields_of(replica).items():
         if key not in family.private:
             state[key] = attribute_text(key, held, family)
     return state

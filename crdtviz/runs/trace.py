@@ -10,7 +10,7 @@ from collections.abc import Mapping, Sequence
 from math import inf
 from typing import Any, Self
 
-from ..base.errors import located, pick
+from ..base.errors import check_seconds, located, pick
 from ..base.guard import in_time
 from ..base.words import amount, series
 from ..compat.traces import FormerTrace
@@ -61,6 +61,8 @@ class Trace(FormerTrace, ExplainedRun):
         *,
         seconds: float | None = None,
     ):
+        if seconds is not None:
+            check_seconds(seconds)
         family = find(family)
         self.name = getattr(version, "__name__", str(version))
         version = family.version(version)

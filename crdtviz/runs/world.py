@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Sequence
+from typing import Any
 
 from ..base.copies import Freezer
+from ..models.common import fields_of
 from ..schedules.events import Event
 from ..types import Family
 from ..types.displays import ITEMS, Display
@@ -51,6 +53,14 @@ def copied(world: World, parts: Collection | None = None, freezer: Freezer | Non
     """Return a world in which some `parts`, or all, are copies that share no mutable data with anything else."""
     freezer, parts = freezer or Freezer(), world if parts is None else parts
     return {part: freezer.copy(held) if part in parts else held for part, held in world.items()}
+
+
+def as_version(replica: Replica, version: type) -> Any:
+    """Return a replica that shares the data of this one, but has the rule of another version."""
+    other: Any = object.__new__(version)
+    for name, value in fields_of(replica).items():
+        object.__setattr__(other, name, value)
+    return other
 
 
 def views(

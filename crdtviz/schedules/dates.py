@@ -14,10 +14,29 @@ NAMED = rf"(?:{'|'.join(MONTHS)})[a-z]*\.?"
 CLOCK = r"\d\d?:\d\d(?::\d\d(?:[.,]\d+)?)?(?: ?[ap]m\b)?"
 DAY = r"(?:\d{4}[-/.]\d\d?[-/.]\d\d?|\d\d?[-/.]\d\d?[-/.](?:\d{4}|\d\d))"
 LONG = rf"(?:{NAMED} +\d\d?(?:,? \d{{4}})?|\d\d?\.? {NAMED}(?: \d{{4}})?|\d\d?\.\d\d?\.),?"  # only before a time of day
-MOMENT = rf"(?:(?:{DAY}(?:T|,? )|{LONG} ){CLOCK}(?:Z| ?[+-]\d\d:?\d\d)?|{DAY})"
+ZONE = r"(?:Z| ?[+-]\d\d:?\d\d|[+-]\d\d)"
+MOMENT = rf"(?:(?:{DAY}(?:T|,? )|{LONG} ){CLOCK}{ZONE}?|{DAY})"
 EPOCH = datetime(1970, 1, 1, tzinfo=timezone.utc)
 LEAP_YEAR = 1972  # in which a log without years begins
 CLASH = [{"clock", "date"}, {"clock", "s"}, {"clock", "ms"}, {"clock", "n"}, {"date", "n"}, {"date", "ms"}, {"s", "ms"}]
+
+
+def _time_of_day(clock: str) -> timedelta:
+    """Return how long after midnight a CLOCK is. Raises ValueError if no clock shows that."""
+    clock = clock.lower().replace(",", ".")
+    hour, minute, second, *_ = *map(float, re.findall(r"[\d.]+", clock)), 0
+    if hour >= (13 if "am" in clock else 24) or minute >= 60 or second >= 61:  # 60 is a leap second
+        raise ValueError("no clock shows that")
+    if "m" in clock:
+        hour = hour % 12 + (12 if "pm" in clock else 0)
+    return timedelta(hours=hour, minutes=minute, seconds=second)
+
+
+def _offset(zone: str) -> timedelta:
+    """Return how far a ZONE, or "", is ahead of UTC. Raises ValueError if there is no such zone."""
+    digits = re.sub(r"\D", "", zone).ljust(4, "0")
+    ahead = _time_of_day(f"{digits[:2]}:{digits[2:]}")
+    return -ahead if "-" in zone else ahead
 
 
 class Calendar:
@@ -42,22 +61,18 @@ class Calendar:
             return int(word.partition(".")[0])
         if not re.fullmatch(rf"{MOMENT}|{CLOCK}", word, re.ASCII | re.IGNORECASE):
             return None
+        written = word
         if ":" not in word:
             word += " 0:00"
-        date, clock, rest = re.split(f"(?i)({CLOCK})", word, maxsplit=1)
-        clock = clock.lower()
-        hour, minute, *second = re.findall(r"\d+(?:[.,]\d+)?", clock)
+        date, clock, zone = re.split(f"(?i)({CLOCK})", word, maxsplit=1)
         try:
-            day = self.day(date)
-            since = day.replace(hour=int(hour) % 12 + 12 * ("p" in clock) if "m" in clock else int(hour)) - EPOCH
-            since += timedelta(minutes=int(minute), seconds=float((second or ["0"])[0].replace(",", ".")))
+            since = self.day(date) - EPOCH + _time_of_day(clock) - _offset(zone)
         except ScheduleError as error:
             self.unclear = str(error)
             return None
-        except ValueError:
+        except ValueError as error:
+            self.unclear = f"{short(written)} is not a valid time ({error}); correct it"
             return None
-        if zone := re.search(r"([+-])(\d\d):?(\d\d)", rest):
-            since -= int(f"{zone[1]}1") * timedelta(hours=int(zone[2]), minutes=int(zone[3]))
         return max(since // timedelta(microseconds=10 ** (6 - self.digits)), 0)
 
     def day(self, text: str) -> datetime:

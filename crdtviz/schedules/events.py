@@ -6,9 +6,11 @@ data type lists for that kind, for example `("merge", source, destination)`. Eac
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable, Mapping
 
-from ..base.errors import Place
+from ..base.errors import Place, ScheduleError
+from ..base.words import short
 
 EVENTS = 1000  # most events in a schedule
 
@@ -21,6 +23,7 @@ COMMON: Grammar = {  # the events that every data type has
 }
 COUNT_ROLES = {"timestamp": 0, "number": 1, "step sent": 0, "text position": 0}  # role -> the smallest integer allowed
 REPLICA_ROLES = ("replica", "source", "destination", "leaver", "device")
+BETWEEN_EVENTS = re.compile(r";|\n(?=[^\n;,:]+:)")  # in the text of a grammar
 
 
 def with_common(grammar: Grammar) -> Grammar:
@@ -43,6 +46,25 @@ def event_place(number: int, line: int = 0, *, sentence: str = "") -> Place:
 
 
 def grammar(text: str) -> Grammar:
-    """Return the grammar of a data type that is written as `add: replica, element; merge: source, destination`."""
-    forms = (form.split(": ") for form in text.split("; "))
-    return {kind: tuple(roles.split(", ")) for kind, roles in forms}
+    """Return the grammar of a data type that is written as `add: replica, element; merge: source, destination`.
+
+    A line break can stand for a semicolon. Raises ScheduleError for a text in another form.
+    """
+    remedy = 'write it as in "add: replica, element; merge: source, destination"'
+    if not isinstance(text, str) or not text.strip("; \t\r\n"):
+        raise ScheduleError(f"{short(text)} is not the text of a grammar; {remedy}")
+    events = {}
+    for written in BETWEEN_EVENTS.split(text):
+        form = " ".join(written.split())
+        if not form:
+            continue
+        kind, _, rest = map(str.strip, form.partition(":"))
+        roles = tuple(map(str.strip, rest.split(",")))
+        if kind in events:
+            raise ScheduleError(f"the grammar has the event {short(kind)} twice; list it once")
+        if not kind or not all(roles) or ":" in rest:
+            raise ScheduleError(f"{short(form)} in the grammar is not one event with its roles; {remedy}")
+        if {*rest.split()} & {*REPLICA_ROLES} and not {*roles} & {*REPLICA_ROLES}:
+            raise ScheduleError(f"{short(form)} in the grammar lacks a comma between two roles; {remedy}")
+        events[kind] = roles
+    return events

@@ -179,6 +179,10 @@ def write_adapter(family: str, file: str, *, operations: bool = False) -> str:
     """Write an adapter to a new file, and return what to do next. Raises ScheduleError if the file exists."""
     if not file.endswith(".py"):
         raise ScheduleError(f"{short(file)} is not the name of a Python file; use one that ends with .py")
+    module = Path(file).stem
+    if module in sys.stdlib_module_names or module == "crdtviz":
+        remedy = f"choose another name, such as my_{module}.py"
+        raise ScheduleError(f"{short(file)} would be imported in place of the module {module}; {remedy}")
     text, hunt = adapter(family, file, operations=operations)
     try:
         with open(file, "x", encoding="utf-8") as new:

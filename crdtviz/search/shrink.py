@@ -7,7 +7,7 @@ from itertools import count
 from typing import Any
 
 from ..base.aliases import formerly
-from ..base.errors import ScheduleError, pick
+from ..base.errors import ScheduleError, check_seconds, pick
 from ..base.guard import goes_wrong
 from ..runs.laws import LAWS
 from ..runs.storage import STORAGE_LAWS
@@ -75,6 +75,8 @@ def shrink(
             return False
 
     pick(law, [*LAWS, *STORAGE_LAWS], "law")
+    if seconds is not None:
+        check_seconds(seconds)
     family = find(family)
     classes = [family.version(one) for one in version_list(versions)]
     replicas = replicas_or_named(replicas, schedule, family.events)

@@ -11,6 +11,7 @@ from ..base.errors import ScheduleError
 from ..base.guard import Case, guarded
 from ..base.messages import Message, combined
 from ..base.tracebacks import describe
+from ..base.words import capitalized
 from ..runs.possible import first_schedule
 from ..runs.run import Run
 from ..runs.trace import Trace
@@ -26,6 +27,10 @@ from .trial import Subject
 
 IMPLICIT = "replica", "destination", "number"  # roles that are not arguments of the method
 OPERATIONS = "An update must change self and return its operation, and `apply` must make the same change elsewhere"
+MEMBERS = (
+    "the second argument of __init__, `{}`, receives a tuple of the names of all replicas; "
+    "if it is meant for something else, put an argument `members` before it"
+)
 
 
 def signatures(family: Family) -> dict[str, list[str]]:
@@ -115,7 +120,19 @@ def remark_on(error: BaseException, family: Family, version: type) -> str:
         return " (its arguments are the name of the replica, and a list of all names)"
     if methods := lacking(version, family):
         return f" (this data type calls {', '.join(methods)})"
+    second = _second_argument(version)
+    if second and (second.default is not second.empty or "tuple" in describe(error)):
+        return f" ({MEMBERS.format(second.name)})"
     return ""
+
+
+def _second_argument(version: type) -> inspect.Parameter | None:
+    """Return the argument that receives the names of all replicas, unless it is called `members`."""
+    try:
+        _, second, *_ = inspect.signature(original(version)).parameters.values()
+    except ValueError:  # it takes *arguments, or is written in C
+        return None
+    return None if second.name == "members" else second
 
 
 def first_wrong_view(trace: Trace) -> str:
@@ -134,6 +151,9 @@ def likely_cause(trace: Trace, k: int, name: str) -> str:
     fails = partial(Subject(trace.family, trace.version, "shows").fails, trace.case)
     if shared := shared_container(trace.version, fails):
         return shared
+    second = _second_argument(trace.version)
+    if second and not k and set(trace.replicas) <= set(trace.view(k, name)):
+        return capitalized(MEMBERS.format(second.name))
     if k and name != trace.parties(k)[1]:
         return SHARED
     if k and trace.view(k, name) == trace.view(k - 1, name):

@@ -9,8 +9,10 @@ from typing import Any, NamedTuple
 
 from ...base.copies import Freezer
 from ...base.words import shown
+from ...models.common import fields_of
 from ...runs.states import attribute_text, state_of
 from ...runs.trace import Trace
+from ...runs.world import as_version
 from ...types import Family
 from ...types.notation import Notation
 
@@ -110,10 +112,10 @@ class StateGraph:
 
     def merged(self, into: int, source: int) -> dict[str, Any]:
         """Return the attributes of a state after it merges another one with the fixed rule."""
-        replica = self.freezer.thaw(self.frozen[into])
-        replica.__class__ = self.trace.family.fixed
+        state = self.freezer.thaw(self.frozen[into])
+        replica = as_version(state, self.trace.family.fixed)
         replica.merge(self.sources[source])
-        return dict(vars(replica))
+        return fields_of(replica)
 
     def adds_nothing(self, high: int, low: int) -> bool:
         """Return whether a correct merge of state `low` into state `high` adds nothing."""

@@ -11,6 +11,7 @@ from textwrap import dedent
 from typing import Any, NamedTuple
 
 from ...base.words import abridged, series, shown
+from ...models.common import fields_of
 from ...runs.calls import RecordedTrace
 from ...runs.diagnosis import diagnose
 from ...runs.trace import Trace
@@ -119,8 +120,8 @@ def changed_attributes(trace: Trace, k: int) -> str:
     source, at = trace.parties(k)
     changed = []
     for name in filter(None, (at, source)):
-        before = vars(trace.worlds[k - 1][name])
-        for attribute, value in vars(trace.worlds[k][name]).items():
+        before = fields_of(trace.worlds[k - 1][name])
+        for attribute, value in fields_of(trace.worlds[k][name]).items():
             if shown(value) != shown(before.get(attribute)):
                 changed.append(f"{name}.{attribute}")
     return series(changed) if changed else "nothing"
