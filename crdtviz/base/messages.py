@@ -47,6 +47,9 @@ def with_backticks(text: str, *unwanted: str) -> str:
     return "".join(f"`{part}`" if kind == "code" else part for part, kind in kept)
 
 
-def without_kinds(text: str, *unwanted: str) -> str:
-    """Return a text without its parts of some kinds."""
-    return "".join(part for part, kind in parts(text) if kind not in unwanted).strip()
+def without_kinds(text: str, *unwanted: str) -> Message:
+    """Return a text without its parts of some kinds. The others keep theirs."""
+    kept = [(part, kind) for part, kind in parts(text) if kind not in unwanted]
+    message = Message("".join(part for part, _ in kept).strip())
+    message.parts = kept
+    return message

@@ -289,7 +289,8 @@ def read(options: argparse.Namespace) -> tuple[list[Event], tuple[str, ...]]:
     text, family = text_of(options.schedule), find(options.family)
     reading = parse_with_doubts(text, family.events)
     with warnings_on(options.terminal, ScheduleWarning):
-        schedule, names = read_schedule(reading, replicas_of(options, reading), family.events)
+        replicas = replicas_of(options, reading)
+        schedule, names = read_schedule(reading, replicas, family.events, has_clocks=bool(options.clocks))
     times = times_in(schedule, family.events)
     options.ticks = reading.ticks or unix_ticks(times)
     if options.clocks:

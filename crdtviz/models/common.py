@@ -30,7 +30,7 @@ def fields_of(held: object) -> dict:
     """Return the attributes of an object by name, also those in `__slots__`."""
     state = object.__getstate__(held)
     attributes, slots = state if isinstance(state, tuple) else (state, {})
-    return slots | (attributes or {})
+    return {**slots, **(attributes or {})}
 
 
 class Printable:

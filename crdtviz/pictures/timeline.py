@@ -15,6 +15,7 @@ from ..runs.diagnosis import blamed_steps
 from ..runs.run import LONG
 from ..runs.trace import Trace
 from ..schedules.events import Event
+from ..schedules.writing import sentence
 from ..types.operations import sends_operations
 from .colours import replica_colours
 from .messages import departure, lost_deltas
@@ -219,7 +220,8 @@ class Timeline:
         known = self.traces[0].received[k - 1][at]
         missing = [str(earlier) for earlier in range(1, number) if (source, earlier) not in known]
         but = f", but not {'changes' if len(missing) > 1 else 'change'} {series(missing)}" if missing else ""
-        return f"{at} gets {source}'s change {number} ({' '.join(self.change(source, number))}){but}"
+        change = " ".join(self.change(source, number))
+        return f"{sentence(event)} ({change}){but}"
 
     def change(self, source: str, number: int) -> tuple[str, str]:
         """Return the short form of the change with this number, counted among those that `source` made."""

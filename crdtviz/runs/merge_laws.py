@@ -12,7 +12,7 @@ from typing import Any, NamedTuple
 
 from ..base.copies import Freezer
 from ..base.guard import guarded, users_call
-from ..base.messages import Message
+from ..base.messages import Message, combined
 from .states import state_of
 from .trace import Trace
 from .wording import contrast
@@ -32,7 +32,7 @@ class Claim(NamedTuple):
 def violated_law(trace: Trace) -> str:
     """Return a sentence about a law that a run violates, and the fixed version keeps on the same steps; or "".
 
-    It is a Message, whose kind is the violation without the evidence.
+    It is a Message, with a part of the kind "law", which names the violation, and one of the kind "evidence".
     """
     ours = Experiments(trace, trace.is_known)
     fixed = Experiments(trace.twin, trace.is_known)
@@ -84,7 +84,8 @@ class Experiments:
                 results = unequal_attribute(state_of(one, family), state_of(other, family))
         else:
             return ""
-        return Message(f"{violation}: {first} {results[0]}, but {second} {results[1]}.", violation)
+        evidence = f": {first} {results[0]}, but {second} {results[1]}."
+        return combined(Message(violation, "law"), Message(evidence, "evidence"))
 
     def merged(self, first: Any, *others: Any) -> Any:
         """Return a copy of a state after it has merged copies of others."""

@@ -67,7 +67,7 @@ class Trace(FormerTrace, ExplainedRun):
         self.name = getattr(version, "__name__", str(version))
         version = family.version(version)
         replicas = replicas_or_named(replicas, schedule, family.events)
-        schedule, replicas = read_schedule(schedule, replicas, family.events)
+        schedule, replicas = read_schedule(schedule, replicas, family.events, has_clocks=bool(clocks))
         family = with_clocks(family.for_version(version), clocks, replicas)
         for k, (kind, *_) in enumerate(schedule, 1):
             if kind not in with_common(family.events):

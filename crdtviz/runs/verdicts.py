@@ -79,14 +79,17 @@ class WrongView(NamedTuple):
     def __str__(self) -> str:
         verb = "shows" if len(self.names) == 1 else "show"
         if self.must_agree:
-            return f"{series(self.names)} {verb} {self.seen}, but {self.right}, and the two orders must agree."
+            return f"{series(self.names)} {verb} {self._conflict()}."
         return f"{series(self.names)} {verb} {self.seen}. Should be: {self.right}."
 
     def clause(self) -> str:
         """Return the same as a part of a sentence, for the first of the replicas."""
         if self.must_agree:
-            return str(self._replace(names=self.names[:1])).removesuffix(".")
+            return f"{self.names[0]} shows {self._conflict()}"
         return f"{self.names[0]} shows {self.seen} but should show {self.right}"
+
+    def _conflict(self) -> str:
+        return f"{self.seen}, but {self.right}, and the two orders must agree"
 
 
 def wrong_views(trace: Trace, k: int, replicas: Sequence = ()) -> list[WrongView]:

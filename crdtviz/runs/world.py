@@ -55,7 +55,7 @@ def copied(world: World, parts: Collection | None = None, freezer: Freezer | Non
     return {part: freezer.copy(held) if part in parts else held for part, held in world.items()}
 
 
-def as_version(replica: Replica, version: type) -> Any:
+def as_version(replica: object, version: type) -> Any:
     """Return a replica that shares the data of this one, but has the rule of another version."""
     other: Any = object.__new__(version)
     for name, value in fields_of(replica).items():

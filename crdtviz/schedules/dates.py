@@ -26,7 +26,7 @@ def _time_of_day(clock: str) -> timedelta:
     clock = clock.lower().replace(",", ".")
     hour, minute, second, *_ = *map(float, re.findall(r"[\d.]+", clock)), 0
     if hour >= (13 if "am" in clock else 24) or minute >= 60 or second >= 61:  # 60 is a leap second
-        raise ValueError("no clock shows that")
+        raise ValueError(clock)
     if "m" in clock:
         hour = hour % 12 + (12 if "pm" in clock else 0)
     return timedelta(hours=hour, minutes=minute, seconds=second)
@@ -70,8 +70,8 @@ class Calendar:
         except ScheduleError as error:
             self.unclear = str(error)
             return None
-        except ValueError as error:
-            self.unclear = f"{short(written)} is not a valid time ({error}); correct it"
+        except ValueError:
+            self.unclear = f"{short(written)} is not a valid date or time; correct it"
             return None
         return max(since // timedelta(microseconds=10 ** (6 - self.digits)), 0)
 

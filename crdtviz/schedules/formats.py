@@ -12,6 +12,7 @@ import shlex
 from ast import literal_eval
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import suppress
+from copy import copy
 from typing import Any, BinaryIO, NamedTuple
 
 from ..base.errors import ScheduleError, bounded, check_integer, located
@@ -21,7 +22,7 @@ from .cells import literal_insert
 from .doubts import Doubt, Step, doubts
 from .events import COUNT_ROLES, EVENTS, Grammar, event_place, keyed, with_common
 from .forms import LINKS, SYNONYMS, WHOSE
-from .phrases import Reader
+from .phrases import OUR_CLOCK, Reader, between_semicolons
 from .refusals import check_separated, not_understood, refuse
 from .tables import SEPARATORS, columns, empty_cell, header, labelled
 from .tokens import IN_FRONT, INVISIBLE, plain_text, undecorated
@@ -122,7 +123,16 @@ def parse_with_doubts(text: str, grammar: Grammar) -> Reading:
     if unreadable(parsed.events):
         return Reading(parsed, [])  # without these lines, names would seem to occur nowhere else
     found = doubts(reader.used, reader.skipped, reader.grammar)
-    return Reading(parsed, found, reader.calendar.ticks)
+    return Reading(parsed, found + _wrong_clock(lines), reader.calendar.ticks)
+
+
+def _wrong_clock(lines: Sequence[tuple[int, str]]) -> list[Doubt]:
+    """Return a doubt if the lines are our own output for a run with a wrong clock, which is not part of its steps."""
+    for number, line in lines:
+        if OUR_CLOCK.search(line):
+            remedy = "name it again with --clocks (in Python, clocks=), or paste what run --json prints"
+            return [Doubt(f"line {number}", f"the wrong clock is ignored; {remedy}", number, clock=True)]
+    return []
 
 
 def name_called_at(own: Parsed, text: str, grammar: Grammar) -> list[Doubt]:
@@ -280,20 +290,19 @@ def foreign_lines(
         row = {}
         if names and separator in code:
             row = labelled(names, columns(code, separator))
-        found: list = []
+        calendar = copy(reader.calendar)
         try:
             steps, length = literal_insert(written[number - 1 : number + EVENTS], names, reader)
             next_line = number + length
             steps = steps or steps_of(code, row, reader)
-            for step in steps:
-                before = len(events) + len(found)
-                found += single_steps(step.event, reader.grammar, before, step.amount)
-                placed = step._replace(where=event_place(before + 1, number), line=number)
-                reader.used.append(placed.written_as(code))
+            found = _events_of(steps, code, reader, len(events), number)
             if not steps and not code.endswith(":"):
                 found = [malformed(code, row, reader)]
         except ScheduleError as error:
             found = [located(where, error)]
+            if not row:
+                reader.calendar = calendar  # the times in the line are read again
+                found = _part_by_part(code, reader, len(events), number) or found
         if not found:  # a heading
             skipped.append((number, code[:-1]))
             bounded(skipped, EVENTS, "headings", where)
@@ -301,6 +310,36 @@ def foreign_lines(
         numbers += [number] * len(found)
     skip(skipped, reader)
     return Parsed(events, None, numbers)
+
+
+def _events_of(steps: Sequence[Step], code: str, reader: Reader, before: int, line: int) -> list:
+    """Return the single events of the steps in a line, which come after so many others. Note the steps as used."""
+    events: list = []
+    for step in steps:
+        earlier = before + len(events)
+        events += single_steps(step.event, reader.grammar, earlier, step.amount)
+        placed = step._replace(where=event_place(earlier + 1, line), line=line)
+        reader.used.append(placed.written_as(code))
+    return events
+
+
+def _part_by_part(code: str, reader: Reader, before: int, line: int) -> list:
+    """Read the parts between the semicolons of a refused line, so that each problem has the number of its own step.
+
+    Returns [] unless some parts are steps, and some are not.
+    """
+    parts = between_semicolons(code)
+    events: list = []
+    good = 0
+    for part in parts[:EVENTS]:
+        earlier = before + len(events)
+        try:
+            steps = steps_of(part, {}, reader)
+            events += _events_of(steps, part, reader, earlier, line) or [malformed(part, {}, reader)]
+            good += bool(steps)
+        except ScheduleError as error:
+            events.append(located(event_place(earlier + 1, line), error))
+    return events if 0 < good < len(parts) <= EVENTS else []
 
 
 def steps_of(code: str, row: Row, reader: Reader) -> list[Step]:
@@ -329,6 +368,8 @@ def malformed(code: str, row: Row, reader: Reader) -> list:
     words = written
     if not written[0]:
         _check_cells(code, reader)
+        if len(between_semicolons(code)) > 1:
+            raise not_understood(code, reader)
         check_separated(code, reader)
         written = code.split()
         words = reader.closest(code) or written

@@ -15,18 +15,20 @@ from .amounts import COUNTING, is_delete, single_steps
 from .dates import Calendar
 from .doubts import Step
 from .events import COUNT_ROLES, EVENTS, REPLICA_ROLES, Grammar, keyed, with_common
-from .forms import LINKS, NO_DIRECTION, NO_NAMES, SYNONYMS, VERBS, Form, Name, Sentence, Trust, forms_of, stems
+from .forms import AT_ONCE, LINKS, NO_DIRECTION, NO_NAMES, SYNONYMS, VERBS, Form, Name, Sentence, Trust, forms_of, stems
 from .samples import sample_event
 from .tokens import ARROWS, CALL, Token, as_sentence, joined, tokens_of, undecorated
 
 BEFORE_A_TIME = [words.split() for words in ("at time", "at t =", "at", "time", "@", "t =", "ts =", "time =")]
-OUR_REMARK = re.compile(  # in our own output for an operation-based class, a purge and a delta
+OUR_CLOCK = re.compile(r" \(its clock says \d+\)")
+OUR_REMARK = re.compile(  # in our own output for an operation-based class, a purge, a delta and a wrong clock
     r"('s operations(?: from step \d+)?) \((?:step \d|none)[^()]*\)| \(\w+ returned nothing, so nothing was sent\)"
     r"|(?<=tries to purge\.) (?:The tombstone of|There is no tombstone).*"
     r"|('s change \d+) \([+−] [^()]*\)(?:, but not changes? (?:[\d, ]|and)+)?(?=\.)"
+    rf"|{OUR_CLOCK.pattern}"
 )
 # What else our own output has after a step: what replicas show, and explanations, which can contain semicolons.
-OUR_VIEW = re.compile(r"(?:.*: )?(?:\S+ shows|.+ and \S+ show|Should be:) .+")
+OUR_VIEW = re.compile(r"(?:.*: )?(?:.+ shows|.+ and .+ show|Should be:) .+")
 OUR_VERDICT = re.compile(r".*: (?:The screens are right|Correct for this data type|Still wrong)")
 OUR_EXPLANATION = re.compile(rf"Because |The tombstone of |There is no tombstone|{OUR_VERDICT.pattern}")
 LONGEST = 500  # most tokens in a sentence; a name such as x=1 has several
@@ -178,11 +180,9 @@ class Reader:
         line = OUR_REMARK.sub(r"\1\2", line)
         if steps := self.statement(line):
             return steps
-        ends = [token.start for token in tokens_of(line) if token.keyword == ";"]
-        for before, after in pairwise([-1, *ends, len(line)]) if ends else ():
-            part = line[before + 1 : after].strip()
+        for part in between_semicolons(line):
             found = self.statement(part)
-            if part and not found:
+            if not found:
                 return []
             steps += [step.written_as(part) for step in found]
             check_count(steps)
@@ -279,7 +279,8 @@ class Reader:
             if len(merges) != 1 or merges[0].kind != "merge" or "step sent" not in self.grammar["deliver"]:
                 return []
             event = self.event(["deliver", *merges[0].event[1:], keywords[-1]])
-            return [merges[0]._replace(event=event)] if event else []
+            doubt = "" if merges[0].doubt == AT_ONCE else merges[0].doubt
+            return [merges[0]._replace(event=event, doubt=doubt)] if event else []
         if len(keywords) > 1 and keywords[-1][:1].isalnum() and self.count(tokens[-1].text) is not None:
             for words in BEFORE_A_TIME:
                 if keywords[-1 - len(words) : -1] == words:
@@ -362,6 +363,15 @@ class Reader:
             if order and (kind := self.kind(order[0])):
                 return [kind, *(word for word in order[1:] if not keyed(self.grammar[kind]) or word not in LINKS)]
         return None
+
+
+def between_semicolons(line: str) -> list[str]:
+    """Return the parts of a line that its semicolons separate, without empty ones. Without a semicolon, it has none."""
+    ends = [token.start for token in tokens_of(line) if token.keyword == ";"]
+    if not ends:
+        return []
+    parts = [line[before + 1 : after].strip() for before, after in pairwise([-1, *ends, len(line)])]
+    return [part for part in parts if part]
 
 
 def check_count(steps: Sequence[Step]) -> None:

@@ -11,7 +11,7 @@ from ..base.messages import Message, kinds, message_of
 from ..base.words import amount, listed, series, short
 from .events import COUNT_ROLES, EVENTS, REPLICA_ROLES, Event, Grammar, event_place, with_common
 from .formats import Parsed, Reading, parse_with_doubts, unreadable
-from .refusals import NotUnderstood, how_to_write, refuse
+from .refusals import NotUnderstood, how_to_write, left_out, refuse
 from .samples import NamesByRole, present_names, sample_step
 from .spelling import check_names
 
@@ -20,13 +20,20 @@ NAMES = 50  # most replicas in a schedule
 Replicas = frozenset[str] | None  # None as long as they are not known
 
 
-def read_schedule(schedule: Any, replicas: Any, grammar: Grammar) -> tuple[list[Event], tuple[str, ...]]:
+def read_schedule(
+    schedule: Any,
+    replicas: Any,
+    grammar: Grammar,
+    *,
+    has_clocks: bool = False,
+) -> tuple[list[Event], tuple[str, ...]]:
     """Check a schedule and its replicas, and return them as a list of tuples and a tuple of names.
 
     schedule: a list of events, or text: one event per line, with `#` comments and with quotes around names that contain
         spaces; a JSON array; the output of `run --json` or `hunt --json`; or another form that `forms` lists.
     replicas: a list of names.
     grammar: the events of the data type, such as `FAMILIES["or_set"].events`.
+    has_clocks: whether it will run with wrong clocks. If not, a text that mentions one gets a warning.
 
     Raises ScheduleError for any other input, with a line of its message for each bad event. Issues a ScheduleWarning
     for each line that may have been misread.
@@ -54,7 +61,8 @@ def read_schedule(schedule: Any, replicas: Any, grammar: Grammar) -> tuple[list[
     parsed, doubts, _ = as_reading(schedule, grammar)
     checked = check_events(parsed, frozenset(names), grammar)
     for doubt in doubts:
-        if not doubt.replica:
+        is_settled = doubt.replica or (doubt.clock and has_clocks)
+        if not is_settled:
             warn(doubt.message)
     return checked, names
 
@@ -180,7 +188,8 @@ def check_event(
     roles = known.get(kind) if isinstance(kind, str) else None
     if roles is None:
         remedy = how_to_write(grammar, names=names) if names else f"use one of {listed(known)}"
-        raise located(where, f"unknown event {short(kind)}; {remedy}")
+        reason = left_out([str(kind)], grammar) if names else ""
+        raise located(where, f"unknown event {short(kind)}; {reason or remedy}")
     if len(arguments) != len(roles):
         raise located(where, _wrong_length(event, roles, names))
     for place, (role, value) in enumerate(zip(roles, arguments)):

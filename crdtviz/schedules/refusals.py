@@ -18,6 +18,19 @@ from .tokens import ARROWS, Token, as_sentence, tokens_of, undecorated
 
 REPORTED = 50  # most problems in one message
 CLOCK = re.compile(r"clock.*\b(?:back|forward|fast|slow|wrong|off|skew|drift)|(?:clock|time).*\b(?:ahead|behind)")
+SET_CLOCK = re.compile(r"\bclock\b.*\d")
+REMOVE = re.compile(r"(?:\S+ )?(?:rem|remove|delete|clear)[sd]?(?: |$)")
+LEFT_OUT = {  # lines for what no model has, and what to do instead
+    r"(?:re)?join \S+|\S+ (?:re)?join(?:s|ed)?(?: the \w+)?": (
+        "no replica joins later, because each one exists from the start; just use its name in a step"
+    ),
+    r"(?:\S+ ){0,2}heal(?:s|ed)?(?: \S+){0,2}": (
+        "there is no partition to heal, because replicas never sync by themselves; write phone <-> tablet for each pair"
+    ),
+    r"(?:sync|merge|\S+ <?->) (?:all|every\w+).*|(?:all|every\w+)(?: \w+)? (?:sync|merge)s?": (
+        "no step reaches all replicas at once; write an arrow for each pair, as in phone <-> tablet"
+    ),
+}
 NO_STEPS = {  # words for what is no event, and why it needs no step
     r"\b(?:not|never|cannot|fail(?:s|ed))\b|n't\b": "what does not happen",
     r"(?:->|<-|\bmessage\b).*\b(?:lost|dropped)$": "a message that gets lost",
@@ -53,7 +66,7 @@ def refuse(problems: Sequence[ScheduleError]) -> None:
 
 def check_separated(code: str, reader: Reader) -> None:
     """Raise ScheduleError if a line that cannot be read begins with two steps that have no semicolon between them."""
-    code = undecorated(bad_part(code, reader)).text
+    code = undecorated(code).text
     tokens = [token for token in tokens_of(code) if token.keyword not in ("and", "then")]
     if any(token.keyword == ";" for token in tokens):
         return
@@ -75,12 +88,11 @@ def step_lengths(tokens: Sequence[Token], reader: Reader) -> list[int]:
 
 def not_understood(code: str, reader: Reader) -> ScheduleError:
     """Return the error for a line that is not a step. It says what to write instead."""
-    code = bad_part(code, reader)
     tokens = tokens_of(as_sentence(undecorated(code).text))
     words = [token.keyword for token in tokens[:WORDS]]  # "" for one in quotes
     refused = f"{short(code)} is not understood"
-    if CLOCK.search(" ".join(words)):
-        return ScheduleError(f"{refused}; {about_clocks(reader.grammar)}")
+    if reason := left_out(words, reader.grammar):
+        return ScheduleError(f"{refused}; {reason}")
     kind = ""
     for place, word in enumerate(words):
         if word in ARROWS:
@@ -96,22 +108,21 @@ def not_understood(code: str, reader: Reader) -> ScheduleError:
     return error
 
 
-def bad_part(code: str, reader: Reader) -> str:
-    """Return the first part of a line, between semicolons, that is no step; or the line, if it begins with none."""
-    first, *others = code.split("; ")
-    if others and reader.steps(first):
-        for part in others:
-            if not reader.steps(part):
-                return part
-    return code
-
-
-def about_clocks(events: Grammar) -> str:
-    """Say how to give a replica a wrong clock."""
-    advice = "a wrong clock is not a step: put # before the line, and use --clocks phone=+1h (in Python, clocks=)"
-    if any("timestamp" in roles for roles in events.values()):
-        return f"{advice}, or write the times that this clock shows into the steps"
-    return f"{advice} with a data type that has times, such as lww_map"
+def left_out(words: Sequence[str], events: Grammar) -> str:
+    """If the words of a line ask for something that a model leaves out, say so, and what to do; or return ""."""
+    line = " ".join(words)
+    has_times = any("timestamp" in roles for roles in events.values())
+    if has_times and CLOCK.search(line):
+        advice = "put # before the line, and use --clocks phone=+1h (in Python, clocks=)"
+        return f"a wrong clock is not a step: {advice}, or write the times that this clock shows into the steps"
+    if not has_times and (CLOCK.search(line) or SET_CLOCK.search(line)):
+        return "this data type has no clocks; leave the step out, or use one that has times, such as lww_map"
+    if "write" in events and "rem" not in events and REMOVE.match(line):
+        return "a register has no remove; write a new value, which replaces those that its writer has seen"
+    for pattern, reason in LEFT_OUT.items():
+        if re.fullmatch(pattern, line):
+            return reason
+    return ""
 
 
 def without_a_step(words: Sequence[str]) -> str:

@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 import json
+import re
 import shlex
 from collections.abc import Sequence
+from typing import Any
 
 from ..base.words import filled, visible
 from .events import COMMON, Event
@@ -25,6 +27,7 @@ EDITS = {"insert": "{0} inserts {2} {at}\xa0{1}", "delete": "{0} deletes {at}\xa
 WHOSE = {*"the my your his her its our their".split()}  # these stand before a name
 LINKS = {"to", "as", "="}  # in `set note to text`
 KEYWORDS = WHOSE | LINKS | {"at"}  # without quotes, they would be read as parts of a sentence
+NO_SINGLE_WORD = re.compile(r"""[ ",;|]|^['=]|[.:]$|->|<-""")  # in a sentence, a name with these needs quotes
 LINE_BREAKS = str.maketrans({mark: json.dumps(mark).strip('"') for mark in "\x85\u2028\u2029"})  # JSON may keep these
 
 
@@ -75,11 +78,19 @@ def show_schedule(schedule: str | Sequence[Event]) -> str:
     return "\n".join(show_event(event) for event in schedule)
 
 
+def in_sentence(name: Any) -> Any:
+    """Write a name for a sentence, with quotes if it would not be read as one word. A number stays as it is."""
+    if isinstance(name, str) and NO_SINGLE_WORD.search(name):
+        inside = name.replace('"', '""')
+        name = f'"{inside}"'
+    return visible(name)
+
+
 def sentence(event: tuple, *, at: str = "at position", merge: str = SAYS["merge"]) -> str:
     """Describe an event: who does what. `at` stands before a position in a text, and `merge` is as in SAYS."""
     if isinstance(event, Worded):
         return event.text
-    kind, *parts = map(visible, event)
+    kind, *parts = map(in_sentence, event)
     if kind == "deliver" and len(parts) == 3:  # a user's data type may have another event of this name
         return f"{merge.format(*parts)} from step {parts[2]}"
     has_position = len(parts) > 1 and isinstance(parts[1], int)

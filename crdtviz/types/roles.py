@@ -96,7 +96,7 @@ def refusal(
     if "source" in roles and roles["source"] == roles["destination"]:
         return "source and destination are the same; name two replicas"
     if "number" in roles and (roles["source"], roles["number"]) not in world:
-        return f"{roles['source']} has not made that many changes; choose an earlier one"
+        return _no_such_change(roles["source"], world)
     if "new element" in roles and any(roles["new element"] in ever_added(replica) for replica in world.values()):
         return f"{roles['new element']} was added before, and can be added only once; choose another name"
     if "seen element" in roles and roles["seen element"] not in world[roles["replica"]].view():
@@ -106,6 +106,15 @@ def refusal(
     if "leaver" in roles and sum(not gone(replica) for replica in world.values()) == 1:
         return f"{roles['leaver']} is the last replica in the group, and one has to stay"
     return None
+
+
+def _no_such_change(name: str, world: World) -> str:
+    """Return why a replica cannot send a delta with a number that it has not reached."""
+    if (name, 1) not in world:
+        return (
+            f"{name} has made no change yet, and can send only its own as deltas; let {name} make one first"
+        )
+    return f"{name} has not made that many changes; choose an earlier one"
 
 
 def _unseen(name: str, element: str, world: World, family: Family) -> str:

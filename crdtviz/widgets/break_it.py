@@ -38,15 +38,21 @@ VERBS = {"add": "add", "write": "write", "set": "set", "increment": "count", "in
 
 def run_versions(action: Callable, versions: Sequence[Version]) -> tuple[Result, str]:
     """Call a function that runs some versions. Return its result and, if a user's own class fails, the problem."""
-    names = [getattr(version, "__name__", YOURS) for version in versions if callable(version)]
-    result = guarded(action, seconds=SECONDS if names else inf, quiet=True)
+    has_users_code = any(map(callable, versions))
+    result = guarded(action, seconds=SECONDS if has_users_code else inf, quiet=True)
     if not result.failed:
         return result, ""
-    if not names:
+    if not has_users_code:
         raise result.error
-    how = "did not finish" if result.timed_out else f"stopped with {describe(result.error)}"
     where = f"In step {len(result.origin.schedule)}" if result.origin.replicas else "While it was drawn"
-    return result, f"{where}, {series(names, 'or')} {how}"
+    return result, f"{where}, {what_stopped(result, versions)}"
+
+
+def what_stopped(result: Result, versions: Sequence[Version]) -> str:
+    """Say which of a user's classes may have failed in a call, and how."""
+    names = [getattr(version, "__name__", YOURS) for version in versions if callable(version)]
+    how = "did not finish" if result.timed_out else f"stopped with {describe(result.error)}"
+    return f"{series(names, 'or')} {how}"
 
 
 def check_own_class(family: Family, version: type, *arguments: Any) -> None:

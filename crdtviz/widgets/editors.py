@@ -16,7 +16,7 @@ from ..pictures.player.pages import css
 from ..runs.run import Run
 from ..schedules.events import Event
 from ..types.text import FAMILY, tree
-from .break_it import run_versions
+from .break_it import run_versions, what_stopped
 from .panel import Panel, paragraphs, touchable
 from .phones import WIRES
 
@@ -178,8 +178,8 @@ class Editors(Panel):
             for event in events:
                 self.run.play(event)
 
-        _, problem = run_versions(play_all, [self.version])
-        _, _, self.problem = problem.partition(", ")  # without "In step 5", because the editors number no steps
+        result, _ = run_versions(play_all, [self.version])
+        self.problem = what_stopped(result, [self.version]) if result.failed else ""  # the editors number no steps
         self.show()
 
     def show(self) -> None:

@@ -113,11 +113,12 @@ class Exercise:
             return [] if number == check.right else [f"{key.title()}'s entry should not be {number}.", check.hint]
         if not callable(answer):
             return [f"Pass the function itself, as in Exercise({name!r}, {name})."]
-        call = f"`{name}({', '.join(map(str, check.given))})`"
+        code = f"{name}({', '.join(map(str, check.given))})"
+        call = f"`{code}`"
         result = guarded(users_call, answer, *deepcopy(check.given), seconds=seconds, quiet=True)
         self._printed = []
         if result.printed:
-            self._printed = ["Your code printed:", *under_heading(call.strip("`"), result.printed)]
+            self._printed = ["Your code printed:", *under_heading(code, result.printed)]
         if result.timed_out:
             return [endless(f"{call} does not finish", loop_line(result.error))]
         if result.failed:

@@ -11,7 +11,7 @@ from typing import Any
 
 from markupsafe import Markup
 
-from ..base.messages import kinds
+from ..base.messages import Message, kinds
 from ..pictures.player.pages import marked_up
 
 LOOP_HINTS = (
@@ -49,8 +49,11 @@ def hints(family: str, wrong: str, also: Callable[[], str], *, returned: str = "
         return all(kinds(also()) & set(choices) for choices in hint.get("also", []))
 
     for hint in all_hints().get(family, []):
-        if fits(hint):
-            return list(hint["steps"])
+        if not fits(hint):
+            continue
+        if "first" in hint:
+            return [Message(hint["first"], "explanation"), *hint["steps"]]
+        return list(hint["steps"])
     return []
 
 

@@ -6,7 +6,7 @@ import re
 from difflib import get_close_matches
 
 from ..base.guard import Outcome, guarded, users_call
-from ..base.messages import kinds, with_backticks
+from ..base.messages import kinds, with_backticks, without_kinds
 from ..base.words import series, short, steps
 from ..runs.merge_laws import violated_law
 from ..runs.storage import STORAGE_LAWS
@@ -116,7 +116,7 @@ def clue(trace: Trace) -> tuple[str, str]:
     evidence = guarded(users_call, violated_law, trace, seconds=2).value  # it tries merges of its own
     if not evidence:
         return "", ""
-    (law,) = kinds(evidence)
+    law = without_kinds(evidence, "evidence")
     return f"The likely cause, found by trying other merges too: {law[0].lower()}{law[1:]}.", evidence
 
 

@@ -73,7 +73,7 @@ def meanwhile(said: Sequence[str], now: str) -> Iterator[Progress]:
 
 
 def elsewhere(rule: Callable) -> bool:
-    """Return whether a rule is from another cell of the notebook than the one that runs."""
+    """Return whether a rule is not defined in the notebook's cell that runs."""
     cell = cell_request().get("content", {}).get("code", "")
     name = getattr(rule, "__name__", "")
     named = name.isidentifier() and rule.__module__ == "__main__"  # a lambda has no name
@@ -127,7 +127,7 @@ class Workshop:
             with suppress(KeyboardInterrupt, ScheduleError):  # the verdict must not get lost
                 self._report_prints(find(family).version(rule), replicas, elements)
         if callable(rule) and elsewhere(rule):
-            remark = f"(This cell does not define `{rule.__name__}`: the one from another cell was tested.)"
+            remark = f"(This cell does not define `{rule.__name__}`: the one from an earlier run was tested.)"
             self.report.remarks.append(remark)
         self.said = self.score + self.report.summary()
 
@@ -236,9 +236,17 @@ class Workshop:
         errors = [result.error for _, result in failing if result.outcome is Outcome.ERROR]
         if errors and found.outcome is not Outcome.ERROR:
             self.report_crashed_test(describe(errors[0]))
-        self.report.hints = self.hints
+        self._report_hints()
         self.mark = solved(self.exercise(version), now=self.solved)
         self.said = self.score + self.report.summary()
+
+    def _report_hints(self) -> None:
+        """Report the hints. One that only explains a mistake in Python is not folded, but comes first."""
+        report = self.report
+        report.hints = self.hints
+        if self.hints and "explanation" in kinds(self.hints[0]):
+            report.remarks.insert(0, report.reason)
+            report.reason, *report.hints = self.hints
 
     def _report_search(
         self,
@@ -362,10 +370,11 @@ class Workshop:
                 if note and note != report.reason:
                     report.notes.append(note)
             return
+        note = without_kinds(found.note, "law", "evidence") if evidence else found.note
         if family.knows(version) and not unusual(family, found, replicas):
-            evidence = found.note  # the player names the cause
+            evidence, note = found.note, ""  # the player names the cause
         report.more[CONSEQUENCE] = evidence
-        if note := found.note.replace(evidence, "").strip():
+        if note:
             report.notes.append(note)
         report.label = "The shortest counterexample:" if found.how == SHORTEST else "A counterexample:"
         player = player_of(family, version, found)
