@@ -16,9 +16,9 @@ from unicodedata import normalize
 from ..base.errors import ScheduleError
 
 # smithana_LATE_101_9001_playlist.py, smithana_101_text.html or, if marking is anonymous, anon_x7Kq2_9001_playlist.py
-# The name of a group can be a number, as in 1_101_9001_playlist.py.
+# The name of a group can be a number, as in 1_101_9001_playlist.py. Unlike a month, an id never begins with 0.
 CANVAS = re.compile(
-    r"(?:(?!anon_[a-zA-Z0-9]{5}_)(?P<student>\d+|(?!\d+_\d+_)[^A-Z\s.~]*?)_)?"
+    r"(?:(?!anon_[a-zA-Z0-9]{5}_)(?P<student>\d+(?!_0)|(?!\d+_\d+_)[^A-Z\s.~]*?)_)?"
     r"(?:LATE_)?(?P<id>anon_[a-zA-Z0-9]{5}|\d+)_"
     r"(?:(?P<number>\d+)_(?P<file>.+)|(?:text|link)\.html)"
 )

@@ -3,7 +3,6 @@
 from collections.abc import Iterator
 from typing import Any
 
-from ..base.copies import Freezer
 from ..models.lww_map import NOTHING, MapAttempt, MapBroken, MapFixed
 from ..models.lww_map import LwwMap as LwwMap
 from ..models.variants import MapLargerName, MapLargerValue
@@ -12,6 +11,7 @@ from .displays import key_and_value
 from .family import Family
 from .notation import Field, Notation, Row, Surprise, detail, item, picture_of
 from .replica import World
+from .subclasses import safe_to_ask
 
 
 def view_as_data(replica: Any) -> Any:
@@ -30,7 +30,7 @@ def one_is_later(event, before, after):
     local = kind != "merge"
     me = first if local else rest[0]
     made = {rest[0]: before[me].written(rest[0], rest[1] if kind == "set" else "", rest[-1])} if local else {}
-    copy = Freezer().copy(before[me])  # the rule may have side effects
+    asked = safe_to_ask(before[me])
     for element, new in (made or before[first].entries).items():
         old, kept = before[me].entries.get(element, NOTHING), after[me].entries.get(element, NOTHING)
         both = f"{called(element, old)} and {called(element, new)}"
@@ -38,7 +38,7 @@ def one_is_later(event, before, after):
             yield element, f"{me} keeps {called(element, kept)}, although there is a later write of {element}"
         elif local and kept != new and new[0] == old[0] and not isinstance(after[me], (MapLargerValue, MapLargerName)):
             yield element, f"{me} ignores its own change: {called(element, old)} has the same time"
-        elif old[3] != new[3] and copy.order(*old) == copy.order(*new):
+        elif old[3] != new[3] and asked.order(*old) == asked.order(*new):
             so = "others may keep the old one" if local else f"{me} keeps what it has"
             yield element, f"{both} count as equally late, so {so}"
 

@@ -111,9 +111,7 @@ def refusal(
 def _no_such_change(name: str, world: World) -> str:
     """Return why a replica cannot send a delta with a number that it has not reached."""
     if (name, 1) not in world:
-        return (
-            f"{name} has made no change yet, and can send only its own as deltas; let {name} make one first"
-        )
+        return f"{name} has made no change yet, and can send only its own as deltas; let {name} make one first"
     return f"{name} has not made that many changes; choose an earlier one"
 
 

@@ -6,6 +6,8 @@ from enum import Enum
 from inspect import isfunction, unwrap
 from typing import Any
 
+from ..base.copies import Freezer
+
 
 class Kind(Enum):
     """How a class relates to that of its data type, whichever of our classes it inherits from."""
@@ -59,6 +61,12 @@ def kind_of(family: Any, version: type) -> Kind:
     if _inherits_our_rule(family, version):
         return Kind.OTHER_METHODS
     return Kind.RULE_AND_MORE
+
+
+def safe_to_ask(replica: Any) -> Any:
+    """Return a replica on which to call the rule once more: for a user's rule, which may change it, a copy."""
+    is_ours = type(replica).__module__.startswith("crdtviz.models.")
+    return replica if is_ours else Freezer().copy(replica)
 
 
 def overridden(version: type, base: type) -> set[str]:

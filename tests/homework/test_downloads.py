@@ -181,6 +181,11 @@ def test_it_does_not_matter_how_a_download_is_packed(system, wrapping, tmp_path)
     [
         ("anon_x7Kq2_9001_a.py LATE_anon_12345_9002_a.py", [("", "anon_x7Kq2"), ("", "anon_12345")]),
         ("team_a_101_9001_sheet_3_4_a.py bo_102_link.html", [("bo", "102"), ("team_a", "101")]),
+        ("1_101_9001_set.py", [("1", "101")]),
+        (
+            "12_LATE_101_9001_set.py 2024_102_9002_3_set.py 7_103_text.html",
+            [("12", "101"), ("2024", "102"), ("7", "103")],
+        ),
         ("ana_101_9001_a.py ana_101_9002_b.pdf ~$ana_101_9002_b.pdf", [("ana", "101")]),
         ("Default_assignsubmission_file/a.py Team_7_assignsubmission_file/a.py", [("Default", ""), ("Team", "7")]),
         ("assignment_1_export/submission_1/a.py", [("submission_1", "")]),
@@ -197,6 +202,7 @@ def test_names_say_whose_work_it_is(names, expected, tmp_path):
     [
         "sheet_3_4711_ana.py sheet_3_4712_bo.py",
         "2026_03_01_ana.py 2026_03_02_bo.py 2026_04_01_eva.py",
+        "2026_03_01_ana.py 2026_04_02_bo.py",
         "ana_2026_1_set.py bo_2026_2_set.py",
         "ana_1_2026_set.py bo_2_2026_set.py",
     ],

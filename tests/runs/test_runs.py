@@ -5,7 +5,7 @@ import tracemalloc
 
 import pytest
 
-from crdtviz import Trace
+from crdtviz import Trace, shrink
 from crdtviz.base.errors import ScheduleError
 from crdtviz.runs.network import Network
 from crdtviz.runs.possible import first_schedule, following, ticks
@@ -432,3 +432,24 @@ def test_a_long_run_of_a_map_needs_about_as_much_memory_as_that_of_a_set():
 
     of_set = memory("lww_element_set", lambda item, time: ("add", "r0", item, time))
     assert memory("lww_map", lambda item, time: ("set", "r0", item, "yes", time)) < 2 * of_set
+
+
+@pytest.mark.parametrize("last", ["a -> b", "a -> b from step 1"])
+def test_the_start_is_not_a_merge(last):
+    trace = Trace("or_set", "fixed", f"add a x; add a y; {last}")
+    assert [trace.is_merge(k) for k in range(4)] == [False, False, False, True]
+    assert trace.source_step(0) == 0
+
+
+@pytest.mark.parametrize("seconds", ["5", [5], -1, True])
+def test_a_time_limit_has_to_be_a_positive_number(seconds):
+    for function in (Trace, shrink):
+        with pytest.raises(ScheduleError, match="seconds"):
+            function("or_set", "broken", "add a x", seconds=seconds)
+
+
+@pytest.mark.parametrize("schedule", ["add ana x; delta ben cleo 1", "add ana x; ana -> ben; delta ben ana 3"])
+def test_a_replica_without_changes_is_not_asked_for_an_earlier_one(schedule):
+    with pytest.raises(ScheduleError) as refused:
+        Trace("causal_context", "fixed", schedule)
+    assert says(str(refused.value), "ben … no change")

@@ -292,3 +292,44 @@ def test_a_negative_time_is_named_as_the_cause(family, line):
 def test_only_a_lost_message_is_said_to_need_no_step():
     assert "no step" in refusal("the message to b gets lost")
     assert "no step" not in refusal("a's data is lost")
+
+
+@pytest.mark.parametrize(
+    ("family", "text", "places"),
+    [
+        ("tombstone_gc", "ana adds k; ana -> ben; ana deletes k; ana purges tombstones", ["event 4"]),
+        ("or_set", "a adds x\na <-> b;a hums; b adds y; add b\nb hums", ["event 4", "event 6", "event 7"]),
+        ("or_set", "a hums; a adds x; a syncs with b", ["event 1", "event 3"]),
+        ("lww_element_set", "9:00 a adds x; 18:00 a adds y; rem a x", ["event 3"]),
+    ],
+)
+def test_a_bad_step_between_semicolons_has_its_own_number(family, text, places):
+    lines = refusal(text, family).splitlines()
+    assert [line.partition(" (")[0] for line in lines] == places
+
+
+@pytest.mark.parametrize(
+    ("lines", "reason"),
+    [
+        (["join phone", "cleo joins"], "from the start"),
+        (["heal", "the network heals"], "no partition"),
+        (["sync all", "everyone syncs", "mia -> all"], "each pair"),
+        (["clock mia -5", "mia's clock is behind", "mia sets her clock to 5"], "no clocks"),
+        (["rem mia tea", "noah deletes tea"], "no remove"),
+    ],
+)
+def test_what_a_model_leaves_out_is_said_instead_of_all_forms(lines, reason):
+    for line in lines:
+        message = refusal(f"write mia tea; mia -> noah; {line}", "mv_register")
+        assert says(message, f"event 3 … {reason}")
+        assert "reset" not in message
+
+
+@pytest.mark.parametrize("line", ["send mia noah", "send mia to noah"])
+def test_a_state_that_is_sent_is_said_to_arrive_at_once(line):
+    events, [warning] = read(f"add mia tea\nadd noah jam\n{line}")
+    assert events[-1] == ["merge", "mia", "noah"]
+    assert "at once" in warning
+    events, warnings = read(f"add mia tea\nadd noah jam\n{line} from step 1\nnoah -> mia")
+    assert events[2] == ["deliver", "mia", "noah", 1]
+    assert not warnings

@@ -4,7 +4,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from crdtviz import FAMILIES, Playground, read_schedule, show_schedule
+from crdtviz import FAMILIES, Player, Playground, read_schedule, show_schedule
 from tests.cases import slow_except
 
 pytestmark = pytest.mark.filterwarnings("error::crdtviz.ScheduleWarning")
@@ -64,3 +64,20 @@ def test_schedules_with_generated_names_read_back(family):
 def test_the_playground_opens_a_schedule_whose_replicas_are_pronouns():
     schedule = [("add", "her", "the"), ("merge", "her", "me")]
     assert Playground("or_set", schedule, ["her", "me"]).told() == (schedule, ("her", "me"))
+
+
+@pytest.mark.parametrize("name", ["oat milk", "todo: milk", 'the "best" one', "a, b", "milk (2)", "хлеб и соль"])
+@pytest.mark.parametrize(
+    ("family", "schedule"),
+    [
+        ("or_set", [("add", "old phone", "X"), ("merge", "old phone", "b"), ("rem", "b", "X")]),
+        ("causal_context", [("add", "b", "X"), ("add", "b", "y"), ("delta", "b", "old phone", 1)]),
+        ("lww_map", [("set", "b", "X", "X", 1), ("set", "old phone", "X", "y", 1), ("merge", "b", "old phone")]),
+        ("text", [("insert", "old phone", 0, "hi, you"), ("deliver", "old phone", "b", 1)]),
+    ],
+)
+def test_what_a_run_prints_reads_back(family, schedule, name):
+    with_name = [tuple(name if part == "X" else part for part in event) for event in schedule]
+    player = Player(family, [*single_letters(with_name)])
+    events, _ = read_schedule(str(player), ["old phone", "b"], FAMILIES[family].events)
+    assert events == player.schedule

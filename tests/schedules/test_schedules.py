@@ -294,3 +294,35 @@ def test_named_replicas_come_in_order_of_first_appearance():
 def test_what_reaches_a_limit_is_read_and_what_passes_it_is_told_so(most, make, said):
     assert read(*make(most))
     assert says(refused(*make(most + 1)), said)
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "add: replica,new element;merge:source,destination",
+        "add: replica, new element; merge: source, destination;",
+        "add: replica, new element\nmerge: source, destination",
+        "\r\n  add : replica,\r\n    new  element;\r\n  merge: source, destination;\r\n",
+    ],
+)
+def test_white_space_and_a_final_semicolon_do_not_matter_in_a_grammar(text):
+    assert grammar(text) == {"add": ("replica", "new element"), "merge": ("source", "destination")}
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "",
+        None,
+        "add replica, element",
+        "add:",
+        ": replica",
+        "add: replica,, element",
+        "add: replica element",
+        "add: replica, element merge: source, destination",
+        "add: replica; add: replica, element",
+    ],
+)
+def test_any_other_grammar_is_refused(text):
+    with pytest.raises(ScheduleError, match="grammar"):
+        grammar(text)

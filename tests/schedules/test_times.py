@@ -1,11 +1,13 @@
 """The times of a log: a wrong clock is as wrong in milliseconds as in seconds, and the new year follows the old one."""
 
 import json
+import warnings
+from datetime import datetime
 from itertools import pairwise
 
 import pytest
 
-from crdtviz import FAMILIES, ScheduleError, read_schedule
+from crdtviz import FAMILIES, ScheduleError, ScheduleWarning, Trace, read_schedule
 from crdtviz.cli.entry import main
 from tests import says
 
@@ -132,3 +134,44 @@ def test_dates_with_milliseconds_are_not_compared_with_unix_seconds():
     assert events[1][-1] - events[0][-1] == 60
     with pytest.raises(ScheduleError, match="cannot be compared"):
         read_schedule(schedule.format(".250"), ["a", "b"], FAMILIES["lww_map"].events)
+
+
+def time_of(text):
+    [(*_, time)], _ = read_schedule(text, ["a"], FAMILIES["lww_element_set"].events)
+    return time
+
+
+@pytest.mark.parametrize(
+    "time",
+    ["9:75", "9:05:61", "24:10", "13:00 am", "2024-12-31T10:75:00", "2024-02-30 10:00", "2024-12-31T10:00:00+01:75"],
+)
+@pytest.mark.parametrize("form", ["a adds x at {}", "{} a adds x"])
+def test_a_time_that_does_not_exist_is_refused(form, time):
+    with pytest.raises(ScheduleError) as refused:
+        time_of(form.format(time))
+    assert says(str(refused.value), f"{time} … not a valid")
+
+
+@pytest.mark.parametrize("zone", ["Z", "+01", "-08", "+0530", "-03:30"])
+@pytest.mark.parametrize("form", ["a adds x at {}", "{} a adds x", "time,event,replica,item\n{},add,a,x"])
+def test_a_time_zone_means_what_it_does_in_python(form, zone):
+    time = f"2024-12-31 10:00:00{zone}"
+    assert time_of(form.format(time)) == datetime.fromisoformat(time).timestamp()
+
+
+def test_a_leap_second_is_a_time():
+    assert time_of("2016-12-31T23:59:60Z a adds x") == time_of("2017-01-01T00:00:00Z a adds x")
+
+
+@pytest.mark.parametrize("clock", ["phone=-5min", "phone=+1h@1781878700"])
+def test_the_output_for_a_wrong_clock_can_be_pasted(run, tmp_path, capsys, clock):
+    log, *_ = LOGS["seconds"]
+    printed = run(log, "--clocks", clock)
+    (tmp_path / "pasted.txt").write_text(printed, encoding="utf-8")
+    command = ["run", "lww_map", "fixed", str(tmp_path / "pasted.txt")]
+    with warnings.catch_warnings(action="error", category=ScheduleWarning):
+        assert main([*command, "--clocks", clock]) == 0
+        assert Trace("lww_map", "fixed", printed, clocks={"phone": -300})
+    assert capsys.readouterr() == (printed, "")
+    with pytest.warns(ScheduleWarning, match="--clocks"):
+        Trace("lww_map", "fixed", printed)

@@ -6,7 +6,7 @@ import sys
 import numpy as np
 import pytest
 
-from crdtviz import FAMILIES, Outcome, Player, Trace, Workshop, hunt, load
+from crdtviz import FAMILIES, Outcome, Player, ScheduleError, Trace, Workshop, hunt, load
 from crdtviz.cli.entry import main
 from tests import says
 from tests.cases import slow
@@ -109,3 +109,89 @@ def test_check_begins_with_the_verdict_and_says_what_it_counts(version, mark, ca
     verdict, rest = capsys.readouterr().out.split("\n", 1)
     assert says(verdict, f"{mark} {version}")
     assert says(rest, "published cases … of 5 points … of 200 random schedules")
+
+
+class TwoPhase:
+    """A set in which a removed element can never be added again. It converges, but is no observed-remove set."""
+
+    def __init__(self, me, members):
+        self.added = set()
+        self.removed = set()
+
+    def add(self, element):
+        self.added.add(element)
+
+    def rem(self, element):
+        self.removed.add(element)
+
+    def merge(self, source):
+        self.added |= source.added
+        self.removed |= source.removed
+
+    def view(self):
+        return self.added - self.removed
+
+
+class KeepsItsRemoves(TwoPhase):
+    def merge(self, source):
+        self.added |= source.added
+
+
+@pytest.mark.usefixtures("small_search")
+@pytest.mark.parametrize(("name", "status"), [("TwoPhase", 0), ("KeepsItsRemoves", 1)])
+def test_check_tests_only_convergence_if_it_is_asked_to(name, status, capsys):
+    command = ["check", "or_set", f"{__name__}:{name}", "--law", "agrees"]
+    assert main([*command, "--json"]) == status
+    assert json.loads(capsys.readouterr().out)["passed"] == (status == 0)
+
+
+@pytest.mark.parametrize(
+    "arguments",
+    [
+        "--law agrees",
+        "or_set --law agrees",
+        "or_set broken --law converges",
+        "or_set broken --law agrees --table",
+        "or_set broken --law agrees --variant 2",
+        f"or_set {__name__}:TwoPhase --law own",
+    ],
+)
+def test_check_refuses_a_law_that_it_cannot_test(arguments, capsys):
+    assert main(["check", *arguments.split()]) == 2
+    assert "law" in capsys.readouterr().err
+
+
+class FailsOnMembers(TwoPhase):
+    def __init__(self, name, items=None):
+        self.added = items or set()
+        self.removed = set()
+
+
+class ShowsMembers(TwoPhase):
+    def __init__(self, name, items):
+        self.added = set(items)
+        self.removed = set()
+
+
+@pytest.mark.parametrize("version", [FailsOnMembers, ShowsMembers])
+def test_a_second_argument_with_another_purpose_is_named(version):
+    with pytest.raises(ScheduleError) as refused:
+        hunt("or_set", version)
+    assert says(str(refused.value), "second argument … `items` … names of all replicas")
+
+
+def test_a_second_argument_with_another_name_is_not_blamed_for_other_errors():
+    class Misspelled(TwoPhase):
+        def __init__(self, me, guests):
+            self.adde = set()
+
+    with pytest.raises(ScheduleError) as refused:
+        hunt("or_set", Misspelled)
+    assert "second argument" not in str(refused.value)
+
+
+@pytest.mark.parametrize("file", ["random.py", "json.py", "crdtviz.py"])
+def test_new_writes_no_file_that_would_hide_a_module(file, tmp_path, capsys):
+    assert main(["new", "counter", str(tmp_path / file)]) == 2
+    assert f"my_{file}" in capsys.readouterr().err
+    assert not list(tmp_path.iterdir())

@@ -149,3 +149,23 @@ def test_what_a_replica_stores_says_when_and_where_it_was_written():
     assert stored[:3] == [[], [title], [["note: a", "t=2", "by ana"], title]]
     assert stored[4] == [["note: c", "t=2", "by ana", "write 2"], ["title", "t=3", "by ana"]]
     assert [*trace.worlds[3]["ana"].entries] == ["note", "title"]
+
+
+@pytest.mark.parametrize("key", ["todo: milk", "a: b: c"])
+def test_a_key_may_contain_a_colon_and_a_space(key):
+    class WithDictionary(lww_map.MapBroken):
+        def view(self):
+            return {element: entry[3] for element, entry in self.entries.items() if entry[3]}
+
+    for version in ("broken", WithDictionary):
+        assert len(hunt("lww_map", version, elements=[key]).schedule) == 3
+    trace = Trace("lww_map", "fixed", [("set", "ana", key, "red", 1)])
+    for view in (trace.view(1, "ana"), trace.right(1)[0], trace.worlds[1]["ana"].view()):
+        assert view == [f"{key}: red"]
+        assert type(view[0]) is str
+
+
+def test_a_wrong_clock_is_blamed_for_its_own_key():
+    schedule = 'set ana "to: do" old 10; ana -> ben; set ben "to: do" new 20; set ben "to: buy" tea 21'
+    trace = Trace("lww_map", "fixed", schedule, clocks={"ben": -15})
+    assert list(trace.why(-1)) == [3]

@@ -85,3 +85,18 @@ def test_a_right_subclass_that_does_not_use_the_inherited_rule_is_judged_by_its_
     assert seek("mv_register", SortedVectors).outcome is Outcome.PASSED
     case = hunt("mv_register", "broken").case
     assert "Should" not in str(Player("mv_register", *case, SortedVectors, graph=True))
+
+
+@pytest.mark.parametrize("name", slow_except(FAMILIES, "or_set"))
+@pytest.mark.parametrize("all_attributes", [False, True])
+def test_slots_change_neither_the_verdict_nor_the_causes(name, all_attributes):
+    broken = FAMILIES[name].versions["broken"]
+    slots = list(vars(broken("a", ["a"]))) if all_attributes else ["unused"]
+    case = hunt(name, "broken").case
+    results = []
+    for attributes in ({}, {"__slots__": slots}):
+        version = type("Mine", (broken,), attributes)
+        workshop = Workshop(name, version)
+        page = Player(name, *case, version, graph=True, code=True).html()
+        results.append((workshop.said, workshop.hints, page))
+    assert results[0] == results[1]

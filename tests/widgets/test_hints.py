@@ -232,3 +232,26 @@ def test_steps_open_one_after_the_other_and_stay_text():
 def test_a_hint_does_not_depend_on_the_names_in_a_sentence():
     odd = Workshop("lww_element_set", only_adds, ["changes", "forgets"], ["TypeError"])
     assert odd.hints == Workshop("lww_element_set", only_adds).hints != []
+
+
+def only_after_the_first(self, counter, known):
+    if known is None:
+        return counter == 1
+    if counter == known:
+        return True
+
+
+@pytest.mark.parametrize(
+    ("family", "rule", "explanation", "details"),
+    [
+        ("or_set", lambda self, replica, element, counter: [replica, counter], "list", "TypeError"),
+        ("or_set", lambda self, replica, element, counter: (replica, {counter: 1}), "dictionary", "TypeError"),
+        ("causal_context", only_after_the_first, "`return`", "step"),
+    ],
+)
+def test_a_mistake_in_python_is_explained_first_and_not_folded(family, rule, explanation, details):
+    workshop = Workshop(family, rule)
+    assert explanation in workshop.reason
+    assert details not in workshop.reason
+    assert details in workshop.report.remarks[0]
+    assert workshop.reason not in workshop.report.hints

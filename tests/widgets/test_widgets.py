@@ -282,8 +282,8 @@ def test_a_rule_from_another_cell_is_called_so(monkeypatch):
     for cell, told in ("def raises(self, source): ...", False), ("def Raises(self, source): ...", True):
         shell = SimpleNamespace(parent_header={"content": {"code": cell}})
         monkeypatch.setattr("IPython.get_ipython", lambda shell=shell: shell)
-        assert ("another cell" in said(raises)) == told
-        assert "another cell" not in said(lambda self, source: raises(self, source))
+        assert ("earlier run" in said(raises)) == told
+        assert "earlier run" not in said(lambda self, source: raises(self, source))
 
 
 @pytest.fixture

@@ -3,11 +3,11 @@
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Any
 
-from ...base.copies import Freezer
 from ...base.messages import Message
 from ...base.words import series
 from ...schedules.events import Event
 from ..replica import World
+from ..subclasses import safe_to_ask
 
 
 def unconfirmed(stone: tuple, asked: Iterable[str], acks: dict) -> list[str]:
@@ -47,8 +47,7 @@ def asked_and_acks(replica: Any) -> tuple[Iterable[str], dict]:
     """Return whose acknowledgements a purge at this replica needs, and those that it has, including its own."""
     acks = {**replica.acks, replica.me: replica.delivered}
     devices = replica.members - replica.departed
-    copy = Freezer().copy(replica)  # the rule may have side effects
-    asked = copy.acknowledgers(devices, frozenset(acks), replica.departed)
+    asked = safe_to_ask(replica).acknowledgers(devices, frozenset(acks), replica.departed)
     return set(asked or ()), acks
 
 
