@@ -47,8 +47,13 @@ def with_backticks(text: str, *unwanted: str) -> str:
     return "".join(f"`{part}`" if kind == "code" else part for part, kind in kept)
 
 
-def without_kinds(text: str, *unwanted: str) -> Message:
-    """Return a text without its parts of some kinds. The others keep theirs."""
+def without_kinds(text: str, *unwanted: str) -> str:
+    """Return a text without its parts of some kinds, as a plain string."""
+    return str(omitting(text, *unwanted))
+
+
+def omitting(text: str, *unwanted: str) -> Message:
+    """Return the same as a Message, whose other parts keep their kinds."""
     kept = [(part, kind) for part, kind in parts(text) if kind not in unwanted]
     message = Message("".join(part for part, _ in kept).strip())
     message.parts = kept

@@ -72,7 +72,7 @@ def marks(
         wrong = None if found.outcome is Outcome.PASSED else str(found)
         check = "the search finds no mistake" if tested == "shows" else LAWS[tested]
         earned = min(passed, 4) if wrong else 5
-        part(check, wrong, None, earned, 5, note=found.note, unfinished=unfinished)
+        part(check, wrong, None, earned, 5, note=str(found.note), unfinished=unfinished)
         if found.law in STORAGE_LAWS:
             break  # the next search would find the same
         if not wrong and not data_type.knows(version):

@@ -329,9 +329,11 @@ def _part_by_part(code: str, reader: Reader, before: int, line: int) -> list:
     Returns [] unless some parts are steps, and some are not.
     """
     parts = between_semicolons(code)
+    if len(parts) > EVENTS:
+        return []
     events: list = []
     good = 0
-    for part in parts[:EVENTS]:
+    for part in parts:
         earlier = before + len(events)
         try:
             steps = steps_of(part, {}, reader)
@@ -339,7 +341,7 @@ def _part_by_part(code: str, reader: Reader, before: int, line: int) -> list:
             good += bool(steps)
         except ScheduleError as error:
             events.append(located(event_place(earlier + 1, line), error))
-    return events if 0 < good < len(parts) <= EVENTS else []
+    return events if 0 < good < len(parts) else []
 
 
 def steps_of(code: str, row: Row, reader: Reader) -> list[Step]:

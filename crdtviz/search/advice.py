@@ -11,7 +11,7 @@ from functools import partial
 from itertools import pairwise
 
 from ..base.guard import Case, Outcome, guarded, users_call
-from ..base.messages import Message, combined, kinds, without_kinds
+from ..base.messages import Message, combined, kinds, omitting
 from ..base.words import series
 from ..runs.merge_laws import violated_law
 from ..runs.network import Network
@@ -94,7 +94,7 @@ def with_advice(
     advice = without_event(family, found.schedule[-1][0])
     if own and advice and not guarded(_last_update_works, subject, case, seconds=1).value:
         notes.append(advice)
-    return found._replace(note=without_kinds(combined(*notes, separator=" "), *omit))
+    return found._replace(note=omitting(combined(*notes, separator=" "), *omit))
 
 
 def _last_update_works(subject: Subject, case: Case) -> bool:

@@ -135,6 +135,11 @@ def nothing_found(subject: Subject, replicas: tuple[str, ...]) -> Found:
     )
 
 
+def for_users(found: Found) -> Found:
+    """Return a result whose note is a plain string instead of a Message, so that any library can store it."""
+    return found._replace(note=str(found.note))
+
+
 def explained(found: Found, trace: Trace) -> Found:
     """Return a find with what happens in its schedule, and what is wrong at the end."""
     return found._replace(result=mistake(trace, found.law), steps=(*shown_steps(trace),))

@@ -20,7 +20,7 @@ from ..types.family import Version
 from ..types.operations import Logged
 from ..types.subclasses import kind_of
 from .exhaustive import Progress, deepest, shortest
-from .found import Found, nothing_found
+from .found import Found, for_users, nothing_found
 from .reliance import reliance
 from .replay import report
 from .stopping import Tally, within_limits
@@ -84,7 +84,8 @@ def hunt(
     search = partial(try_all, subject, replicas, elements, max_events, with_four_arguments(progress), tally)
     found = within_limits(family, version, search, nothing_found(subject, replicas), seconds, unbounded, tally=tally)
     if found.schedule is not None:
-        return report(subject, found, Names([replicas], [elements]), seconds, omit_advice, True)
+        names_used = Names([replicas], [elements])
+        return for_users(report(subject, found, names_used, seconds, omit_advice, True))
     if found.outcome is not Outcome.PASSED:
         return found
     names = bounds(family, replicas, elements)

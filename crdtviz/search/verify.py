@@ -9,7 +9,7 @@ from ..base.errors import ScheduleError
 from ..types import Family
 from ..types.family import Version
 from .exhaustive import Progress
-from .found import Found
+from .found import Found, for_users
 from .judge import Judge
 
 
@@ -61,7 +61,7 @@ def seek(
         progress=progress,
         omit_advice=omit_advice,
     )
-    return judge.verdict()
+    return for_users(judge.verdict())
 
 
 def verify(

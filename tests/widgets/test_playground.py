@@ -85,7 +85,7 @@ def test_any_item_can_be_added_and_removed(ground):
     ground.item.value = "oat milk"  # with Enter or, by the same event, when the button is pressed
     press(ground, "Add to phones")
     assert ground.item.value == "" and ground.story.value == SCHEDULE and ground.good
-    assert {"ana adds milk", "ana adds eggs", "ana adds oat milk"} <= {*taps(ground)}
+    assert {"ana adds milk", "ana adds eggs", 'ana adds "oat milk"'} <= {*taps(ground)}
     choose(ground, "ben adds oat milk")
     choose(ground, "ben removes oat milk")
     assert ground.story.value == f"{SCHEDULE}\nadd ben 'oat milk' 3\nrem ben 'oat milk' 4"

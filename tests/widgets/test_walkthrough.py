@@ -77,7 +77,7 @@ def test_the_line_of_steps_means_the_schedule(family, schedule):
         ("write Noah Park", '"Noah" … "noah"'),
         ("write mia Park; mia -> noha", '"noha" … "noah"'),
         ("crash mia", "Step 1 … write mia Park … mia -> noah … reset mia … mia -> noah from step 2"),
-        ("sync all", "mia -> noah … write mia Park"),
+        ("sync later", "mia -> noah … write mia Park"),
         ("write mia Zoo; mia -> noah lost", "Step 2 … lost … no step … write mia Zoo"),
         ("write mia Zoo; deliver mia noah", "Step 2 … mia -> noah from step"),
         ("write mia Zoo, mia -> noah", "Step 1 … semicolon"),

@@ -226,7 +226,7 @@ def test_what_people_typed_is_never_markup():
 
 def test_right_to_left_names_leave_the_sentence_in_order():
     player = Player("or_set", [["add", "דנה", "חלב טרי"]], ["דנה", "b"])
-    assert player.words()[0].startswith("\u2068דנה\u2069 adds \u2068חלב טרי\u2069.")
+    assert player.words()[0].startswith('\u2068דנה\u2069 adds "\u2068חלב טרי\u2069".')
     assert "\u2068\u2068" not in player.html(), "set apart once, also where the words stand on the page"
 
 
