@@ -95,7 +95,8 @@ def check_integer(value: Any, what: str, where: str, least: int) -> int:
 
 def check_seconds(seconds: Any) -> None:
     """Raise ScheduleError unless a value can be a time limit."""
-    if isinstance(seconds, bool) or not isinstance(seconds, Real) or not float(seconds) > 0:
+    is_number = isinstance(seconds, Real) and not isinstance(seconds, bool)
+    if not is_number or not seconds > 0:
         raise ScheduleError(f"seconds must be a positive number, not {short(seconds)}")
 
 

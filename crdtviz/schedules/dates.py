@@ -24,8 +24,10 @@ CLASH = [{"clock", "date"}, {"clock", "s"}, {"clock", "ms"}, {"clock", "n"}, {"d
 def _time_of_day(clock: str) -> timedelta:
     """Return how long after midnight a CLOCK is. Raises ValueError if no clock shows that."""
     clock = clock.lower().replace(",", ".")
-    hour, minute, second, *_ = *map(float, re.findall(r"[\d.]+", clock)), 0
-    if hour >= (13 if "am" in clock else 24) or minute >= 60 or second >= 61:  # 60 is a leap second
+    hour, minute, *rest = map(float, re.findall(r"[\d.]+", clock))
+    second = rest[0] if rest else 0
+    last_hour = 12 if "am" in clock else 23
+    if hour > last_hour or minute >= 60 or second >= 61:  # 60 is a leap second
         raise ValueError(clock)
     if "m" in clock:
         hour = hour % 12 + (12 if "pm" in clock else 0)

@@ -64,7 +64,8 @@ def grammar(text: str) -> Grammar:
             raise ScheduleError(f"the grammar has the event {short(kind)} twice; list it once")
         if not kind or not all(roles) or ":" in rest:
             raise ScheduleError(f"{short(form)} in the grammar is not one event with its roles; {remedy}")
-        if {*rest.split()} & {*REPLICA_ROLES} and not {*roles} & {*REPLICA_ROLES}:
+        mentions_a_replica = any(word in REPLICA_ROLES for word in rest.split())
+        if mentions_a_replica and set(roles).isdisjoint(REPLICA_ROLES):
             raise ScheduleError(f"{short(form)} in the grammar lacks a comma between two roles; {remedy}")
         events[kind] = roles
     return events

@@ -22,7 +22,7 @@ from .writing import WHOSE as WHOSE
 
 VERBS = {
     "SEND": "send push upload",
-    "POST": "send",
+    "ONLY_SEND": "send",
     "TAKE": "merge read pull fetch get receive load download",
     "SYNC": "merge sync synchronize synchronise copy replicate rep transfer join",
     "UPDATE": "set update edit change",
@@ -78,8 +78,8 @@ WHO_SENDS = "it does not say who sends to whom; write an arrow, as in {0} -> {1}
 NO_DIRECTION = "it is not clear who sends to whom; write {0} -> {1}, or {0} <-> {1} for both directions"  # an error
 AT_ONCE = 'it arrives at once; write an arrow where it should arrive, and add "from step 2" if it was sent after step 2'
 MERGE = {
-    "POST {0} {1}": AT_ONCE,
-    "POST {0} to {1}!": AT_ONCE,
+    "ONLY_SEND {0} {1}": AT_ONCE,
+    "ONLY_SEND {0} to {1}!": AT_ONCE,
     "VERB {0} {1}": "",
     f"VERB [from] {{0}} ['s] [{STATE}] to|into|onto {{1}}!": "",
     "TAKE from {0} to|into|onto {1}!": "",

@@ -28,7 +28,7 @@ OUR_REMARK = re.compile(  # in our own output for an operation-based class, a pu
     rf"|{OUR_CLOCK.pattern}"
 )
 # What else our own output has after a step: what replicas show, and explanations, which can contain semicolons.
-OUR_VIEW = re.compile(r"(?:.*: )?(?:.+ shows|.+ and .+ show|Should be:) .+")
+OUR_VIEW = re.compile(r"(?:.+ shows?|(?:.*: )?Should be:) .+")
 OUR_VERDICT = re.compile(r".*: (?:The screens are right|Correct for this data type|Still wrong)")
 OUR_EXPLANATION = re.compile(rf"Because |The tombstone of |There is no tombstone|{OUR_VERDICT.pattern}")
 LONGEST = 500  # most tokens in a sentence; a name such as x=1 has several

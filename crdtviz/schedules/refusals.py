@@ -116,7 +116,7 @@ def left_out(words: Sequence[str], events: Grammar) -> str:
         advice = "put # before the line, and use --clocks phone=+1h (in Python, clocks=)"
         return f"a wrong clock is not a step: {advice}, or write the times that this clock shows into the steps"
     if not has_times and (CLOCK.search(line) or SET_CLOCK.search(line)):
-        return "this data type has no clocks; leave the step out, or use --clocks with one that has, such as lww_map"
+        return "this data type has no clocks; leave the step out, or use --clocks with a data type such as lww_map"
     if "write" in events and "rem" not in events and REMOVE.match(line):
         return "a register has no remove; write a new value, which replaces those that its writer has seen"
     for pattern, reason in LEFT_OUT.items():

@@ -27,7 +27,7 @@ EDITS = {"insert": "{0} inserts {2} {at}\xa0{1}", "delete": "{0} deletes {at}\xa
 WHOSE = {*"the my your his her its our their".split()}  # these stand before a name
 LINKS = {"to", "as", "="}  # in `set note to text`
 KEYWORDS = WHOSE | LINKS | {"at"}  # without quotes, they would be read as parts of a sentence
-NO_SINGLE_WORD = re.compile(r"""[ ",;|]|^['=]|[.:]$|->|<-""")  # in a sentence, a name with these needs quotes
+NEEDS_QUOTES = re.compile(r"""[ ",;|]|^['=]|[.:]$|->|<-""")  # what would end a name in a sentence
 LINE_BREAKS = str.maketrans({mark: json.dumps(mark).strip('"') for mark in "\x85\u2028\u2029"})  # JSON may keep these
 
 
@@ -80,7 +80,7 @@ def show_schedule(schedule: str | Sequence[Event]) -> str:
 
 def in_sentence(name: Any) -> Any:
     """Write a name for a sentence, with quotes if it would not be read as one word. A number stays as it is."""
-    if isinstance(name, str) and NO_SINGLE_WORD.search(name):
+    if isinstance(name, str) and NEEDS_QUOTES.search(name):
         inside = name.replace('"', '""')
         name = f'"{inside}"'
     return visible(name)

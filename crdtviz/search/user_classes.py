@@ -130,7 +130,7 @@ def _second_argument(version: type) -> inspect.Parameter | None:
     """Return the argument that receives the names of all replicas, unless it is called `members`."""
     try:
         _, second, *_ = inspect.signature(original(version)).parameters.values()
-    except ValueError:  # it takes *arguments, or is written in C
+    except ValueError:  # it has no second one, or is written in C
         return None
     return None if second.name == "members" else second
 
