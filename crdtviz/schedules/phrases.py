@@ -28,7 +28,7 @@ OUR_REMARK = re.compile(  # in our own output for an operation-based class, a pu
     rf"|{OUR_CLOCK.pattern}"
 )
 # What else our own output has after a step: what replicas show, and explanations, which can contain semicolons.
-OUR_VIEW = re.compile(r"(?:.+ shows?|(?:.*: )?Should be:) .+")
+OUR_VIEW = re.compile(r"(?:.*: )?(?:\S+ shows|.+ and \S+ show|Should be:) .+")
 OUR_VERDICT = re.compile(r".*: (?:The screens are right|Correct for this data type|Still wrong)")
 OUR_EXPLANATION = re.compile(rf"Because |The tombstone of |There is no tombstone|{OUR_VERDICT.pattern}")
 LONGEST = 500  # most tokens in a sentence; a name such as x=1 has several
@@ -258,18 +258,21 @@ class Reader:
                 check_count(steps)
             elif not in_result:
                 return []
-            elif not is_explanation and not self._is_view(part):
+            elif not is_explanation and not self._is_view(part, steps[-1]):
                 skipped = f"{short(written)} after it is not understood, and was skipped; correct or remove that"
                 doubts = filter(None, [steps[-1].doubt, skipped])
                 steps[-1] = steps[-1]._replace(doubt="; also, ".join(doubts))
         return steps
 
-    def _is_view(self, tokens: Sequence[Token]) -> bool:
-        """Return whether some tokens say only what a replica shows or should show."""
+    def _is_view(self, tokens: Sequence[Token], step: Step) -> bool:
+        """Return whether some tokens after a step say only what a replica shows or should show."""
         for token in tokens[:-1]:
             if token.keyword in ARROWS or self.kind(token.keyword):
                 return False
-        return bool(OUR_VIEW.fullmatch(joined(tokens[:LONGEST])))
+        text = joined(tokens[:LONGEST])
+        for name in step.event[1:]:
+            text = text.replace(f"{name} show", "it show")  # the name of a replica can have several words
+        return bool(OUR_VIEW.fullmatch(text))
 
     def sentence(self, tokens: Sequence[Token], time: str) -> list[Step]:
         """Read one sentence. A time at its end replaces the `time` that stood in front of it."""

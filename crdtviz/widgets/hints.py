@@ -49,11 +49,11 @@ def hints(family: str, wrong: str, also: Callable[[], str], *, returned: str = "
         return all(kinds(also()) & set(choices) for choices in hint.get("also", []))
 
     for hint in all_hints().get(family, []):
-        if not fits(hint):
-            continue
-        if "first" in hint:
-            return [Message(hint["first"], "explanation"), *hint["steps"]]
-        return list(hint["steps"])
+        if fits(hint):
+            steps = list(hint["steps"])
+            if hint.get("explains"):
+                steps[0] = Message(steps[0], "explanation")
+            return steps
     return []
 
 

@@ -16,7 +16,8 @@ from crdtviz.models import DeltaFixed, OrFixed, OrSet
 from crdtviz.types.subclasses import Kind, kind_of
 
 FOLDER = Path(models.__file__).parent
-each_family = pytest.mark.parametrize("name", FAMILIES)
+NAMES = [name for name in FAMILIES if (FOLDER / f"{name}.py").exists()]  # a contributed type may be one file in types/
+each_family = pytest.mark.parametrize("name", NAMES)
 
 RUN_EXAMPLES = """
 import doctest, importlib.util, sys
@@ -40,7 +41,7 @@ def python(*arguments, folder=None, seed="0"):
 def test_a_copy_of_the_folder_passes_the_examples_of_each_file_without_any_package(tmp_path, seed):
     shutil.copytree(FOLDER, tmp_path / "copied")
     names = [f"copied.{file.stem}".removesuffix(".__init__") for file in sorted(FOLDER.glob("*.py"))]
-    assert len(names) > len(FAMILIES)
+    assert len(names) > len(NAMES) >= 8
     python("-c", RUN_EXAMPLES, *names, folder=tmp_path, seed=seed)
 
 
@@ -63,7 +64,7 @@ def test_help_says_why_a_version_is_wrong_or_right_and_what_each_method_does(nam
         assert method == family.rule or getattr(family.base, method).__doc__, method
 
 
-@pytest.mark.parametrize("name", [name for name in FAMILIES if name != "tombstone_gc"])
+@pytest.mark.parametrize("name", [name for name in NAMES if name != "tombstone_gc"])
 def test_a_replica_that_does_not_use_the_members_needs_only_its_name(name):
     for version in FAMILIES[name].versions.values():
         assert vars(version("nora")) == vars(version("nora", ["nora", "omar"]))

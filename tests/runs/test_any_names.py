@@ -96,5 +96,5 @@ def test_a_hunt_has_the_same_result_with_other_names(name, law):
     for version in FAMILIES[name].versions:
         chance = Random(f"{name} {version} {law}")
         replicas = sorted(chance.sample(UNUSUAL, 2))
-        elements = sorted(["to do: tea", chance.choice(UNUSUAL)])
+        elements = sorted(f"to do: {item}" for item in chance.sample(UNUSUAL, 2))
         assert result(version, replicas, elements) == result(version, ["a", "b"], ["x", "y"])

@@ -154,7 +154,7 @@ MISTAKES = {
         (lambda self, replica, element, counter: replica, "from one add to the next"),
         (lambda self, replica, element, counter: (replica, len(self.live)), "from one add to the next"),
         (lambda self, replica, element, counter: self.counter, "without `self.`"),
-        (lambda self, replica, element, counter: [replica, counter], "comma"),
+        (lambda self, replica, element, counter: [replica, counter], "a list"),
         (lambda self, replica, element, counter: replica + counter, "comma"),
         (lambda self, replica, element, counter: "replica, counter", "quotes"),
     ],
@@ -175,7 +175,7 @@ MISTAKES = {
         (lambda self, counter, known: known is None or counter == known + 1, "before it has arrived"),
         (lambda self, counter, known: counter == known + 1, "`(known or 0)`"),
         (lambda self, counter, known: counter == known, "did not advance"),
-        (lambda self, counter, known: None if known else counter == 1, "`return` missing"),
+        (lambda self, counter, known: None if known else counter == 1, "without a `return`"),
     ],
     "tombstone_gc": [
         (lambda self, devices, reporters, departed: devices & reporters, "still had the name"),

@@ -86,8 +86,8 @@ def test_any_item_can_be_added_and_removed(ground):
     press(ground, "Add to phones")
     assert ground.item.value == "" and ground.story.value == SCHEDULE and ground.good
     assert {"ana adds milk", "ana adds eggs", 'ana adds "oat milk"'} <= {*taps(ground)}
-    choose(ground, "ben adds oat milk")
-    choose(ground, "ben removes oat milk")
+    choose(ground, 'ben adds "oat milk"')
+    choose(ground, 'ben removes "oat milk"')
     assert ground.story.value == f"{SCHEDULE}\nadd ben 'oat milk' 3\nrem ben 'oat milk' 4"
     ground.item.value = "x" * 999
     assert "✗" in ground.says.value and ground.item.value, "the name is too long, but not lost"

@@ -7,6 +7,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
 from ...base.words import amount, shown, visible
+from ...models.common import fields_of
 from ...runs.diagnosis import must_only_agree
 from ...runs.trace import Trace
 from ...schedules.events import Event
@@ -148,7 +149,7 @@ def storage(trace: Trace, k: int) -> list[list[tuple[str, list]]]:
 def attributes(trace: Trace, k: int, name: str) -> Iterator[tuple[str, str, bool]]:
     """Yield the attributes of a replica, as (name, value as text, whether event k changed it)."""
     worlds = trace.worlds[k], trace.worlds[max(k - 1, 0)]
-    held = (getattr(without_log(world[name]), "__dict__", {}) for world in worlds)
+    held = (fields_of(without_log(world[name])) for world in worlds)
     now, before = ({label: shown(part, trace.family.number) for label, part in parts.items()} for parts in held)
     for label, text in now.items():
         if label not in ("me", "members"):
