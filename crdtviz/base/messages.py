@@ -43,7 +43,7 @@ def kinds(text: str) -> set[str]:
 
 def with_backticks(text: str, *unwanted: str) -> str:
     """Return a text with its parts of the kind "code" between backticks, and without those of some other kinds."""
-    kept = [(part, kind) for part, kind in parts(text) if kind not in unwanted]
+    kept = omitting(text, *unwanted).parts
     return "".join(f"`{part}`" if kind == "code" else part for part, kind in kept)
 
 
@@ -53,7 +53,7 @@ def without_kinds(text: str, *unwanted: str) -> str:
 
 
 def omitting(text: str, *unwanted: str) -> Message:
-    """Return the same as a Message, whose other parts keep their kinds."""
+    """Return a text without its parts of some kinds, as a Message. The other parts keep their kinds."""
     kept = [(part, kind) for part, kind in parts(text) if kind not in unwanted]
     message = Message("".join(part for part, _ in kept).strip())
     message.parts = kept

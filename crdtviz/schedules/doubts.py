@@ -67,7 +67,7 @@ class Doubt(NamedTuple):
     reason: str
     line: int
     replica: str = ""  # if the user lists this replica, there is no doubt
-    clock: bool = False  # whether the same holds if the user names a wrong clock
+    clock: bool = False  # if true, there is no doubt once the user names a wrong clock
 
     @property
     def message(self) -> str:

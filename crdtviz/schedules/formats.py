@@ -312,8 +312,17 @@ def foreign_lines(
     return Parsed(events, None, numbers)
 
 
-def _events_of(steps: Sequence[Step], code: str, reader: Reader, before: int, line: int) -> list:
-    """Return the single events of the steps in a line, which come after so many others. Note the steps as used."""
+def _events_of(
+    steps: Sequence[Step],
+    code: str,
+    reader: Reader,
+    before: int,
+    line: int,
+) -> list:
+    """Return the single events of the steps in a line, and add these steps to `reader.used`.
+
+    before: how many events come before them.
+    """
     events: list = []
     for step in steps:
         earlier = before + len(events)
@@ -332,16 +341,19 @@ def _part_by_part(code: str, reader: Reader, before: int, line: int) -> list:
     if len(parts) > EVENTS:
         return []
     events: list = []
-    good = 0
+    understood = 0
     for part in parts:
         earlier = before + len(events)
         try:
             steps = steps_of(part, {}, reader)
-            events += _events_of(steps, part, reader, earlier, line) or [malformed(part, {}, reader)]
-            good += bool(steps)
+            if steps:
+                events += _events_of(steps, part, reader, earlier, line)
+                understood += 1
+            else:
+                events.append(malformed(part, {}, reader))
         except ScheduleError as error:
             events.append(located(event_place(earlier + 1, line), error))
-    return events if 0 < good < len(parts) else []
+    return events if 0 < understood < len(parts) else []
 
 
 def steps_of(code: str, row: Row, reader: Reader) -> list[Step]:
@@ -371,7 +383,7 @@ def malformed(code: str, row: Row, reader: Reader) -> list:
     if not written[0]:
         _check_cells(code, reader)
         if len(between_semicolons(code)) > 1:
-            raise not_understood(code, reader)
+            raise not_understood(code, reader)  # `_part_by_part` then finds the bad step
         check_separated(code, reader)
         written = code.split()
         words = reader.closest(code) or written

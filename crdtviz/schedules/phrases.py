@@ -15,7 +15,20 @@ from .amounts import COUNTING, is_delete, single_steps
 from .dates import Calendar
 from .doubts import Step
 from .events import COUNT_ROLES, EVENTS, REPLICA_ROLES, Grammar, keyed, with_common
-from .forms import AT_ONCE, LINKS, NO_DIRECTION, NO_NAMES, SYNONYMS, VERBS, Form, Name, Sentence, Trust, forms_of, stems
+from .forms import (
+    AT_ONCE,
+    LINKS,
+    NO_DIRECTION,
+    NO_NAMES,
+    SYNONYMS,
+    VERBS,
+    Form,
+    Name,
+    Sentence,
+    Trust,
+    forms_of,
+    stems,
+)
 from .samples import sample_event
 from .tokens import ARROWS, CALL, Token, as_sentence, joined, tokens_of, undecorated
 
@@ -369,12 +382,15 @@ class Reader:
 
 
 def between_semicolons(line: str) -> list[str]:
-    """Return the parts of a line that its semicolons separate, without empty ones. Without a semicolon, it has none."""
+    """Split a line at its semicolons, and leave out empty parts. Return [] if it has no semicolon."""
     ends = [token.start for token in tokens_of(line) if token.keyword == ";"]
     if not ends:
         return []
-    parts = [line[before + 1 : after].strip() for before, after in pairwise([-1, *ends, len(line)])]
-    return [part for part in parts if part]
+    parts = []
+    for before, after in pairwise([-1, *ends, len(line)]):
+        if part := line[before + 1 : after].strip():
+            parts.append(part)
+    return parts
 
 
 def check_count(steps: Sequence[Step]) -> None:

@@ -33,7 +33,7 @@ def read_schedule(
         spaces; a JSON array; the output of `run --json` or `hunt --json`; or another form that `forms` lists.
     replicas: a list of names.
     grammar: the events of the data type, such as `FAMILIES["or_set"].events`.
-    has_clocks: whether it will run with wrong clocks. If not, a text that mentions one gets a warning.
+    has_clocks: whether the run will have wrong clocks. If not, the output of a run that had one gets a warning.
 
     Raises ScheduleError for any other input, with a line of its message for each bad event. Issues a ScheduleWarning
     for each line that may have been misread.

@@ -20,7 +20,7 @@ REPORTED = 50  # most problems in one message
 CLOCK = re.compile(r"clock.*\b(?:back|forward|fast|slow|wrong|off|skew|drift)|(?:clock|time).*\b(?:ahead|behind)")
 SET_CLOCK = re.compile(r"\bclock\b.*\d")
 REMOVE = re.compile(r"(?:\S+ )?(?:rem|remove|delete|clear)[sd]?(?: |$)")
-LEFT_OUT = {  # lines for what no model has, and what to do instead
+LEFT_OUT = {  # patterns for steps that no model has, each with the reason and the remedy
     r"(?:re)?join \S+|\S+ (?:re)?join(?:s|ed)?": (
         "no replica joins later, because each one exists from the start; just use its name in a step"
     ),
@@ -68,8 +68,6 @@ def check_separated(code: str, reader: Reader) -> None:
     """Raise ScheduleError if a line that cannot be read begins with two steps that have no semicolon between them."""
     code = undecorated(code).text
     tokens = [token for token in tokens_of(code) if token.keyword not in ("and", "then")]
-    if any(token.keyword == ";" for token in tokens):
-        return
     for first in step_lengths(tokens, reader):
         if step_lengths(tokens[first:], reader):
             step = code[: tokens[first - 1].end]

@@ -18,7 +18,11 @@ def view_as_data(replica: Any) -> Any:
     """Return what a replica shows. Our own `view` joins each key with its value, so its entries are read instead."""
     if type(replica).view is not LwwMap.view:
         return replica.view()
-    return {element: str(value) for element, (*_, value) in replica.entries.items() if value}
+    view = {}
+    for element, (*_, value) in replica.entries.items():
+        if value:
+            view[element] = str(value)
+    return view
 
 
 def one_is_later(event, before, after):
@@ -30,7 +34,11 @@ def one_is_later(event, before, after):
     local = kind != "merge"
     me = first if local else rest[0]
     made = {rest[0]: before[me].written(rest[0], rest[1] if kind == "set" else "", rest[-1])} if local else {}
-    asked = safe_to_ask(before[me])
+    replica = safe_to_ask(before[me])
+
+    def is_tie(old, new):
+        return replica.order(*old) == replica.order(*new)
+
     for element, new in (made or before[first].entries).items():
         old, kept = before[me].entries.get(element, NOTHING), after[me].entries.get(element, NOTHING)
         both = f"{called(element, old)} and {called(element, new)}"
@@ -38,7 +46,7 @@ def one_is_later(event, before, after):
             yield element, f"{me} keeps {called(element, kept)}, although there is a later write of {element}"
         elif local and kept != new and new[0] == old[0] and not isinstance(after[me], (MapLargerValue, MapLargerName)):
             yield element, f"{me} ignores its own change: {called(element, old)} has the same time"
-        elif old[3] != new[3] and asked.order(*old) == asked.order(*new):
+        elif old[3] != new[3] and is_tie(old, new):
             so = "others may keep the old one" if local else f"{me} keeps what it has"
             yield element, f"{both} count as equally late, so {so}"
 

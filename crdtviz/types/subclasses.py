@@ -64,7 +64,7 @@ def kind_of(family: Any, version: type) -> Kind:
 
 
 def safe_to_ask(replica: Any) -> Any:
-    """Return a replica on which to call the rule once more: for a user's rule, which may change it, a copy."""
+    """Return a replica whose rule can be called again. A user's rule may have side effects, so it gets a copy."""
     is_ours = type(replica).__module__.startswith("crdtviz.models.")
     return replica if is_ours else Freezer().copy(replica)
 

@@ -8,6 +8,7 @@ from difflib import get_close_matches
 from ..base.guard import Outcome, guarded, users_call
 from ..base.messages import kinds, with_backticks, without_kinds
 from ..base.words import series, short, steps
+from ..models.common import fields_of
 from ..runs.merge_laws import violated_law
 from ..runs.storage import STORAGE_LAWS
 from ..runs.trace import Trace
@@ -98,7 +99,7 @@ def misspelled(trace: Trace) -> str:
 
 def attributes(replica: object) -> set[str]:
     """Return the names of what a replica stores."""
-    return set(getattr(without_log(replica), "__dict__", ()))
+    return set(fields_of(without_log(replica)))
 
 
 def clue(trace: Trace) -> tuple[str, str]:

@@ -73,7 +73,7 @@ def meanwhile(said: Sequence[str], now: str) -> Iterator[Progress]:
 
 
 def elsewhere(rule: Callable) -> bool:
-    """Return whether a rule is not defined in the notebook's cell that runs."""
+    """Return whether the cell that is running does not define a rule."""
     cell = cell_request().get("content", {}).get("code", "")
     name = getattr(rule, "__name__", "")
     named = name.isidentifier() and rule.__module__ == "__main__"  # a lambda has no name

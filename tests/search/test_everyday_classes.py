@@ -11,6 +11,7 @@ from crdtviz.cli.entry import main
 from tests import says
 from tests.cases import slow
 from tests.homework.mocks import lay_out
+from tests.homework.submissions.two_phase import MySet as TwoPhase
 from tests.search.corpus import example
 
 
@@ -109,27 +110,6 @@ def test_check_begins_with_the_verdict_and_says_what_it_counts(version, mark, ca
     verdict, rest = capsys.readouterr().out.split("\n", 1)
     assert says(verdict, f"{mark} {version}")
     assert says(rest, "published cases … of 5 points … of 200 random schedules")
-
-
-class TwoPhase:
-    """A set in which a removed element can never be added again. It converges, but is no observed-remove set."""
-
-    def __init__(self, me, members):
-        self.added = set()
-        self.removed = set()
-
-    def add(self, element):
-        self.added.add(element)
-
-    def rem(self, element):
-        self.removed.add(element)
-
-    def merge(self, source):
-        self.added |= source.added
-        self.removed |= source.removed
-
-    def view(self):
-        return self.added - self.removed
 
 
 class KeepsItsRemoves(TwoPhase):
