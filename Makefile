@@ -97,7 +97,7 @@ notebooks: $(TESTS) ## Execute every notebook again, in place
 pictures: $(TESTS) ## Record the animation of the README again; needs Chromium
 	@$(BIN) -m tests.tools.pictures
 
-bench: $(TESTS) ## Compare costs, and write them into tests/README.md
+bench: $(TESTS) ## Measure how long users wait, and write it into tests/README.md
 	@$(BIN) -m tests.tools.benchmark $(ARGS_ALL)
 
 mutants: $(TESTS) ## Mutation testing: print small faults that no test notices

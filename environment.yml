@@ -18,8 +18,8 @@ dependencies:
       - nbformat==5.11.1
       - networkx==3.6.1
       - pycrdt==0.14.13
-      - PyYAML==6.0.4
+      - PyYAML==6.0.5
       - nbval==0.11.0
       - pytest==9.2.0
-      - pytest-xdist==3.8.0
+      - pytest-xdist==3.9.0
       - -e .

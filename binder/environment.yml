@@ -17,4 +17,4 @@ dependencies:
       - networkx==3.6.1
       - notebook==7.7.0  # Binder comes with an older one, which does not accept this JupyterLab
       - pycrdt==0.14.13
-      - PyYAML==6.0.4
+      - PyYAML==6.0.5

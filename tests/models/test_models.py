@@ -46,12 +46,19 @@ def test_a_copy_of_the_folder_passes_the_examples_of_each_file_without_any_packa
 
 
 @each_family
-def test_each_class_is_exported_and_can_still_be_imported_from_types(name):
+def test_each_class_is_exported(name):
+    family = FAMILIES[name]
+    for made in (family.base, *family.versions.values()):
+        assert made.__module__ == f"crdtviz.models.{name}" and made.__name__ in models.__all__
+        assert getattr(models, made.__name__) is made
+
+
+@pytest.mark.parametrize("name", NAMES[:8])  # the data types that were released before the folder of models
+def test_each_class_can_still_be_imported_from_types(name):
     family = FAMILIES[name]
     former = import_module(f"crdtviz.types.{name}")
     for made in (family.base, *family.versions.values()):
-        assert made.__module__ == f"crdtviz.models.{name}" and made.__name__ in models.__all__
-        assert getattr(models, made.__name__) is getattr(former, made.__name__) is made
+        assert getattr(former, made.__name__) is made
 
 
 @each_family

@@ -1,17 +1,18 @@
-"""After an installation with pip, the README's commands for nbval add all that the lessons need."""
+"""After an installation with pip, the manual's commands for nbval add all that the lessons need."""
 
 import re
 import sys
 
 import pytest
 
-from tests import PROJECT, README
+from tests import PROJECT, REPOSITORY
 from tests.notebooks.test_nbval import EVERY, code_cells
 
 
 def added_for_nbval() -> list[str]:
-    """The packages that the README tells users of pip to install before they run nbval."""
-    (packages,) = re.findall(r"pip install .*?(nbval.*)", README.read_text(encoding="utf-8"))
+    """The packages that the manual tells users of pip to install before they run nbval."""
+    page = (REPOSITORY / "binder" / "README.md").read_text(encoding="utf-8")
+    (packages,) = re.findall(r"pip install .*?(nbval.*)", page)
     return packages.split()
 
 

@@ -3,7 +3,6 @@
 import re
 import subprocess
 import sys
-from functools import partial
 from inspect import getsource
 from shutil import copyfile
 
@@ -36,7 +35,7 @@ assert Workshop("votes", lambda self, mine, theirs: max(mine, theirs)).solved
 assert not Workshop("votes", lambda self, mine, theirs: mine or theirs).solved
 """
 TEXT = (REPOSITORY / "CONTRIBUTING.md").read_text(encoding="utf-8")
-FILE, PROGRAM, LINE, EVENTS, VIEW = re.findall("```python\n(.*?)```", TEXT, flags=re.S)
+MODEL, DESCRIPTION, PROGRAM, EVENTS, VIEW = re.findall("```python\n(.*?)```", TEXT, flags=re.S)
 FLAG_FILE = "\n".join(
     [
         "from crdtviz.schedules import grammar",
@@ -45,7 +44,7 @@ FLAG_FILE = "\n".join(
         "FAMILY = flag()",
     ]
 )
-FLAG_LINE = '    "wins_flag",\n'
+CLASSES = ["Votes", "VotesAttempt", "VotesBroken", "VotesFixed"]
 FLAG_EVENTS = '    "wins_flag": {"enable": "r", "disable": "r", "merge": "rr"},\n'
 FLAG_VIEW = """\
         if self.family == "wins_flag":
@@ -62,9 +61,10 @@ def run(folder, *arguments):
 
 
 @pytest.mark.slow
-def test_another_type_is_one_file_outside_the_package(tmp_path, monkeypatch):
+def test_a_model_and_its_description_work_outside_the_package(tmp_path, monkeypatch):
     monkeypatch.setenv("PYTHONPATH", str(REPOSITORY))
-    (tmp_path / "votes.py").write_text(FILE, encoding="utf-8")
+    (tmp_path / "votes.py").write_text(MODEL, encoding="utf-8")
+    (tmp_path / "votes_family.py").write_text(DESCRIPTION, encoding="utf-8")
     (printed,) = re.findall("```\n(1\\. .*?)```", TEXT, flags=re.S)
     assert run(tmp_path, "-c", PROGRAM + USED) == printed
 
@@ -94,18 +94,21 @@ def run_tests(folder, *arguments):
 
 @pytest.mark.slow
 def test_data_types_become_a_part_of_the_package_in_the_order_of_the_page(copy):
-    """The example of the page, and a flag: its view is a bool, and its events have no arguments."""
-    types, meaning = copy / "crdtviz/types", copy / "tests/meaning.py"
-    (types / "votes.py").write_text(FILE, encoding="utf-8")
+    """The example of the page, and a flag in one file: its view is a bool, and its events have no arguments."""
+    models = copy / "crdtviz/models"
+    types = copy / "crdtviz/types"
+    meaning = copy / "tests/meaning.py"
+    model = MODEL.replace("from crdtviz.models import", "from .common import")
+    (models / "votes.py").write_text(model, encoding="utf-8")
+    insert(models / "__init__.py", "from .tombstone_gc import", f"from .votes import {', '.join(CLASSES)}\n")
+    insert(models / "__init__.py", '    "TombstoneGc",', "".join(f'    "{name}",\n' for name in CLASSES))
+    description = DESCRIPTION.replace("from votes import", "from ..models.votes import")
+    (types / "votes.py").write_text(description, encoding="utf-8")
     (types / "wins_flag.py").write_text(FLAG_FILE, encoding="utf-8")
-    steps = {
-        LINE: partial(insert, types / "__init__.py", '    "text",', LINE + FLAG_LINE),
-        EVENTS: partial(insert, meaning, "EVENTS = {", EVENTS + FLAG_EVENTS),
-        VIEW: partial(insert, meaning, "        elements = {event[2] ", VIEW + FLAG_VIEW),
-        "pytest -k votes": partial(run_tests, copy, "--ignore=tests/browser", "-k", "votes or wins_flag"),
-    }
-    for text in sorted(steps, key=TEXT.index):
-        steps[text]()
+    insert(types / "__init__.py", '    "text",', '    "votes",\n    "wins_flag",\n')
+    insert(meaning, "EVENTS = {", EVENTS + FLAG_EVENTS)
+    insert(meaning, "        elements = {event[2] ", VIEW + FLAG_VIEW)
+    run_tests(copy, "--ignore=tests/browser", "-k", "votes or wins_flag or a_copy_of_the_folder")
     assert "after 3 steps" in run(copy, "-m", "crdtviz", "hunt", "votes", "broken")
 
 

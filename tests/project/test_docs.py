@@ -3,6 +3,7 @@
 import doctest
 import re
 import shlex
+import subprocess
 import sys
 import tomllib
 from importlib import import_module
@@ -107,11 +108,18 @@ def test_the_readme_links_to_every_page(page):
     assert f"]({page})" in read("README.md"), f"README.md has to link to every page, so also to {page}"
 
 
-def test_the_readme_names_the_five_models_and_the_fixed_rule_of_the_or_set():
-    core = read("README.md").split("## The core of the code")[1].split("\n## ")[0]
-    assert re.findall(r"crdtviz/models/(\w+)\.py", core) == [*crdtviz.FAMILIES][:5]
-    or_set = crdtviz.FAMILIES["or_set"]
-    assert f"`{or_set.fixed.__name__}.{or_set.rule}`" in core
+def test_the_readme_names_the_five_models_with_their_rules():
+    rows = re.findall(r"crdtviz/models/(\w+)\.py\) \| `(\w+)`", read("README.md"))
+    assert rows == [(name, family.rule) for name, family in crdtviz.FAMILIES.items()][:5]
+
+
+@pytest.mark.parametrize(("version", "views"), [("LwwBroken", "(['milk'], [])"), ("LwwFixed", "([], [])")])
+def test_the_example_of_the_readme_needs_no_installed_package(version, views):
+    ((_, example),) = BLOCK.findall(read("README.md"))
+    typed = "\n".join(re.findall("^>>> (.*)", example, re.MULTILINE)).replace("LwwBroken", version)
+    command = [sys.executable, "-S", "-i"]
+    done = subprocess.run(command, input=f"{typed}\n", cwd=REPOSITORY, capture_output=True, text=True)
+    assert done.stdout.strip() == views, done.stderr
 
 
 def test_the_picture_of_the_readme_shows_each_step_of_todays_comparison_and_an_edit():
@@ -119,7 +127,8 @@ def test_the_picture_of_the_readme_shows_each_step_of_todays_comparison_and_an_e
     player = pictures.comparison()
     with Image.open(pictures.FILE) as picture:
         assert picture.info["comment"] == pictures.fingerprint(player), "run: make pictures"
-        assert picture.n_frames == len(player.schedule) + len(pictures.OTHER_VIEWS) + len(pictures.WHAT_IF) + 1
+        what_if = 1 + len(pictures.WHAT_IF) + 1  # the click, the typing, and its result
+        assert picture.n_frames == len(player.schedule) + len(pictures.OTHER_VIEWS) + what_if
 
 
 def anchor(heading: str) -> str:

@@ -21,7 +21,7 @@ import crdtviz
 from binder.shared.links import on_pages, remote
 from tests import FIGURES, GROUPS, PROJECT, REPOSITORY, mark
 from tests.cases import needs
-from tests.tools import benchmark, faults, mutated_classes, visits
+from tests.tools import benchmark, faults, visits
 
 RUNTIME, SITE = GROUPS["pinned"], GROUPS["site"]
 TEST = [requirement for requirement in GROUPS["nbval"] + GROUPS["test"] if requirement != "crdtviz[nbval]"]
@@ -153,7 +153,6 @@ def test_git_ignores_what_uv_and_lab_write_into_a_clone(tmp_path, name):
         ("bench", benchmark.TABLE),
         ("bench ARGS=site", visits.TABLE),
         ("bench ARGS=faults", faults.TABLE),
-        ("bench ARGS=mutants", mutated_classes.RESULT),
     ],
 )
 def test_figures_stand_where_they_are_written(command, text):
@@ -163,7 +162,7 @@ def test_figures_stand_where_they_are_written(command, text):
 
 def test_the_changelog_begins_with_this_version_and_dates_each():
     headings = re.findall(r"^## (.*)", (REPOSITORY / "CHANGELOG.md").read_text(encoding="utf-8"), re.MULTILINE)
-    released = [heading for heading in headings if heading not in ("Unreleased", "Former names")]
+    released = [heading for heading in headings if heading not in ("Unreleased", "When you upgrade", "Former names")]
     assert released[0].startswith(f"{crdtviz.__version__} ")
     assert all(re.search(r"\d{4}-\d\d-\d\d", heading) for heading in released)
 

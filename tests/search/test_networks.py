@@ -244,7 +244,8 @@ def test_the_search_finds_a_fault_in_pycrdt_that_happens_without_our_code():
 
 
 @faulty_pycrdt
-def test_the_fault_in_pycrdt_is_as_lesson_08_says_and_the_next_update_repairs_it():
+def test_pycrdt_hides_a_letter_if_three_updates_arrive_in_reverse_order_until_the_next_one_arrives():
+    """Its updates should be applicable in any order: https://docs.yjs.dev/api/document-updates"""
     inserts = [(0, "x"), (1, "y"), (1, "z"), (0, "u")]
     assert shown_by_pycrdt(inserts, [0, 3, 2, 1]) == ("uxzy", "uxy")
     assert shown_by_pycrdt([*inserts, (4, "!")], [0, 3, 2, 1, 4]) == ("uxzy!", "uxzy!")

@@ -1,4 +1,4 @@
-"""How many wrong classes each search finds, and how long it takes. `make bench` writes it into tests/README.md."""
+"""How many wrong classes each search finds, and how fast. `make bench ARGS=faults` writes it into tests/README.md."""
 
 from __future__ import annotations
 
@@ -22,8 +22,8 @@ from tests.search.corpus import RIGHT, WRONG, Example
 TABLE = """
 | search | wrong classes found | seconds to find a mistake | right classes accepted | seconds to accept |
 |---|---|---|---|---|
-| `hunt` | {} of {} | {} | {} of {} | {} |
-| `verify` | {} of {} | {} | {} of {} | {} |
+| the full search: `verify`, exercises, and the commands `hunt` and `check` | {} of {} | {} | {} of {} | {} |
+| only short schedules: the function `hunt` | {} of {} | {} | {} of {} | {} |
 | Hypothesis's stateful search | {} of {} | {} | {} of {} | {} |
 
 """
@@ -98,7 +98,7 @@ def successes(search: Callable, examples: list[Example]) -> list[float]:
 def main() -> None:
     """Write the table into tests/README.md, and print it."""
     figures = []
-    for search in (hunted, verify, stateful):
+    for search in (verify, hunted, stateful):
         for examples in (WRONG, RIGHT):
             seconds = successes(search, examples)
             figures += [len(seconds), len(examples), f"{median(seconds):.2f}"]

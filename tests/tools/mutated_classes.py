@@ -1,4 +1,9 @@
-"""How many faults the search finds if nobody chooses them. `make bench ARGS=mutants` writes it into tests/README.md."""
+"""Which faults the search misses if nobody chooses them. `make bench ARGS=mutants` prints that.
+
+For each of the five families, one right class that is unlike ours is mutated with the operators of `make mutants`. A
+mutant that `verify` accepts gets a much longer search, and is known to be wrong if either finds a mistake. The long
+search checks only views, so it does not notice a tombstone that is kept too long.
+"""
 
 from __future__ import annotations
 
@@ -14,7 +19,7 @@ from typing import NamedTuple
 
 from crdtviz import hunt, load
 from crdtviz.search.judge import Judge
-from tests import REPOSITORY, write_figures
+from tests import REPOSITORY
 from tests.search.corpus import FOLDER
 from tests.tools.mutants import apart, mutants
 
@@ -25,7 +30,6 @@ CLASSES = {
     "causal_context": "right_cc_dot_map.py",
     "tombstone_gc": "right_gc_waiting_lists.py",
 }
-RESULT = "\nOf {} mutants, {} are known to be wrong. `verify`, which was tuned on them, finds {} of these.\n\n"
 LONGER = 30  # a mutant that passes gets a search that takes so many times as long
 VERIFY = """
 import sys, time, crdtviz
@@ -103,10 +107,8 @@ def judged(family: str) -> Iterator[Verdicts]:
 
 
 def main() -> None:
-    """Write the result into tests/README.md, and print it."""
+    """Print how many of the wrong mutants `verify` finds."""
     results = [result for family in CLASSES for result in judged(family)]
     wrong = sum(result.wrong for result in results)
     found = sum(result.found for result in results)
-    text = RESULT.format(*(f"**{figure}**" for figure in (len(results), wrong, found)))
-    write_figures("bench ARGS=mutants", text)
-    print(text)
+    print(f"Of {len(results)} mutants, {wrong} are known to be wrong. `verify` finds {found} of these.")

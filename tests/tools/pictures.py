@@ -1,4 +1,4 @@
-"""Record the animation of the README in JupyterLab: the walkthrough of lesson 01 in full screen, and its "what if".
+"""Record the animation of the README in JupyterLab: the comparison in lesson 01, and its "what if".
 
 python -m tests.tools.pictures
 
@@ -21,16 +21,15 @@ from crdtviz.widgets.walkthrough import _page
 from tests.browser.conftest import CHROMIUM, FLAGS
 from tests.browser.lab import Lab, LabPage
 from tests.browser.screens import choose
-from tests.browser.test_lab import tiny
-from tests.browser.test_walkthrough import fills
+from tests.browser.test_walkthrough import run_it
 from tests.notebooks.execute import NOTEBOOKS
-from tests.notebooks.test_graphs import on_main_path, player_of
+from tests.notebooks.test_graphs import player_of
 
 FILE = NOTEBOOKS / "pictures" / "comparison.gif"
 LESSON = NOTEBOOKS / "01_lww_element_set.ipynb"
 WHAT_IF = ["; ana", " ->", " ben"]  # typed at the end of the steps, with a frame for each part
 OTHER_VIEWS = ["Phones", "Code"]  # a frame for each, at the last step
-WINDOW = {"width": 1366, "height": 768}
+WINDOW = {"width": 1100, "height": 720}  # small, because the README shows it at a width of 820
 TYPING, STEP, VIEW, RESULT = 900, 1500, 3000, 5000  # milliseconds for which a frame is shown
 
 
@@ -47,9 +46,11 @@ def photograph(area: Locator) -> Image.Image:
     return Image.open(BytesIO(area.page.screenshot(animations="disabled"))).convert("RGB")
 
 
-def frames(area: Locator) -> Iterator[tuple[Image.Image, int]]:
+def frames(page: LabPage) -> Iterator[tuple[Image.Image, int]]:
     """Step through a walkthrough, show its other views, and add a step. Yield each picture with its duration."""
+    area = page.notebook.locator(".jp-OutputArea:has(.crdtviz-walkthrough)")
     steps = area.locator("[name=step]").all()
+    steps[0].focus()
     for step in steps[1:]:
         area.page.keyboard.press("ArrowRight")
         expect(step).to_be_checked()
@@ -58,7 +59,8 @@ def frames(area: Locator) -> Iterator[tuple[Image.Image, int]]:
         choose(area, view)
         yield photograph(area), VIEW
     choose(area, "Merge graph")
-    area.get_by_role("button", name="What if").click()
+    run_it(page)  # clicks What if
+    yield photograph(area), STEP
     field = area.get_by_role("textbox")
     field.press("End")
     for part in WHAT_IF:
@@ -70,18 +72,14 @@ def frames(area: Locator) -> Iterator[tuple[Image.Image, int]]:
 
 
 def record() -> list[tuple[Image.Image, int]]:
-    """Run the cell of the walkthrough in JupyterLab, and return its frames in full screen."""
-    notebook = tiny(on_main_path(LESSON, "Walkthrough(").source)
+    """Open the lesson in JupyterLab at its comparison, and return the frames."""
     with TemporaryDirectory() as folder, Lab(Path(folder)) as lab, sync_playwright() as playwright:
         browser = playwright.chromium.launch(executable_path=CHROMIUM, args=FLAGS)
         page = LabPage(browser.new_context(reduced_motion="reduce"), lab)
-        page.open(lab.add("walkthrough.ipynb", notebook), **WINDOW)
-        page.run_all()
-        area = page.notebook.locator(".jp-OutputArea:has(.crdtviz-walkthrough)")
-        expect(area.get_by_role("textbox")).to_be_visible()
-        area.get_by_role("button", name="Full screen").click()
-        fills(page, 3)
-        return list(frames(area))
+        page.open(LESSON.stem, **WINDOW)
+        page.wait_idle()
+        page.notebook.get_by_role("link", name="compare the three versions").click()
+        return list(frames(page))
 
 
 def main() -> None:

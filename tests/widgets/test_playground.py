@@ -14,15 +14,12 @@ import pytest
 from crdtviz.base.errors import ScheduleError
 from crdtviz.pictures.timeline import STEPS
 from crdtviz.records.bug_reports import links, project, reports
-from crdtviz.records.cases import RECORDS
 from crdtviz.runs.trace import Trace
-from crdtviz.schedules.reading import parse_text
-from crdtviz.schedules.writing import sentence
 from crdtviz.types import FAMILIES, find
 from crdtviz.widgets.playground.edits import translate
 from crdtviz.widgets.playground.fits import data_type_of, fits
 from crdtviz.widgets.playground.playground import Playground
-from tests import REPOSITORY, says
+from tests import says
 from tests.cases import slow_except
 
 VERSIONS = ("broken", "attempt", "fixed")
@@ -433,18 +430,14 @@ def test_the_saved_page_works_offline(ground):
     assert page.startswith("<!DOCTYPE html>") and ground.picture in page and "http" not in page
 
 
-def test_the_notebook_describes_events_as_the_pictures_do():
-    """Each row of its table has an event, and its description in a step."""
-    notebook = REPOSITORY / "notebooks/06_playground.ipynb"
-    cells = ["".join(cell["source"]) for cell in json.loads(notebook.read_text(encoding="utf-8"))["cells"]]
-    rows = re.findall(r"^\| `(.*)` \| (.*) \|$", "\n".join(cells), flags=re.M)
-    grammar = {
-        kind: roles
-        for family in ("counter", "text", "lww_map", *reversed(RECORDS))
-        for kind, roles in FAMILIES[family].events.items()
-    }
-    assert [sentence(tuple(parse_text(event, grammar)[0])) for event, _ in rows] == [words for _, words in rows]
-    assert {parse_text(event, grammar)[0][0] for event, _ in rows} == {*grammar, "reset", "deliver"} - {"observe"}
+@pytest.mark.parametrize("family", FAMILIES)
+def test_a_line_that_is_not_understood_gets_a_list_of_the_events_as_lesson_06_says(family):
+    playground = Playground(family)
+    playground.story.value = "ana sings"
+    told = re.findall("&#34;(.*?)&#34;", playground.says.value)
+    listed = {line.split()[0] for line in told}
+    assert {*FAMILIES[family].events, "reset"} - {"merge"} <= listed
+    assert "phone -&gt; tablet" in told
 
 
 def test_a_late_state_keeps_its_step_through_every_edit():
