@@ -232,6 +232,29 @@ def test_through_a_teachers_day_the_picture_fits_the_steps(page, lab):
 
 
 @pytest.mark.slow
+def test_ticking_a_version_keeps_the_step_that_an_example_or_an_edit_has_shown(page):
+    page.open(LESSONS[2].stem, width=1366, height=768)
+    run_it(page)
+    area = comparison(page)
+    steps = area.locator(".crdtviz:visible [name=step]")
+    graphs = area.locator(".graph:visible")
+    broken = area.get_by_role("checkbox", name="broken")
+
+    steps.nth(3).check(force=True)
+    area.get_by_role("combobox", name="Example").select_option("The opening story")
+    expect(steps.first).to_be_checked()
+    broken.uncheck()
+    expect(graphs).to_have_count(2)
+    expect(steps.first).to_be_checked()
+
+    steps.nth(1).check(force=True)
+    edit(page, "write mia Park; mia -> noah; write noah Zoo")
+    broken.check()
+    expect(graphs).to_have_count(3)
+    expect(steps.last).to_be_checked()
+
+
+@pytest.mark.slow
 def test_an_untrusted_notebook_has_the_table_and_no_button(tab, lab):
     tab.switch(lab.untrusted(LESSONS[2].name), kernel=False)
     expect(comparison(tab)).to_contain_text("text version")

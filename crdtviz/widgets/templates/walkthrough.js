@@ -125,7 +125,10 @@ const serve = area => {
   };
   const afterChoice = ({target}) => {
     // Other versions stay at the same step. For other steps, the kernel says where to begin.
-    if (target.closest(".crdtviz-controls") && !resume) keepsStep = target.type == "checkbox";
+    if (target.closest(".crdtviz-controls") && !resume) {
+      keepsStep = target.type == "checkbox";
+      chosen = choicesIn(shownPlayer(area));
+    }
     const player = target.closest(PICTURES);
     if (!player) return;
     chosen = choicesIn(player);
