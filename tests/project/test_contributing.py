@@ -108,7 +108,7 @@ def test_data_types_become_a_part_of_the_package_in_the_order_of_the_page(copy):
     insert(types / "__init__.py", '    "text",', '    "votes",\n    "wins_flag",\n')
     insert(meaning, "EVENTS = {", EVENTS + FLAG_EVENTS)
     insert(meaning, "        elements = {event[2] ", VIEW + FLAG_VIEW)
-    run_tests(copy, "--ignore=tests/browser", "-k", "votes or wins_flag or a_copy_of_the_folder")
+    run_tests(copy, "-k", "votes or wins_flag or a_copy_of_the_folder")
     assert "after 3 steps" in run(copy, "-m", "crdtviz", "hunt", "votes", "broken")
 
 

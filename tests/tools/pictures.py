@@ -76,7 +76,8 @@ def record() -> list[tuple[Image.Image, int]]:
     with TemporaryDirectory() as folder, Lab(Path(folder)) as lab, sync_playwright() as playwright:
         browser = playwright.chromium.launch(executable_path=CHROMIUM, args=FLAGS)
         page = LabPage(browser.new_context(reduced_motion="reduce"), lab)
-        page.open(LESSON.stem, **WINDOW)
+        name = lab.add(LESSON.name, lab.read(LESSON.stem))  # so that it is trusted before it is committed
+        page.open(name, **WINDOW)
         page.wait_idle()
         page.notebook.get_by_role("link", name="compare the three versions").click()
         return list(frames(page))
