@@ -22,8 +22,8 @@ from tests.search.corpus import RIGHT, WRONG, Example
 TABLE = """
 | search | wrong classes found | seconds to find a mistake | right classes accepted | seconds to accept |
 |---|---|---|---|---|
-| the full search: `verify`, exercises, and the commands `hunt` and `check` | {} of {} | {} | {} of {} | {} |
-| only short schedules: the function `hunt` | {} of {} | {} | {} of {} | {} |
+| `verify`, whose search the command `hunt` also runs | {} of {} | {} | {} of {} | {} |
+| the function `hunt`, which tries only short schedules | {} of {} | {} | {} of {} | {} |
 | Hypothesis's stateful search | {} of {} | {} | {} of {} | {} |
 
 """
