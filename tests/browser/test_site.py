@@ -500,6 +500,7 @@ def test_a_learner_asks_what_if(window, address):
     learner.tap("▶", ".jp-Cell:has(.crdtviz-walkthrough) .run-cell")
     learner.see("Edit the steps")
     page.get_by_role("combobox", name="Example").select_option("Your own steps")
+    expect(page.locator(".crdtviz-live [name=step]")).to_have_count(6)  # the new picture can move the controls
     learner.tap("yours", ".crdtviz-controls label")
     learner.see("run by 4 versions")
     page.locator(".crdtviz-live [name=step]").last.check(force=True)
