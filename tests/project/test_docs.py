@@ -15,8 +15,10 @@ from PIL import Image
 
 import crdtviz
 from crdtviz.cli.entry import main
+from crdtviz.records.cases import RECORDS
 from tests import README, REPOSITORY
 from tests.notebooks.execute import CORE, EVERY
+from tests.notebooks.test_graphs import player_of
 from tests.tools import pictures
 
 BLOCK = re.compile(r"^```(python|console)\n(.*?)^```$", re.DOTALL | re.MULTILINE)
@@ -110,21 +112,22 @@ def test_the_readme_links_to_every_page(page):
 
 def test_the_readme_names_the_five_models_with_their_rules():
     rows = re.findall(r"crdtviz/models/(\w+)\.py\) \| `(\w+)`", read("README.md"))
-    assert rows == [(name, family.rule) for name, family in crdtviz.FAMILIES.items()][:5]
+    assert rows == [(name, crdtviz.FAMILIES[name].rule) for name in RECORDS]
 
 
 @pytest.mark.parametrize(("version", "views"), [("LwwBroken", "(['milk'], [])"), ("LwwFixed", "([], [])")])
 def test_the_example_of_the_readme_needs_no_installed_package(version, views):
     ((_, example),) = BLOCK.findall(read("README.md"))
-    typed = "\n".join(re.findall("^>>> (.*)", example, re.MULTILINE)).replace("LwwBroken", version)
+    lines = re.findall("^>>> (.*\n)", example, re.MULTILINE)
+    typed = "".join(lines).replace("LwwBroken", version)
     command = [sys.executable, "-S", "-i"]
-    done = subprocess.run(command, input=f"{typed}\n", cwd=REPOSITORY, capture_output=True, text=True)
+    done = subprocess.run(command, input=typed, cwd=REPOSITORY, capture_output=True, text=True)
     assert done.stdout.strip() == views, done.stderr
 
 
 def test_the_picture_of_the_readme_shows_each_step_of_todays_comparison_and_an_edit():
     assert f'<img src="{pictures.FILE.relative_to(REPOSITORY)}"' in README.read_text(encoding="utf-8")
-    player = pictures.comparison()
+    player = player_of(pictures.LESSON)
     with Image.open(pictures.FILE) as picture:
         assert picture.info["comment"] == pictures.fingerprint(player), "run: make pictures"
         what_if = 1 + len(pictures.WHAT_IF) + 1  # the click, the typing, and its result

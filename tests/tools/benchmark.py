@@ -23,10 +23,11 @@ import nbformat
 from playwright.sync_api import sync_playwright
 
 from crdtviz import FAMILIES, Workshop
+from crdtviz.records.cases import RECORDS
 from tests import write_figures
 from tests.browser.conftest import CHROMIUM, FLAGS
 from tests.browser.lab import Lab, LabPage
-from tests.browser.screens import choose
+from tests.browser.screens import VIEWS, choose
 from tests.browser.test_walkthrough import comparison, run_it
 from tests.notebooks.execute import NOTEBOOKS, client
 from tests.tools import faults, long_input, long_use, mutated_classes, visits
@@ -35,12 +36,12 @@ from tests.tools.long_use import memory, opened
 TABLE = """
 | what | time |
 |---|---|
-| a step, from the key to the screen | {} ms with merge graphs, {} ms with phones, {} ms with code |
+| a step, from the key to the screen | {} ms with phones, {} ms with code, {} ms with merge graphs |
 | an edit of the steps, from *Enter* to the screen | {} ms in the notebook, {} ms in full screen |
 | the verdict of an exercise | {} s for a wrong rule, {} s for a right one |
 
 """
-VIEWS = ["Merge graph", "Phones", "Code"]
+
 # Waits for a key, then for the frame before which another step was chosen, then for that one to be shown.
 ARM = """box => {
   const at = () => [...box.querySelectorAll('[name=step]')].findIndex(step => step.checked), k = at();
@@ -72,21 +73,23 @@ def step_times(page: LabPage) -> list[float]:
     there_and_back = ["ArrowRight"] * last + ["ArrowLeft"] * last
     chance = Random(1)
     waits: dict[str, list[float]] = {view: [] for view in VIEWS}
-    for view in VIEWS * 4:  # in turns, so that no view is measured only while the browser is still busy
+    for view in VIEWS * 4:  # alternate, so that a busy moment does not slow down only one view
         choose(area, view)
         steps.first.focus()
         for key in there_and_back:
             area.evaluate(ARM)
-            page.raw.wait_for_timeout(1000 + 20 * chance.random())  # until nothing moves, and at any point of a frame
+            page.raw.wait_for_timeout(1000)  # until the last picture has stopped moving
+            page.raw.wait_for_timeout(20 * chance.random())  # press the key at a random point within a frame
             page.raw.keyboard.press(key)
             waits[view].append(page.raw.evaluate("() => window.step"))
     return [median(waits[view]) for view in VIEWS]
 
 
 def edit_times(page: LabPage) -> list[float]:
-    """Return the milliseconds from Enter to the new picture of lesson 03: in the notebook, and in full screen."""
+    """Return the milliseconds from Enter to the new graphs of lesson 03: in the notebook, and in full screen."""
     run_it(page)
     area = comparison(page)
+    choose(area, "Merge graph")
     field = area.get_by_role("textbox")
     steps = field.input_value()
     what_if = steps.replace("write noah Beach; mia -> noah", "mia -> noah; write noah Beach")
@@ -109,7 +112,7 @@ def edit_times(page: LabPage) -> list[float]:
 def verdict_time(version: str) -> float:
     """Return the seconds that a `Workshop` needs for the rule of a version, as the median of the five families."""
     waits = []
-    for name in [*FAMILIES][:5]:
+    for name in RECORDS:
         family = FAMILIES[name]
         rule = getattr(family.version(version), family.rule)
         began = monotonic()

@@ -6,7 +6,6 @@ import gc
 import os
 from collections.abc import Iterator
 from contextlib import contextmanager
-from functools import cache
 from pathlib import Path
 from statistics import median
 from tempfile import TemporaryDirectory
@@ -39,11 +38,10 @@ def memory(process: int) -> float:
     return sum(int(line.split()[1]) for line in lines if line.startswith("Pss:")) / 1024
 
 
-@cache
-def story(family: str, events: int = 10, people: int = 3) -> tuple[str, list, list[str]]:
+def story(family: str) -> tuple[str, list, list[str]]:
     """A story as a Player takes it."""
-    names = [*"abcdef"[:people]]
-    return family, [*at_random(family, events, 1, names)], names
+    names = ["a", "b", "c"]
+    return family, [*at_random(family, 10, 1, names)], names
 
 
 @contextmanager

@@ -21,7 +21,7 @@ from crdtviz.widgets.walkthrough import _page
 from tests.browser.conftest import CHROMIUM, FLAGS
 from tests.browser.lab import Lab, LabPage
 from tests.browser.screens import choose
-from tests.browser.test_walkthrough import run_it
+from tests.browser.test_walkthrough import comparison, run_it
 from tests.notebooks.execute import NOTEBOOKS
 from tests.notebooks.test_graphs import player_of
 
@@ -31,10 +31,6 @@ WHAT_IF = ["; ana", " ->", " ben"]  # typed at the end of the steps, with a fram
 OTHER_VIEWS = ["Phones", "Code"]  # a frame for each, at the last step
 WINDOW = {"width": 1100, "height": 720}  # small, because the README shows it at a width of 820
 TYPING, STEP, VIEW, RESULT = 900, 1500, 3000, 5000  # milliseconds for which a frame is shown
-
-
-def comparison() -> Player:
-    return player_of(LESSON)
 
 
 def fingerprint(player: Player) -> bytes:
@@ -48,7 +44,7 @@ def photograph(area: Locator) -> Image.Image:
 
 def frames(page: LabPage) -> Iterator[tuple[Image.Image, int]]:
     """Step through a walkthrough, show its other views, and add a step. Yield each picture with its duration."""
-    area = page.notebook.locator(".jp-OutputArea:has(.crdtviz-walkthrough)")
+    area = comparison(page)
     steps = area.locator("[name=step]").all()
     steps[0].focus()
     for step in steps[1:]:
@@ -84,7 +80,7 @@ def record() -> list[tuple[Image.Image, int]]:
 
 
 def main() -> None:
-    player = comparison()
+    player = player_of(LESSON)
     recorded = record()
     # The lesson's last step comes first, because a viewer that does not play animations shows only the first frame.
     start = len(player.schedule) - 1
