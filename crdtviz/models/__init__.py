@@ -28,6 +28,10 @@ version, an attempt to fix it, and the fixed version. Make your replicas from on
 Every class takes the name of the replica, `me`, and the names of all replicas, `members`. Only `TombstoneGc` needs
 the members. `common` has what the data types share, and `variants` has versions with other semantics.
 
+A replica is equal only to itself, so even `a == copy.deepcopy(a)` is false. Compare what two replicas show with
+`a.view() == b.view()`, and what they store field by field, as in `a.live == b.live`. Views are sorted, so the elements
+or values of a replica must be comparable with each other: `view` fails for a mix of strings and numbers.
+
 These classes are simplified for teaching. Do not use them in production.
 """
 

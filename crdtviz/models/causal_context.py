@@ -17,6 +17,8 @@ DeltaFixed(me='ben', dots={('food', 'ana', 2)}, vector={}, cloud={('ana', 2)})
 >>> ben
 DeltaFixed(me='ben', dots={('food', 'ana', 2), ('pills', 'ana', 1)}, vector={'ana': 2}, cloud=set())
 
+Deltas can be joined like any other states: after `first.merge(second)`, `first` has both changes.
+
 The three versions differ only in `absorbs`. It gets the number of a dot in the cloud, and the vector's entry for the
 same replica or None. It returns whether that entry may advance to the dot.
 
@@ -76,6 +78,9 @@ class DeltaSet(Printable):
         # This replica has now seen what either side had seen.
         self.vector = joined(self.vector, source.vector)
         self.cloud = self.cloud | source.cloud
+
+        if type(self) is DeltaSet:  # a delta has no `absorbs`, so only its receiver compacts
+            return
 
         # Compaction: the vector advances, and the dots that it covers leave the cloud.
         for replica, counter in sorted(self.cloud):

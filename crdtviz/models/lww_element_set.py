@@ -14,7 +14,7 @@ LwwFixed(adds={'milk': 1}, removes={'milk': 3})
 >>> ana.view()
 []
 
-The three versions differ only in `merge`.
+Times can be any values that can be compared with each other. The three versions differ only in `merge`.
 """
 
 from .common import Printable, joined
@@ -39,7 +39,7 @@ class LwwSet(Printable):
         """Return the visible elements. On a tie, the add wins."""
         visible = []
         for element in self.adds:
-            if self.adds[element] >= self.removes.get(element, 0):
+            if element not in self.removes or self.adds[element] >= self.removes[element]:
                 visible.append(element)
         return sorted(visible)
 

@@ -17,7 +17,7 @@ from sys import intern
 
 from .common import Printable
 
-NOTHING = -1, "", 0, ""  # the entry of a key that was never written
+NOTHING = -1, "", 0, ""  # for code that needs an entry for a key that was never written
 
 
 class LwwMap(Printable):
@@ -33,8 +33,9 @@ class LwwMap(Printable):
     def set(self, element, value, time):
         """Write the value of a key at this time."""
         new = self.written(element, value, time)
-        old = self.entries.get(element, NOTHING)
-        if self.order(*new) >= self.order(*old):  # of two equal ones, a write stores the new one, a merge does not
+        old = self.entries.get(element)
+        # Of two equal entries, a write stores the new one, but a merge does not.
+        if old is None or self.order(*new) >= self.order(*old):
             self.store(element, new)
 
     def rem(self, element, time):
@@ -43,15 +44,17 @@ class LwwMap(Printable):
 
     def written(self, element, value, time):
         """Return the entry that a write would make."""
-        last_time, _writer, last_number, _value = self.entries.get(element, NOTHING)
+        if element not in self.entries:
+            return time, self.me, 1, value
+        last_time, _writer, last_number, _value = self.entries[element]
         number = last_number + 1 if last_time == time else 1
         return time, self.me, number, value
 
     def merge(self, source):
         """Keep the later entry of each key."""
         for element, new in source.entries.items():
-            old = self.entries.get(element, NOTHING)
-            if self.order(*new) > self.order(*old):
+            old = self.entries.get(element)
+            if old is None or self.order(*new) > self.order(*old):
                 self.store(element, new)
 
     def store(self, element, entry):

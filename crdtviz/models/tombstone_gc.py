@@ -80,12 +80,8 @@ class TombstoneGc(Printable):
         """Return the tombstones that may be purged, given the vector of each reporter."""
         devices = self.members - self.departed
         reporters = frozenset(acks)
-        asked = set(self.acknowledgers(devices, reporters, self.departed) or ())
-
-        # This replica is asked too. If the rule names nobody, it purges only as the sole member.
-        is_sole_member = devices == {self.me}
-        if self.me in devices & reporters and (asked or is_sole_member):
-            asked.add(self.me)
+        named = self.acknowledgers(devices, reporters, self.departed)
+        asked = self._including_me(named, devices, reporters)  # this replica counts too
 
         purgeable = set()
         for element, origin, number in tombstones:
@@ -94,6 +90,14 @@ class TombstoneGc(Printable):
             if reported and min(reported) >= number:
                 purgeable.add((element, origin, number))
         return purgeable
+
+    def _including_me(self, named, devices, reporters):
+        """Add this replica to those that the rule has named. If it has named nobody, only a sole member may purge."""
+        asked = set(named or ())
+        is_sole_member = devices == {self.me}
+        if self.me in devices & reporters and (asked or is_sole_member):
+            asked.add(self.me)
+        return asked
 
     def view(self):
         """Return the visible elements."""

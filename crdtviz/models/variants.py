@@ -20,7 +20,11 @@ from .tombstone_gc import GcFixed, TombstoneGc
 # If an add and a remove have the same time, the remove wins.
 class LwwRemoveWins(LwwFixed):
     def view(self):
-        return sorted(element for element, added in self.adds.items() if added > self.removes.get(element, -1))
+        visible = []
+        for element in self.adds:
+            if element not in self.removes or self.adds[element] > self.removes[element]:
+                visible.append(element)
+        return sorted(visible)
 
 
 # Equal concurrent values are shown once.

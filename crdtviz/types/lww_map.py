@@ -37,7 +37,7 @@ def one_is_later(event, before, after):
     replica = safe_to_ask(before[me])
 
     def is_tie(old, new):
-        return replica.order(*old) == replica.order(*new)
+        return old != NOTHING and replica.order(*old) == replica.order(*new)
 
     for element, new in (made or before[first].entries).items():
         old, kept = before[me].entries.get(element, NOTHING), after[me].entries.get(element, NOTHING)

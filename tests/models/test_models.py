@@ -6,13 +6,14 @@ import pydoc
 import shutil
 import subprocess
 import sys
+from datetime import datetime
 from importlib import import_module
 from pathlib import Path
 
 import pytest
 
 from crdtviz import FAMILIES, ScheduleError, load, models
-from crdtviz.models import DeltaFixed, OrFixed, OrSet
+from crdtviz.models import DeltaFixed, DeltaSet, OrFixed, OrSet
 from crdtviz.types.subclasses import Kind, kind_of
 
 FOLDER = Path(models.__file__).parent
@@ -91,6 +92,43 @@ def test_a_delta_prints_its_sets_in_numerical_order():
         ana.add("tea")
     dots = ", ".join(str(("ana", number)) for number in range(1, 13))
     assert dots in repr(ana.rem("tea"))
+
+
+TIMES = [(-5, -1), (-1, 0), (0.5, 1.5), ((1, "ana"), (1, "ben")), (datetime(2020, 1, 1), datetime(2020, 1, 2))]
+
+
+@pytest.mark.parametrize(("early", "late"), TIMES)
+@pytest.mark.parametrize(("name", "update"), [("lww_element_set", "add milk"), ("lww_map", "set milk 2")])
+def test_times_can_be_any_values_that_can_be_compared(name, update, early, late):
+    family = FAMILIES[name]
+    method, *arguments = update.split()
+    for version in [*family.versions.values(), *family.promises.values()]:
+        ana, ben = version("ana"), version("ben")
+        getattr(ana, method)(*arguments, early)
+        ben.merge(ana)
+        assert ben.view() == ana.view() != []
+        ben.rem("milk", late)
+        ben.merge(ana)
+        assert ben.view() == []
+
+
+def test_joined_deltas_have_the_same_effect_as_one_after_the_other():
+    ana, one_by_one, at_once = DeltaFixed("ana"), DeltaFixed("ben"), DeltaFixed("ben")
+    first, *others = ana.add("x"), ana.add("y"), ana.rem("x")
+    one_by_one.merge(first)
+    for delta in others:
+        one_by_one.merge(delta)
+        first.merge(delta)
+    at_once.merge(first)
+    assert vars(at_once) == vars(one_by_one) and at_once.view() == ["y"]
+
+
+def test_a_subclass_of_the_delta_set_still_needs_its_rule():
+    class Unfinished(DeltaSet):
+        pass
+
+    with pytest.raises(AttributeError, match="absorbs"):
+        Unfinished("ana").add("x")
 
 
 def test_a_replica_that_contains_itself_can_be_printed():

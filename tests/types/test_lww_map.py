@@ -135,7 +135,7 @@ def test_the_invariant_names_both_writes():
 def test_a_later_write_that_gets_lost_violates_the_invariant():
     keeps = type("Keeps", (LwwMap,), {"order": lambda self, time, writer, number, value: (time >= 0, -time)})
     never = type("Never", (LwwMap,), {"order": lambda self, time, writer, number, value: -time})
-    assert says(faults(never, "set ana note a 1")[0][0], "ana keeps nothing … later write of note")
+    assert says(faults(never, "set ana note a 1; set ana note b 2")[1][0], "ana keeps note: a … later write of note")
     schedule = "set ana note a 1\nset ben note b 2\nset ben title t 0\nmerge ben ana"
     assert faults(keeps, schedule)[:3] == [[], [], []]
     assert says(faults(keeps, schedule)[3][0], "ana keeps note: a … later write of note")
