@@ -2,5 +2,6 @@
 
 `timeline` and `graphs/` decide what a picture shows. `player/` draws both as a page that steps through a schedule.
 `figures` draws both with matplotlib, using `timeline_figure` and `canvas`. All use the same `colours`, and ask
-`messages` when a message left and whether it got lost. `replicas` has the error for a replica in place of a schedule.
+`messages` when a message left and whether it got lost. `recording` turns the calls of real replicas into steps, and
+`replicas` lets a picture tell a recording from a replica.
 """

@@ -19,6 +19,7 @@ from ..base.errors import ScheduleError
 from ..base.words import short
 
 DATES = {".svg": {"Date": None}, ".pdf": {"CreationDate": None}, ".png": None}  # metadata that leaves out the date
+SCREEN_DPI = 96  # pixels per inch in a page
 MARGIN = 0.05  # in inches, around a figure that had to grow
 NO_GLYPH = r"Glyph (\d+) .*missing"  # matplotlib's warning, for each use of a character that the font lacks
 
@@ -36,7 +37,7 @@ def canvas(ax: Axes | None, right: float, bottom: float, per_inch: int) -> tuple
         ax = figure.add_axes((0, 0, 1, 1))
         ax.title.set_color("black")  # the figure is white, also with a dark style
         # so a notebook displays both without pyplot, at the notebook's text size
-        size = {"width": round(96 * right / per_inch)}
+        size = {"width": round(SCREEN_DPI * right / per_inch)}
         vars(figure)["_repr_png_"] = vars(ax)["_repr_png_"] = lambda: (image(figure), size)
     ax.axis("off")
     # the inks are dark, and matplotlib's settings can make a figure dark or transparent

@@ -13,13 +13,13 @@ from ..runs.states import states
 from .graphs.drawing import too_large
 from .graphs.focus import figure_graphs
 from .graphs.sheet import Sheet
-from .timeline import Traces, one_schedule
+from .timeline import Traces, alt_text, one_schedule
 
 with loading("matplotlib", "from crdtviz.figures import timeline"):
     from matplotlib.axes import Axes
     from matplotlib.figure import Figure
 
-    from .canvas import DATES, canvas, image
+    from .canvas import DATES, SCREEN_DPI, canvas, image
     from .graphs.painter import paint
     from .timeline_figure import draw
 
@@ -33,12 +33,18 @@ def timeline(traces: Traces, ax: Axes | None = None) -> Axes:
     >>> traces = [Trace("or_set", version, schedule, ["ana", "ben"]) for version in ("broken", "fixed")]
     >>> save(timeline(traces), "milk.svg")
 
-    traces: one trace, or a list of traces of the same schedule, one for each version; or a Player.
+    traces: one trace, or a list of traces of the same schedule, one for each version; or a Recording or a Player.
     ax: the matplotlib Axes to draw on, with text scaled to fit. By default, a new figure, which a notebook displays.
 
-    Returns the Axes. Raises ScheduleError for more than 100 events or 8 replicas.
+    Returns the Axes; `get_label()` is its alt text. Raises ScheduleError for more than 100 events or 8 replicas.
     """
-    return draw(one_schedule(traces), (), ax)
+    checked = one_schedule(traces)
+    axes = draw(checked, (), ax)
+    axes.set_label(alt_text(checked))
+    if not ax:
+        width = axes.bbox.width / axes.figure.dpi * SCREEN_DPI
+        vars(axes)["_repr_mimebundle_"] = lambda **_: _cell_output(axes, width, dpi=200)
+    return axes
 
 
 def draw_merge_graph(
@@ -53,7 +59,7 @@ def draw_merge_graph(
     >>> save(draw_merge_graph(trace), "states.pdf")
 
     trace: the run of one version, or a list of runs of the same schedule, which are drawn side by side on one grid.
-        You can also pass a Player.
+        You can also pass a Recording or a Player.
     ax: the matplotlib Axes to draw on, as in `timeline`.
     step: the number of the only step to draw, from 1. Each graph then has the states before and after it, the state
         that it merges, and the one to which it should have led. Raises ScheduleError if there is no such step.
@@ -73,15 +79,15 @@ def draw_merge_graph(
     paint(axes, sheet.shapes, scale)
     axes.set_label(sheet.alt)
     if not ax:
-        vars(axes)["_repr_mimebundle_"] = lambda **_: described(axes, sheet)
+        vars(axes)["_repr_mimebundle_"] = lambda **_: _cell_output(axes, sheet.width * sheet.zoom, dpi=144)
     return axes
 
 
-def described(ax: Axes, sheet: Sheet) -> tuple[dict, dict]:
-    """Return a merge graph as the output of a cell: a PNG, and its alt text."""
+def _cell_output(ax: Axes, width: float, dpi: int) -> tuple[dict, dict]:
+    """Return a figure as the output of a cell: a PNG to show at a width in pixels, and its alt text."""
     figure: Any = ax.figure
-    data = {"image/png": b64encode(image(figure, dpi=144)).decode(), "text/plain": sheet.alt}
-    return data, {"image/png": {"width": round(sheet.width * sheet.zoom), "alt": sheet.alt}}
+    data = {"image/png": b64encode(image(figure, dpi=dpi)).decode(), "text/plain": ax.get_label()}
+    return data, {"image/png": {"width": round(width), "alt": ax.get_label()}}
 
 
 def save(picture: Axes | Figure, file: str | Path) -> None:

@@ -1,12 +1,34 @@
-"""Tell a user who passes a replica to a picture how to write its steps as a schedule."""
+"""What pictures do with real objects: they replay a recording, and refuse a replica on its own."""
 
 from __future__ import annotations
 
-from typing import Any
+from typing import Any, Protocol, runtime_checkable
 
 from ..base.errors import ScheduleError
-from ..schedules.samples import sample_event
+from ..runs.trace import Trace
 from ..types import FAMILIES
+
+
+@runtime_checkable
+class Recorded(Protocol):
+    """A Recording. Pictures cannot import that class, because it shows a player itself."""
+
+    replicas: list
+
+    def replay(self) -> Trace: ...
+
+
+def as_trace(given: Any) -> Any:
+    """Return the replay of a recording, and anything else as it is."""
+    return given.replay() if isinstance(given, Recorded) else given
+
+
+def refuse_beside_recording(**arguments: Any) -> None:
+    """Raise ScheduleError if one of the arguments that a recording replaces was given too."""
+    for name, value in arguments.items():
+        if value is not None:
+            remedy = 'pass it alone, or with named arguments such as versions=["broken", "fixed"]'
+            raise ScheduleError(f"a recording is drawn as it happened, so it takes no {name}; {remedy}")
 
 
 def refuse_replicas(*arguments: Any) -> None:
@@ -15,8 +37,8 @@ def refuse_replicas(*arguments: Any) -> None:
         items = argument if isinstance(argument, (list, tuple)) else [argument]
         for item in items:
             if _is_replica(item):
-                remedy = f"write your calls as a schedule, as in {_example(item)}"
-                raise ScheduleError(f"a replica does not remember its steps, so it cannot be drawn; {remedy}")
+                remedy = f"take your replicas from a recording, as in `{_example(item)}`, and pass `story`"
+                raise ScheduleError(f"a picture needs steps, and not a replica; {remedy}")
 
 
 def _is_replica(value: Any) -> bool:
@@ -27,11 +49,8 @@ def _is_replica(value: Any) -> bool:
 
 
 def _example(replica: Any) -> str:
-    """Return the code of a player for the data type of a replica. For a user's own class, that is the OR-Set."""
+    """Return code that records the class of a replica. The data type of a user's own class is not known."""
     fitting = [name for name, family in FAMILIES.items() if isinstance(replica, family.base)]
-    name = fitting[0] if fitting else "or_set"
-    family = FAMILIES[name]
-    update = family.updates[0]
-    _kind, _replica, *values = sample_event(update, family.events[update], {})
-    call = f"omar.{update}({', '.join(map(repr, values))})"
-    return f'Player("{name}", "{call}; nora.merge(omar)", ["nora", "omar"])'
+    family = f'"{fitting[0]}"' if fitting else "data_type"
+    version = type(replica).__name__
+    return f'story = Recording({family}, {version}, ["ana", "ben"]); ana, ben = story.replicas'

@@ -9,7 +9,7 @@ from itertools import groupby
 from typing import Any, Protocol, runtime_checkable
 
 from ..base.errors import ScheduleError, bounded
-from ..base.words import filled, series, short, visible
+from ..base.words import filled, isolate, series, short, shown, visible
 from ..runs.clocks import sentence_with_clock, stamped
 from ..runs.diagnosis import blamed_steps
 from ..runs.run import LONG
@@ -19,7 +19,7 @@ from ..schedules.writing import sentence
 from ..types.operations import sends_operations
 from .colours import replica_colours
 from .messages import departure, lost_deltas
-from .replicas import refuse_replicas
+from .replicas import Recorded, as_trace, refuse_replicas
 
 STEPS, PEOPLE = LONG, 8  # most events and replicas in a picture: drawing time grows with the square
 LABEL = 14  # most characters that a page shows of an event's short form
@@ -51,7 +51,7 @@ class LabelledTraces(Protocol):
     versions: list[str]
 
 
-Traces = Trace | Sequence[Trace] | LabelledTraces
+Traces = Trace | Recorded | Sequence[Trace | Recorded] | LabelledTraces
 
 
 def _renamed(trace: Trace, name: str) -> Trace:
@@ -65,9 +65,10 @@ def one_schedule(given: Traces) -> list[Trace]:
     refuse_replicas(given)
     if isinstance(given, LabelledTraces):
         given = list(map(_renamed, given.traces, given.versions))
-    traces = list(given) if isinstance(given, Iterable) else [given]
+    runs = list(given) if isinstance(given, Iterable) else [given]
+    traces = [as_trace(run) for run in runs]
     if not all(isinstance(trace, Trace) for trace in traces):
-        raise ScheduleError(f"a picture needs a Trace, a list of traces or a Player, not {short(given)}")
+        raise ScheduleError(f"a picture needs a Recording, a Trace, a list of traces or a Player, not {short(given)}")
     if not traces or any((one.schedule, one.replicas) != (traces[0].schedule, traces[0].replicas) for one in traces):
         raise ScheduleError("a picture shows one schedule: give one trace, or several of the same schedule")
     check_picture(traces[0].schedule, traces[0].replicas)
@@ -226,6 +227,44 @@ class Timeline:
     def change(self, source: str, number: int) -> tuple[str, str]:
         """Return the short form of the change with this number, counted among those that `source` made."""
         return self.short(self.traces[0].update_steps[source, number])
+
+
+def alt_text(traces: Sequence[Trace]) -> str:
+    """Return a timeline in words: a line for each step, with its marks and the views that it changes."""
+    timeline = Timeline(traces)
+    lines = [f"A timeline of {series(traces[0].replicas)}, run by {series(timeline.names)}."]
+    for k in range(1, len(timeline.schedule) + 1):
+        column = timeline.column(k)
+        sentences = [f"{k}. {column['event']}."]
+        if column["lost"]:
+            sentences.append(f"The message to {column['missed_by']} gets lost.")
+        for place, trace in enumerate(traces):
+            changes = list(_changed_views(trace, k))
+            if any(mark["flags"][place] == "fault" for mark in column["marks"]):
+                changes.append("this step has a fault that no screen shows yet")
+            if changes:
+                version = f"{trace.name}: " if len(traces) > 1 else ""
+                sentences.append(f"{version}{'; '.join(changes)}.")
+        lines.append(isolate(" ".join(sentences)))
+    return "\n".join(lines)
+
+
+def _changed_views(trace: Trace, k: int) -> Iterator[str]:
+    """Describe each view that step k changes, or makes wrong or right."""
+    for name in trace.replicas:
+        before = _view_in_words(trace, k - 1, name)
+        after = _view_in_words(trace, k, name)
+        if after != before:
+            yield after
+
+
+def _view_in_words(trace: Trace, k: int, name: str) -> str:
+    text = f"{name} shows {shown(trace.view(k, name))}"
+    if name in trace.wrong(k):
+        text += " (wrong)"
+    if beside := trace.beside(k, name):
+        text += f" and stores {shown(beside)}"
+    return text
 
 
 def check_picture(schedule: Sequence[Event], replicas: Sequence[str]) -> None:

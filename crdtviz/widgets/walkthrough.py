@@ -16,7 +16,7 @@ from ..base.errors import Place, ScheduleError
 from ..base.guard import Case, users_call
 from ..base.words import capitalized, isolate, series
 from ..pictures.player import Player
-from ..pictures.replicas import refuse_replicas
+from ..pictures.replicas import Recorded, refuse_beside_recording, refuse_replicas
 from ..pictures.timeline import check_picture
 from ..runs.clocks import wrong_clock
 from ..runs.trace import Trace
@@ -38,9 +38,11 @@ from .report import TEMPLATES
 from .typed_steps import read_steps, split_steps, write_steps
 
 FIRST, EDITED = "The lesson's example", "Your own steps"  # in the list of examples
+RECORDED = "Your recording"
 COUNTEREXAMPLE = "The counterexample from your exercise"
 PROMPT, REMOVE = "add a step …", "remove the last step"  # in the menu of next steps
 YOURS = "yours"  # the label of the learner's column
+THREE = "broken", "attempt", "fixed"
 WIDGET_VIEW = "application/vnd.jupyter.widget-view+json"
 REFUSED = "crdtviz-refused"  # the class of a message that says why the picture does not fit the controls
 # Each answer of the kernel replaces this element. If that takes long, controls.js writes a message into it.
@@ -57,7 +59,8 @@ class Walkthrough(Panel):
 
     >>> Walkthrough("or_set", "add ana milk; add ben eggs; rem ana milk; ana -> ben", ["ana", "ben"], yours="tag")
 
-    family, schedule, replicas, versions, explain: as for a Player.
+    family, schedule, replicas, versions, explain: as for a Player. `Walkthrough(story)` runs the steps of a Recording
+        with the three versions and, if it has recorded a rule or class of your own, with that too.
     examples: more schedules to choose from, as {label: schedule}. The name of a question of the lessons stands for its
         schedule and its clocks. The published cases of the data type follow them.
     yours: a rule or a class for one more column, which is unticked at first. Give its name as text to look it up in the
@@ -71,21 +74,32 @@ class Walkthrough(Panel):
 
     def __init__(
         self,
-        family: str | Family,
-        schedule: Any,
+        family: str | Family | Recorded,
+        schedule: Any = None,
         replicas: Sequence[str] | None = None,
         *,
-        versions: Versions = ("broken", "attempt", "fixed"),
+        versions: Versions = THREE,
         examples: Mapping[str, Any] | None = None,
         yours: str | Callable | None = None,
         explain: str | None = None,
         elements: Sequence[str] = (),
     ):
         refuse_replicas(family, schedule, replicas, versions)
+        recording = None
+        if isinstance(family, Recorded):
+            refuse_beside_recording(schedule=schedule, replicas=replicas)
+            recording = family
+            replay = recording.replay()
+            family = replay.family
+            schedule, replicas = replay.case
+            if versions is THREE:
+                versions = _with_recorded_version(replay)
+        if schedule is None:
+            raise ScheduleError("a walkthrough needs a data type and a schedule, or a Recording")
         self._family = find(family)
         self._yours = yours
         self._elements = check_replicas(elements, "elements") if elements else ()
-        self._new_player = partial(Player, family, explain=explain, graph=True, code=True)
+        self._new_player = partial(Player, explain=explain, graph=True, code=True)
         labelled = labelled_versions(versions)
         self._versions = dict(labelled)
         if len(self._versions) < len(labelled) or YOURS in self._versions:
@@ -94,9 +108,12 @@ class Walkthrough(Panel):
         replicas = replicas_or_named(replicas, reading, self._family.events)
         events, replicas = read_schedule(reading, replicas, self._family.events)
         check_picture(events, replicas)
-        self.player = self._new_player(events, replicas, self._versions)
+        if recording:
+            self.player = self._new_player(recording, versions=self._versions)
+        else:
+            self.player = self._new_player(family, events, replicas, self._versions)
         first = example(schedule, replicas, self._family)
-        self._examples = {FIRST: first}
+        self._examples = {RECORDED if recording else FIRST: first}
         for label, steps in (examples or {}).items():
             self._examples[label] = further_example(steps, self._family, replicas)
         self._examples.update(published_examples(family))
@@ -327,8 +344,17 @@ class Walkthrough(Panel):
         """Return a player and its page. Making either can run the learner's code."""
         given = self._chosen.clocks
         clocks = {name: given[name] for name in case.replicas if name in given}
-        player = self._new_player(case.schedule, case.replicas, versions, end=end, clocks=clocks)
+        player = self._new_player(self._family, case.schedule, case.replicas, versions, end=end, clocks=clocks)
         return player, player.html()
+
+
+def _with_recorded_version(replay: Trace) -> dict[str, Version]:
+    """Return the three versions by their labels, and that of a recording if it is another one."""
+    versions: dict[str, Version] = {name: name for name in THREE}
+    if replay.version not in replay.family.versions.values():
+        is_taken = replay.name in (*THREE, YOURS)
+        versions["recorded" if is_taken else replay.name] = replay.version
+    return versions
 
 
 def _new_names(events: Sequence[Event]) -> list[str]:

@@ -14,6 +14,7 @@ from binder.worksheets.pdfs import find_browser, usual_places
 from crdtviz import Player, Trace
 from crdtviz.pictures.player.quiz import questions
 from tests.binder import run_tool
+from tests.notebooks.cells import code_cell_with
 from tests.notebooks.execute import NOTEBOOKS
 
 LESSONS = sorted(path.stem for path in NOTEBOOKS.glob("0[1-578]_*.ipynb"))
@@ -156,6 +157,13 @@ def test_nothing_on_a_sheet_needs_a_screen(pages):
         found = re.findall(r"▶|Ctrl|\b(?:click|tap|press|cell|player|editors)\b|<a ", pages[name], re.IGNORECASE)
         assert found == [], f"the worksheet of {name} is on paper, so its text may need no link, key or click"
     assert not re.search(r"▶|Ctrl|\bclick\b|<a ", pages["answers"], re.IGNORECASE)
+
+
+@pytest.mark.parametrize("name", LESSONS[:5])
+def test_a_recorded_story_keeps_its_code_and_what_it_prints_but_not_its_figure(pages, name):
+    assert "story.replicas" in words(pages[name]) and "A timeline of" not in pages[name]
+    output, _ = code_cell_with(NOTEBOOKS / f"{name}.ipynb", "Recording(").outputs
+    assert words(output.text) in words(pages[name])
 
 
 def test_a_run_that_the_next_paragraph_explains_is_shown_and_not_asked(pages):

@@ -10,11 +10,16 @@ from tests.browser.test_graphs import PLACES, SMALLEST
 from tests.browser.test_verdict import HEIGHT, MOST
 from tests.browser.test_walkthrough import EXECUTE, comparison, fills, leave, run_it, what_if
 from tests.notebooks.execute import CORE
+from tests.notebooks.invited import INVITED, changed_cell
 from tests.notebooks.test_graphs import player_of
 from tests.notebooks.test_lessons import LESSONS, WITH_VERSIONS
 from tests.notebooks.test_what_if import walkthrough_at_what_if
 
 ENOUGH = 200  # pixels of a player's height: its question or its buttons, and its timeline
+HAS_OUTPUT = """([place, text]) => {
+  const cell = jupyterapp.shell.currentWidget.content.widgets[place];
+  return JSON.stringify(cell.model.outputs.toJSON()).includes(text);
+}"""
 
 
 @pytest.mark.slow
@@ -38,7 +43,25 @@ def test_a_lesson_works_from_its_first_screen_to_its_verdicts(tab, path):
         full_screen_shows_all_columns_also_with_a_fourth_and_after_an_edit(tab, path)
         tab.raw.set_viewport_size({"width": 1366, "height": 768})
         each_verdict_comes_into_view_below_a_cell_at_the_bottom_of_the_window(tab, path)
+    if path.stem in INVITED:
+        the_invited_change_redraws_the_timeline(tab, path)
     tab.lab.shutdown_kernels(tab.opened)
+
+
+def the_invited_change_redraws_the_timeline(tab, path):
+    ids = [cell.id for cell in tab.lab.read(path.stem).cells]
+    cell = tab.cell(ids.index("by-hand"))
+    cell.scroll_into_view_if_needed()
+    figure = cell.locator(".jp-RenderedImage img")
+    stored = figure.get_attribute("src")
+    cell.locator(".cm-content").click()
+    tab.raw.keyboard.press("Control+a")
+    tab.raw.keyboard.insert_text(changed_cell(path.stem))
+    tab.raw.keyboard.press("Shift+Enter")
+    change = INVITED[path.stem]
+    tab.raw.wait_for_function(HAS_OUTPUT, arg=[ids.index("by-hand"), f"{change.step}. {change.sentence}"])
+    expect(figure).to_be_visible()
+    expect(figure).not_to_have_attribute("src", stored)
 
 
 def the_first_player_is_in_view_without_scrolling(tab):

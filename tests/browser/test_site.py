@@ -24,6 +24,7 @@ from tests.browser.servers import NGINX, Quiet, plain_nginx, python_server
 from tests.browser.test_walkthrough import FILLS
 from tests.browser.visitors import Chromium, Visitor
 from tests.cases import everyday
+from tests.notebooks.invited import INVITED, changed_cell
 from tests.notebooks.test_design_lessons import COUNTER, TEXT, solution
 from tests.notebooks.test_saved import saved_playground
 
@@ -276,6 +277,14 @@ class TestInOneRunningLesson:
         with running.window.page.expect_download() as download:
             running.tap("talk.html")
         assert "Who should see milk now?" in download.value.path().read_text(encoding="utf-8")
+
+    @pytest.mark.parametrize("lesson", INVITED)
+    def test_the_invited_change_is_drawn_as_a_player(self, running, lesson):
+        change = INVITED[lesson]
+        running.run(SPARE, changed_cell(lesson))
+        player = running.window.page.locator(".jp-mod-active .crdtviz").filter(has_text=change.sentence)
+        player.locator("[name=step]").nth(change.step).check(force=True)
+        expect(player).to_contain_text(change.sentence, use_inner_text=True)
 
     def test_all_lessons_give_the_same_results_in_a_browser(self, running):
         assert not any("networkx" in url for url in running.first_requests), "it is loaded when it is first needed"

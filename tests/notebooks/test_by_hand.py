@@ -1,4 +1,4 @@
-"""Lessons 01 to 05 show their class and run it with plain objects, and every listing of a program can be pasted."""
+"""Lessons 01 to 05 show their class and run and draw real objects, and every listing of a program can be pasted."""
 
 import ast
 import re
@@ -12,6 +12,7 @@ from crdtviz import FAMILIES, Trace
 from crdtviz.records.cases import RECORDS
 from tests import says
 from tests.notebooks.cells import Sources, code_cell_with
+from tests.notebooks.invited import INVITED, changed_cell
 from tests.notebooks.test_lessons import LESSONS, WITH_VERSIONS
 
 each_lesson = pytest.mark.parametrize("path", LESSONS, ids=lambda path: path.stem)
@@ -22,12 +23,12 @@ def before_the_exercise(path):
     return cells[: cells.index(code_cell_with(path, "Workshop("))]
 
 
-def by_hand(number, old="", new=""):
-    """Run the cell of a lesson, after replacing a part of it. Return its variables."""
-    source = Sources(LESSONS[number - 1])["by-hand"]
-    assert old in source
+def by_hand(number, changed=False):
+    """Run the cell of a lesson, as it is or with the invited change. Return its variables."""
+    path = LESSONS[number - 1]
+    source = changed_cell(path.stem) if changed else Sources(path)["by-hand"]
     names = {}
-    exec(source.replace(old, new, 1), names)
+    exec(source, names)
     return names
 
 
@@ -41,6 +42,7 @@ def test_the_cell_replays_the_opening_story_and_prints_what_is_stored(path):
     opening = next(cell for cell in cells if cell.cell_type == "code")
     (story,) = run(opening.source).traces
     names = by_hand(LESSONS.index(path) + 1)
+    assert names["story"].schedule == story.schedule
     for replica in story.replicas:
         assert vars(names[replica]) == vars(story.worlds[-1][replica])
 
@@ -61,7 +63,7 @@ def test_a_short_class_is_shown_whole_and_the_story_runs_with_the_pasted_code(pa
     listings = re.findall(r"```python\n(.*?)```", text, flags=re.S)
     (whole,) = [listing for listing in listings if getsource(family.base) in listing]
     broken = getsource(family.versions["broken"])
-    _import, _, story = cells["by-hand"].partition("\n")
+    story = re.sub(r"from crdtviz\.models .*", "", cells["by-hand"])
     assert printed(whole + broken + story) == printed(cells["by-hand"])
 
 
@@ -88,18 +90,27 @@ def test_the_main_path_ends_with_the_record_at_a_glance(path):
 # The changes that the lessons invite
 
 
+@each_lesson
+def test_the_invited_change_changes_the_stored_picture(path):
+    _, figure = code_cell_with(path, "timeline(story)").outputs
+    change = INVITED[path.stem]
+    step = f"{change.step}. {change.sentence}"
+    assert figure.data["image/png"] and step not in figure.data["text/plain"]
+    assert step in run(changed_cell(path.stem)).get_label()
+
+
 def test_01_another_merge_does_not_bring_the_milk_back_to_ben():
-    names = by_hand(1, "ana.merge(ben)", "ana.merge(ben); ben.merge(ana)")
+    names = by_hand(1, changed=True)
     assert names["ana"].view() == ["milk"] and names["ben"].view() == []
 
 
 def test_02_nora_loses_whichever_stop_she_added_first():
-    names = by_hand(2, 'nora.add("park")', 'nora.add("school"); nora.add("park")')
+    names = by_hand(2, changed=True)
     assert names["nora"].live == {("park", 2)}
 
 
 def test_03_a_second_write_does_not_replace_the_forgotten_title():
-    names = by_hand(3, 'noah.write("Garden")', 'noah.write("Garden"); noah.write("Garden")')
+    names = by_hand(3, changed=True)
     assert names["mia"].siblings == [("Park", {"mia": 1}), ("Garden", {"noah": 3})]
 
 
@@ -112,5 +123,5 @@ def test_05_the_minimum_decides_the_purge():
     names = by_hand(5)
     assert names["reported"] == {"door": 2, "phone": 2} and not names["door"].tombstones
 
-    names = by_hand(5, "phone.merge(door)\ndoor.ack(phone)", "door.ack(phone)\nphone.merge(door)")
+    names = by_hand(5, changed=True)
     assert names["reported"] == {"door": 2, "phone": 0} and names["door"].view() == []

@@ -12,7 +12,7 @@ from tests.notebooks.cells import Sources
 from tests.notebooks.execute import CORE, EVERY, NOTEBOOKS
 
 LONGEST = 30  # words in a sentence
-LIMIT = 550_000  # bytes of a notebook; lesson 04 stores two pictures of the dots besides its players and its figure
+LIMIT = 580_000  # bytes of a notebook; lesson 04 stores two pictures of the dots besides its players and its figures
 # About 1,200 words are the aim. A lesson that teaches more, as 07 and 08 do, states more minutes: sentences that are
 # shortened to meet a number lose their sense.
 MAIN_PATH = 1500

@@ -201,7 +201,7 @@ def test_the_last_step_of_a_merge_graph_does_not_hide_an_earlier_one():
 def test_a_picture_of_a_replica_asks_for_its_steps(call):
     with pytest.raises(ScheduleError) as error:
         call(OrBroken("nora"))
-    assert says(str(error.value), "replica … steps … schedule … nora.merge(omar)")
+    assert says(str(error.value), "steps … replica … Recording … OrBroken")
 
 
 @pytest.mark.filterwarnings("error")
@@ -209,9 +209,13 @@ def test_a_picture_of_a_replica_asks_for_its_steps(call):
 def test_the_example_in_that_message_works_for_the_data_type_of_the_replica(name):
     with pytest.raises(ScheduleError) as error:
         Player(FAMILIES[name].fixed("nora", ["nora"]))
-    example = str(error.value).partition("as in ")[2]
-    fixed = eval(example).traces[-1]
-    assert fixed.family is FAMILIES[name] and fixed.view(2, "nora") == fixed.view(1, "omar") != fixed.view(0, "omar")
+    example = str(error.value).split("`")[1]
+    fixed = FAMILIES[name].fixed
+    names = {"Recording": crdtviz.Recording, fixed.__name__: fixed}
+    exec(example, names)
+    names["ben"].merge(names["ana"])
+    (trace,) = Player(names["story"]).traces
+    assert trace.family is FAMILIES[name] and trace.schedule == [("merge", "ana", "ben")]
 
 
 def test_a_call_of_ack_does_not_silently_reverse_who_acknowledges():

@@ -11,7 +11,7 @@ from ...runs.states import states
 from ...runs.trace import Trace
 from ...schedules.writing import sentence
 from ..messages import departure
-from ..replicas import refuse_replicas
+from ..replicas import Recorded, as_trace, refuse_replicas
 from .captions import limitation
 from .grid import Grid
 from .model import StateGraph
@@ -20,7 +20,7 @@ if TYPE_CHECKING:
     import networkx
 
 
-def merge_graph(trace: Trace, *, nodes: str = "events") -> networkx.DiGraph:
+def merge_graph(trace: Trace | Recorded, *, nodes: str = "events") -> networkx.DiGraph:
     """Return the run of one version as a graph, in which an edge leads from a state to one that was made from it.
 
     >>> trace = Trace("or_set", "fixed", [("add", "ana", "milk"), ("merge", "ana", "ben")], ["ana", "ben"])
@@ -28,6 +28,8 @@ def merge_graph(trace: Trace, *, nodes: str = "events") -> networkx.DiGraph:
     [(0, 1, [1, 2])]
     >>> dict(merge_graph(trace).nodes("letter"))
     {('ana', 0): '∅', ('ben', 0): '∅', ('ana', 1): 'A', ('ben', 2): 'A'}
+
+    trace: a Trace or a Recording.
 
     With nodes="states", it is the graph that pictures show. Each different state is a node, numbered from 0, with:
 
@@ -56,8 +58,9 @@ def merge_graph(trace: Trace, *, nodes: str = "events") -> networkx.DiGraph:
     lane, column: the position in a timeline, as the number of the replica and k.
     """
     refuse_replicas(trace)
+    trace = as_trace(trace)
     if not isinstance(trace, Trace):
-        raise ScheduleError(f"merge_graph needs one Trace, not {short(trace)}; call it for each version")
+        raise ScheduleError(f"merge_graph needs one Trace or Recording, not {short(trace)}; call it for each version")
     with loading("networkx", "import networkx", elsewhere=False):
         import networkx
 

@@ -19,7 +19,7 @@ from ...runs.verdicts import Verdict, verdict
 from ...types import Family
 from ...types.family import Versions, version_list
 from ...types.roles import gone
-from ..replicas import refuse_replicas
+from ..replicas import Recorded, refuse_beside_recording, refuse_replicas
 from ..timeline import LABEL, Timeline, check_picture, neighbours
 from .graph import graph_view
 from .pages import PAGES, CellOutput, render
@@ -63,7 +63,8 @@ class Player(CellOutput):
     >>> schedule = [("add", "ana", "milk"), ("merge", "ana", "ben"), ("rem", "ben", "milk")]
     >>> Player("or_set", schedule, ["ana", "ben"], ["broken", "fixed"])
 
-    family: a data type, such as "or_set"; FAMILIES lists them.
+    family: a data type, such as "or_set"; FAMILIES lists them. Or a Recording, which also has the schedule, the
+        replicas and, unless you name others, the version.
     schedule: a list of events, or text with one event per line or in JSON.
     replicas: their names. By default, those that occur in the schedule.
     versions: "broken", "attempt", "fixed", a class of your own, or a function that stands for the rule; or a list of
@@ -93,7 +94,7 @@ class Player(CellOutput):
 
     def __init__(
         self,
-        family: str | Family | None = None,
+        family: str | Family | Recorded | None = None,
         schedule: Any = None,
         replicas: Sequence[str] | None = None,
         versions: Versions | None = None,
@@ -106,6 +107,14 @@ class Player(CellOutput):
         code: bool | Literal["calls"] = False,
     ):
         refuse_replicas(family, schedule, replicas, versions)
+        replay = None
+        if isinstance(family, Recorded):
+            refuse_beside_recording(schedule=schedule, replicas=replicas, clocks=clocks)
+            replay = family.replay()
+            family = replay.family
+            schedule, replicas = replay.case
+            if versions is None:
+                versions = [replay.version]
         self.graph = pick(graph, (False, True, "offered"), "value of graph")
         self.code = pick(code, (False, True, "calls"), "value of code")
         asked = question(ask) if ask else {}
@@ -120,7 +129,12 @@ class Player(CellOutput):
         if clocks is None:
             clocks = asked.get("clocks")
         run = RecordedTrace if self.code else Trace
-        self.traces = [run(scene["family"], version, *case, clocks) for version in chosen]
+        self.traces: list[Trace] = []
+        for version in chosen:
+            if replay is not None and version is replay.version:  # with chance, another run could have other views
+                self.traces.append(replay)
+            else:
+                self.traces.append(run(scene["family"], version, *case, clocks))
         if not self.traces:
             raise ScheduleError('versions: name at least one, for example ["broken"]')
         names = [trace.name for trace in self.traces]

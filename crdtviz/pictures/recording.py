@@ -1,0 +1,287 @@
+"""Record the calls of real replicas as a schedule, so that plain Python can be drawn.
+
+Between two calls, a replica belongs to a subclass of its version, whose methods report to the recording. During a
+call, it has its own class again. So the code of a version sees only plain objects, and its inner calls are no steps.
+"""
+
+from __future__ import annotations
+
+import copy
+import inspect
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import contextmanager
+from functools import wraps
+from typing import Any, NamedTuple
+
+from ..base.copies import Freezer
+from ..base.errors import ScheduleError, bounded, located
+from ..base.limits import captured
+from ..base.words import series, shown, steps
+from ..runs.calls import RecordedTrace
+from ..runs.run import Run
+from ..runs.trace import Trace
+from ..runs.world import call_parts, new_world, next_delta
+from ..schedules.events import EVENTS, Event
+from ..schedules.reading import check_event, check_replicas
+from ..schedules.writing import sentence
+from ..types import Family, find
+from ..types.family import Version
+from ..types.operations import Logged
+from ..types.roles import refusal
+from .player import Player
+
+RECEIVERS = "replica", "destination"  # the roles of the replica whose method is called
+
+
+class Sent(NamedTuple):
+    """A delta, or a copy of a state, that can arrive later."""
+
+    message: Any  # holding it keeps its id unique
+    kind: str  # of the event in which it arrives: "delta" or "deliver"
+    sender: str
+    number: int  # of the delta, or of the step after which the state was copied
+    frozen: bytes  # to notice if it is changed
+
+
+class Recording:
+    """Real replicas whose calls are written down as steps, so that every picture can show them.
+
+    >>> story = Recording("causal_context", "broken", ["ana", "ben"])
+    >>> ana, ben = story.replicas
+    >>> first = ana.add("pills")  # this delta gets lost
+    >>> second = ana.add("food")
+    >>> ben.merge(second)
+    >>> timeline(story)
+
+    family: a data type, such as "or_set".
+    version: "broken", "attempt", "fixed", a class, or a function that stands for the rule. The class cannot be
+        operation-based.
+    replicas: their names, as a list or a tuple. The attribute `replicas` has an object for each, in the same order.
+
+    A delta, or a `copy.deepcopy` of a replica, is a message: `merge` can receive it late, twice or never. `ack` takes
+    only a replica. The first call of `depart` tells all replicas, and repeating it adds no step.
+
+    Pass a recording to `timeline`, `draw_merge_graph`, `merge_graph`, `Player` or `Walkthrough`. As the last line of a
+    cell, it shows its player. A call that cannot be a step of a schedule raises ScheduleError, and changes nothing.
+    """
+
+    def __init__(self, family: str | Family, version: Version, replicas: Sequence[str]):
+        self._family = find(family)
+        self._version = self._family.version(version)
+        self._label = getattr(version, "__name__", str(version))
+        self._names = check_replicas(replicas)
+        _check_version(self._family, self._version)
+        self._quiet_version = _quiet(self._version)
+        # As in every run, the fixed version decides which steps are possible.
+        self._model = Run(self._family, self._version, self._names).model_network
+        self._freezer = Freezer()
+        self._sent: dict[int, Sent] = {}  # by the id of the message
+        self._world = new_world(self._version, self._names)
+        self._views = {0: self._present_views()}  # by step
+        self.replicas = list(self._world.values())
+        recorded = self._recorded_class()
+        for replica in self.replicas:
+            _set_class(replica, recorded)
+
+    @property
+    def schedule(self) -> list[Event]:
+        """The calls so far, as events."""
+        return list(self._model.schedule)
+
+    def replay(self) -> Trace:
+        """Run the steps again with new replicas, without their prints, and return the Trace that pictures draw.
+
+        Raises ScheduleError if it has other views than the recorded replicas had. Fields are not compared.
+        """
+        trace = RecordedTrace(self._family, self._quiet_version, self.schedule, self._names)
+        trace.name = self._label
+        for step, views in self._views.items():
+            _compare(views, trace, step)
+        _compare(self._present_views(), trace, len(trace))
+        return trace
+
+    def __repr__(self) -> str:
+        return f"<Recording of {self._label}: {steps(self.schedule)} with {series(self._names)}>"
+
+    def _repr_mimebundle_(self, **_: object) -> dict[str, str]:
+        return Player(self, end=True, graph="offered")._repr_mimebundle_()
+
+    # Noticing calls
+
+    def _recorded_class(self) -> type:
+        """Return the subclass that records calls. Copies and pickles of its objects are plain objects."""
+
+        def shallow_copy(replica: Any) -> Any:
+            with self._unrecorded(replica):
+                return copy.copy(replica)
+
+        def deep_copy(replica: Any, memo: dict) -> Any:
+            with self._unrecorded(replica):
+                state = copy.deepcopy(replica, memo)
+            if sender := self._name_of(replica):
+                self._model.send(sender)
+                self._remember(state, "deliver", sender, len(self.schedule))
+            return state
+
+        def for_pickle(replica: Any, protocol: int) -> tuple:
+            with self._unrecorded(replica):
+                return copy.copy, (copy.deepcopy(replica),)
+
+        methods: dict[str, Any] = {"__copy__": shallow_copy, "__deepcopy__": deep_copy, "__reduce_ex__": for_pickle}
+        for kind in self._family.events:
+            if callable(getattr(self._version, kind, None)):
+                methods[kind] = self._recorded_method(kind)
+        return _subclass(self._version, methods)
+
+    def _recorded_method(self, kind: str) -> Callable:
+        @wraps(getattr(self._version, kind))
+        def method(replica: Any, /, *arguments: Any, **named: Any) -> Any:
+            with self._unrecorded(replica):
+                if me := self._name_of(replica):
+                    return self._call(me, kind, arguments, named)
+                return getattr(replica, kind)(*arguments, **named)  # an object made with `type(ana)(…)`
+
+        return method
+
+    @contextmanager
+    def _unrecorded(self, *others: Any) -> Iterator[None]:
+        """Give the replicas, and some other objects, the class of their version during a block."""
+        classes = [(replica, type(replica)) for replica in (*self._world.values(), *others)]
+        try:
+            for replica, _ in classes:
+                _set_class(replica, self._version)
+            yield
+        finally:
+            for replica, former in classes:
+                _set_class(replica, former)
+
+    def _name_of(self, value: Any) -> str | None:
+        return next((name for name, replica in self._world.items() if replica is value), None)
+
+    def _remember(self, message: Any, kind: str, sender: str, number: int) -> None:
+        self._sent[id(message)] = Sent(message, kind, sender, number, self._freezer.freeze(message))
+
+    def _present_views(self) -> dict[str, list]:
+        """Return what each replica shows. Copies are asked, because a user's `view` may change its replica."""
+        views = {}
+        with self._unrecorded(), captured():
+            for name, replica in self._world.items():
+                views[name] = self._family.view(self._freezer.copy(replica))
+        return views
+
+    # Turning a call into a step
+
+    def _call(self, me: str, kind: str, arguments: tuple, named: dict) -> Any:
+        """Check a call, make it, and add it to the schedule. Return its result."""
+        step = len(self.schedule) + 1
+        where = f"{me}.{kind}(…) cannot be step {step}"
+        values = self._values_by_role(me, kind, arguments, named, where)
+        event = self._event(me, kind, values, where)
+        event = check_event(event, step, frozenset(self._names), self._family.events, where)
+        if "leaver" in values and event in self.schedule:  # the first call has told all replicas
+            return None
+        if reason := refusal(event, self._model.world, self._family, from_departed=True):
+            raise located(where, reason)
+        bounded([*self.schedule, event], EVENTS, "steps", where)
+
+        called, _, _ = call_parts(event, self._world, self._family)
+        for name in called:
+            result = getattr(self._world[name], kind)(*arguments, **named)
+
+        if self._family.has_deltas and self._family.is_update(event) and result is not None:
+            _, number = next_delta(self._model.world, me)
+            self._remember(result, "delta", me, number)
+        if sent := self._sent.get(id(values.get("source"))):  # a wrong merge can change it, and that is part of a step
+            self._remember(sent.message, sent.kind, sent.sender, sent.number)
+        self._model.play(event)
+        self._views[step] = self._present_views()
+        return result
+
+    def _values_by_role(self, me: str, kind: str, arguments: tuple, named: dict, where: str) -> dict[str, Any]:
+        """Return the arguments of a call by their roles in its event."""
+        roles = [role for role in self._family.events[kind] if role not in (*RECEIVERS, "number")]
+        roles.sort(key=lambda role: role != "source")  # a method takes its source first
+        signature = inspect.signature(getattr(self._world[me], kind))
+        try:
+            given = signature.bind(*arguments, **named)
+        except TypeError as error:
+            raise located(where, f"{error}; call it as {kind}{signature}") from None
+        if given.kwargs or len(given.args) != len(roles):
+            raise located(where, f"this data type has other arguments; call it as {kind}({', '.join(roles)})")
+        return dict(zip(roles, given.args))
+
+    def _event(self, me: str, kind: str, values: dict[str, Any], where: str) -> Event:
+        """Return the event for a call, with names in place of objects."""
+        parts = values | dict.fromkeys(RECEIVERS, me)
+        if "source" in values:
+            parts["source"] = self._name_of(values["source"])
+            if parts["source"] is None or kind == "delta":
+                sent = self._message(kind, values["source"], where)
+                return sent.kind, sent.sender, me, sent.number
+        return kind, *(parts[role] for role in self._family.events[kind])
+
+    def _message(self, kind: str, source: Any, where: str) -> Sent:
+        """Return the message that a method was given. Raises ScheduleError if it cannot receive that."""
+        sent = self._sent.get(id(source))
+        if sent is None or kind not in ("merge", sent.kind):
+            raise located(where, f"it can receive only {self._receivable(kind)}")
+        if self._freezer.freeze(source) != sent.frozen:
+            remedy = "leave deltas and copies as they are, and pass them one at a time"
+            raise located(where, f"this message has changed since it was made; {remedy}")
+        if sent.kind == "delta" and not hasattr(self._version, "delta"):
+            raise located(where, "this data type receives a delta with the method delta(change); add it to the class")
+        return sent
+
+    def _receivable(self, kind: str) -> str:
+        """Say what a method can take as its source."""
+        if kind == "delta":
+            return "a delta that an update in this recording has returned"
+        replica = "one of the objects in this recording's .replicas"
+        if kind != "merge":
+            return f"{replica}, and no copy of one, because this step is never delayed"
+        if self._family.has_deltas:
+            return f"{replica}, a copy.deepcopy of one, or a delta that one has returned"
+        return f"{replica}, or a copy.deepcopy of one"
+
+
+def _check_version(family: Family, version: type) -> None:
+    """Raise ScheduleError if the calls of a class cannot be the steps of a data type."""
+    name = version.__name__
+    if issubclass(version, Logged):
+        remedy = "write its steps as a schedule, and pass both to a Player"
+        raise ScheduleError(f"{name} is operation-based, and a call of apply cannot be recorded as a step; {remedy}")
+    has_an_update = any(hasattr(version, kind) for kind in family.updates)
+    if not has_an_update or not hasattr(version, "view"):
+        remedy = f"name the data type that it implements, or give it {series([*family.events, 'view'])}"
+        raise ScheduleError(f"{name} lacks methods of this data type; {remedy}")
+
+
+def _compare(views: dict[str, list], trace: Trace, step: int) -> None:
+    """Raise ScheduleError unless a replay has these views after a step."""
+    for name, view in views.items():
+        replayed = trace.view(step, name)
+        if view != replayed:
+            when = f"after step {step} ({sentence(trace.schedule[step - 1])})" if step else "at the start"
+            difference = f"{name} showed {shown(view)}, but a replay shows {shown(replayed)}"
+            causes = "a field that was set outside a step, data that objects share, or a result that depends on chance"
+            raise ScheduleError(f"the recording cannot be drawn: {when}, {difference}; look for {causes}")
+
+
+def _quiet(version: type) -> type:
+    """Return a version in which a user's methods print nothing, because a picture repeats each step many times."""
+    methods = {}
+    for name, method in inspect.getmembers_static(version, inspect.isfunction):
+        is_ours = str(method.__module__).startswith("crdtviz.")
+        if not is_ours:
+            methods[name] = captured()(method)
+    return _subclass(version, methods) if methods else version
+
+
+def _subclass(version: type, methods: dict[str, Any]) -> type:
+    """Return a subclass with other methods, but with the same name and fields."""
+    same = {"__module__": version.__module__, "__doc__": version.__doc__, "__slots__": ()}
+    return type(version.__name__, (version,), same | methods)
+
+
+def _set_class(replica: Any, version: type) -> None:
+    object.__setattr__(replica, "__class__", version)  # a plain assignment fails on a frozen dataclass
