@@ -16,7 +16,7 @@ from typing import Any, NamedTuple
 from ..base.copies import Freezer
 from ..base.errors import ScheduleError, bounded, located
 from ..base.limits import captured
-from ..base.words import series, shown, steps
+from ..base.words import series, short, shown, steps
 from ..runs.calls import RecordedTrace
 from ..runs.run import Run
 from ..runs.trace import Trace
@@ -91,7 +91,7 @@ class Recording:
     def replay(self) -> Trace:
         """Run the steps again with new replicas, without their prints, and return the Trace that pictures draw.
 
-        Raises ScheduleError if it has other views than the recorded replicas had. Fields are not compared.
+        Raises ScheduleError if its timeline differs from what the replicas showed. Other stored data is not compared.
         """
         trace = RecordedTrace(self._family, self._quiet_version, self.schedule, self._names)
         trace.name = self._label
@@ -162,11 +162,14 @@ class Recording:
         self._sent[id(message)] = Sent(message, kind, sender, number, self._freezer.freeze(message))
 
     def _present_views(self) -> dict[str, list]:
-        """Return what each replica shows. Copies are asked, because a user's `view` may change its replica."""
+        """Return what each replica shows, and what a timeline draws beside that, such as tombstones."""
         views = {}
         with self._unrecorded(), captured():
             for name, replica in self._world.items():
-                views[name] = self._family.view(self._freezer.copy(replica))
+                state = self._freezer.copy(replica)  # a user's `view` may change its replica
+                views[name] = self._family.view(state)
+                if self._family.knows(self._version):
+                    views[name] += self._family.beside(state)
         return views
 
     # Turning a call into a step
@@ -212,6 +215,10 @@ class Recording:
 
     def _event(self, me: str, kind: str, values: dict[str, Any], where: str) -> Event:
         """Return the event for a call, with names in place of objects."""
+        for role, value in values.items():
+            name = self._name_of(value)
+            if name and role != "source":
+                raise located(where, f"it takes a name, and not a replica; write {short(name)}")
         parts = values | dict.fromkeys(RECEIVERS, me)
         if "source" in values:
             parts["source"] = self._name_of(values["source"])
@@ -223,8 +230,10 @@ class Recording:
     def _message(self, kind: str, source: Any, where: str) -> Sent:
         """Return the message that a method was given. Raises ScheduleError if it cannot receive that."""
         sent = self._sent.get(id(source))
-        if sent is None or kind not in ("merge", sent.kind):
-            raise located(where, f"it can receive only {self._receivable(kind)}")
+        if sent is None:
+            raise located(where, f"it got {short(source)}, but can receive only {self._receivable(kind)}")
+        if kind not in ("merge", sent.kind):
+            raise located(where, f"only merge can receive a late copy; pass {self._receivable(kind)}")
         if self._freezer.freeze(source) != sent.frozen:
             remedy = "leave deltas and copies as they are, and pass them one at a time"
             raise located(where, f"this message has changed since it was made; {remedy}")
@@ -238,7 +247,7 @@ class Recording:
             return "a delta that an update in this recording has returned"
         replica = "one of the objects in this recording's .replicas"
         if kind != "merge":
-            return f"{replica}, and no copy of one, because this step is never delayed"
+            return replica
         if self._family.has_deltas:
             return f"{replica}, a copy.deepcopy of one, or a delta that one has returned"
         return f"{replica}, or a copy.deepcopy of one"
@@ -259,7 +268,7 @@ def _check_version(family: Family, version: type) -> None:
 def _compare(views: dict[str, list], trace: Trace, step: int) -> None:
     """Raise ScheduleError unless a replay has these views after a step."""
     for name, view in views.items():
-        replayed = trace.view(step, name)
+        replayed = trace.drawn(step, name)
         if view != replayed:
             when = f"after step {step} ({sentence(trace.schedule[step - 1])})" if step else "at the start"
             difference = f"{name} showed {shown(view)}, but a replay shows {shown(replayed)}"

@@ -219,9 +219,12 @@ def test_a_copy_that_a_wrong_merge_has_changed_can_arrive_again():
         ("lww_element_set", "ana.add('x')", "add(element, time)"),
         ("causal_context", "ana.merge(stranger.add('x'))", "this recording … delta"),
         ("causal_context", "ana.delta(ben)", "only a delta"),
-        ("causal_context", "ana.delta(copy.deepcopy(ben))", "only a delta"),
+        ("causal_context", "ana.delta(copy.deepcopy(ben))", "only merge … a delta"),
         ("tombstone_gc", "ana.rem('tom')", "does not see tom"),
-        ("tombstone_gc", "ana.ack(copy.deepcopy(ben))", "no copy"),
+        ("tombstone_gc", "ana.ack(copy.deepcopy(ben))", "only merge … replicas"),
+        ("tombstone_gc", "ana.ack('ben')", '"ben" … objects'),
+        ("tombstone_gc", "ana.merge(None)", "None … deepcopy"),
+        ("tombstone_gc", "ana.depart(ben)", 'name … "ben"'),
         ("tombstone_gc", "ana.depart('dora')", "unknown replica"),
         ("tombstone_gc", "ana.observe('ben')", "member"),
         ("text", "ana.insert(3, 'x')", "position"),
@@ -370,6 +373,16 @@ def test_a_field_that_was_set_after_the_last_step_is_noticed(picture):
     with pytest.raises(ScheduleError) as error:
         PICTURES[picture](story)
     assert says(str(error.value), "step 4 … ben … nothing … eggs … field")
+
+
+def test_a_tombstone_that_was_dropped_by_hand_is_not_drawn():
+    story = Recording("tombstone_gc", "fixed", ["door"])
+    (door,) = story.replicas
+    door.add("tom")
+    door.rem("tom")
+    door.tombstones.clear()
+    with pytest.raises(ScheduleError, match="step 2"):
+        timeline(story)
 
 
 def test_shared_data_is_noticed_even_if_the_last_views_are_the_same():
