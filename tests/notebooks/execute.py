@@ -61,7 +61,8 @@ def client(notebook: nbformat.NotebookNode, folder: Path, timeout: int = 600) ->
 def smaller(png: str) -> str:
     """A stored figure with a palette of 64 colours, so that its notebook loads faster."""
     pixels = Image.open(BytesIO(b64decode(png))).convert("RGB")
-    pixels.quantize(64, Image.Quantize.MAXCOVERAGE).save(file := BytesIO(), "png")
+    reduced = pixels.quantize(64, Image.Quantize.MAXCOVERAGE, kmeans=1)  # without k-means, grey areas get a tint
+    reduced.save(file := BytesIO(), "png")
     return b64encode(file.getvalue()).decode()
 
 
