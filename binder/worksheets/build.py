@@ -143,7 +143,7 @@ def scene(piece: Piece) -> Part:
 def worked_example(piece: Piece) -> Part:
     """Return a cell that the text explains: what it prints, and all steps of its player or, without one, its code."""
     part: Part = {"kind": "printed", "text": printed(piece.code)}
-    if not piece.html or piece.calls("Recording"):
+    if not piece.html:
         return part | {"code": piece.code}
     player = run(piece.code)
     (trace,) = player.traces
@@ -245,8 +245,8 @@ def worksheet(lesson: Lesson) -> list[Part]:
                 parts.append(exercise(piece))
             elif piece.kind == "picture":
                 parts.append(deliveries(piece))
-            elif piece.calls("Recording"):  # paper has its code and what it prints, without the timeline
-                parts.append(worked_example(piece))
+            elif piece.calls("Recording"):  # a worksheet shows its code and output, but not the timeline
+                parts.append(worked_example(piece._replace(html="")))
             elif piece.html.startswith("<img"):
                 parts.append({"kind": "figure", "image": Markup(piece.html)})
             elif piece.calls("print") or len(run(piece.code).traces) == 1:

@@ -43,7 +43,7 @@ def timeline(traces: Traces, ax: Axes | None = None) -> Axes:
     axes.set_label(alt_text(checked))
     if not ax:
         width = axes.bbox.width / axes.figure.dpi * SCREEN_DPI
-        vars(axes)["_repr_mimebundle_"] = lambda **_: _cell_output(axes, width, dpi=200)
+        _show_with_alt_text(axes, width, dpi=200)
     return axes
 
 
@@ -79,15 +79,22 @@ def draw_merge_graph(
     paint(axes, sheet.shapes, scale)
     axes.set_label(sheet.alt)
     if not ax:
-        vars(axes)["_repr_mimebundle_"] = lambda **_: _cell_output(axes, sheet.width * sheet.zoom, dpi=144)
+        _show_with_alt_text(axes, sheet.width * sheet.zoom, dpi=144)
     return axes
 
 
-def _cell_output(ax: Axes, width: float, dpi: int) -> tuple[dict, dict]:
-    """Return a figure as the output of a cell: a PNG to show at a width in pixels, and its alt text."""
-    figure: Any = ax.figure
-    data = {"image/png": b64encode(image(figure, dpi=dpi)).decode(), "text/plain": ax.get_label()}
-    return data, {"image/png": {"width": round(width), "alt": ax.get_label()}}
+def _show_with_alt_text(ax: Axes, width: float, dpi: int) -> None:
+    """Let a notebook show a figure as a PNG that is `width` pixels wide, with its label as alt text."""
+
+    def cell_output(**_: object) -> tuple[dict, dict]:
+        figure: Any = ax.figure
+        png = image(figure, dpi=dpi)
+        alt = ax.get_label()
+        data = {"image/png": b64encode(png).decode(), "text/plain": alt}
+        metadata = {"image/png": {"width": round(width), "alt": alt}}
+        return data, metadata
+
+    vars(ax)["_repr_mimebundle_"] = cell_output
 
 
 def save(picture: Axes | Figure, file: str | Path) -> None:

@@ -27,10 +27,8 @@ from ..schedules.writing import sentence
 from ..types import Family, find
 from ..types.family import Version
 from ..types.operations import Logged
-from ..types.roles import refusal
+from ..types.roles import IMPLICIT, refusal
 from .player import Player
-
-RECEIVERS = "replica", "destination"  # the roles of the replica whose method is called
 
 
 class Sent(NamedTuple):
@@ -71,7 +69,7 @@ class Recording:
         self._label = getattr(version, "__name__", str(version))
         self._names = check_replicas(replicas)
         _check_version(self._family, self._version)
-        self._quiet_version = _quiet(self._version)
+        self._quiet_version = _quiet(self._version)  # made once, because a Player recognises the replay by it
         # As in every run, the fixed version decides which steps are possible.
         self._model = Run(self._family, self._version, self._names).model_network
         self._freezer = Freezer()
@@ -89,7 +87,7 @@ class Recording:
         return list(self._model.schedule)
 
     def replay(self) -> Trace:
-        """Run the steps again with new replicas, without their prints, and return the Trace that pictures draw.
+        """Run the steps again with new replicas, without printing, and return the Trace that pictures draw.
 
         Raises ScheduleError if its timeline differs from what the replicas showed. Other stored data is not compared.
         """
@@ -125,7 +123,8 @@ class Recording:
 
         def for_pickle(replica: Any, protocol: int) -> tuple:
             with self._unrecorded(replica):
-                return copy.copy, (copy.deepcopy(replica),)
+                plain = copy.deepcopy(replica)
+            return copy.copy, (plain,)  # pickle needs a function that restores the object, and its arguments
 
         methods: dict[str, Any] = {"__copy__": shallow_copy, "__deepcopy__": deep_copy, "__reduce_ex__": for_pickle}
         for kind in self._family.events:
@@ -146,20 +145,22 @@ class Recording:
     @contextmanager
     def _unrecorded(self, *others: Any) -> Iterator[None]:
         """Give the replicas, and some other objects, the class of their version during a block."""
-        classes = [(replica, type(replica)) for replica in (*self._world.values(), *others)]
+        replicas = [*self._world.values(), *others]
+        classes = [type(replica) for replica in replicas]
         try:
-            for replica, _ in classes:
+            for replica in replicas:
                 _set_class(replica, self._version)
             yield
         finally:
-            for replica, former in classes:
+            for replica, former in zip(replicas, classes):
                 _set_class(replica, former)
 
     def _name_of(self, value: Any) -> str | None:
         return next((name for name, replica in self._world.items() if replica is value), None)
 
     def _remember(self, message: Any, kind: str, sender: str, number: int) -> None:
-        self._sent[id(message)] = Sent(message, kind, sender, number, self._freezer.freeze(message))
+        frozen = self._freezer.freeze(message)
+        self._sent[id(message)] = Sent(message, kind, sender, number, frozen)
 
     def _present_views(self) -> dict[str, list]:
         """Return what each replica shows, and what a timeline draws beside that, such as tombstones."""
@@ -194,15 +195,23 @@ class Recording:
         if self._family.has_deltas and self._family.is_update(event) and result is not None:
             _, number = next_delta(self._model.world, me)
             self._remember(result, "delta", me, number)
-        if sent := self._sent.get(id(values.get("source"))):  # a wrong merge can change it, and that is part of a step
+        source = values.get("source")
+        if sent := self._sent.get(id(source)):  # a wrong merge can change a message, which may still arrive again
             self._remember(sent.message, sent.kind, sent.sender, sent.number)
         self._model.play(event)
         self._views[step] = self._present_views()
         return result
 
-    def _values_by_role(self, me: str, kind: str, arguments: tuple, named: dict, where: str) -> dict[str, Any]:
+    def _values_by_role(
+        self,
+        me: str,
+        kind: str,
+        arguments: tuple,
+        named: dict,
+        where: str,
+    ) -> dict[str, Any]:
         """Return the arguments of a call by their roles in its event."""
-        roles = [role for role in self._family.events[kind] if role not in (*RECEIVERS, "number")]
+        roles = [role for role in self._family.events[kind] if role not in IMPLICIT]
         roles.sort(key=lambda role: role != "source")  # a method takes its source first
         signature = inspect.signature(getattr(self._world[me], kind))
         try:
@@ -213,13 +222,19 @@ class Recording:
             raise located(where, f"this data type has other arguments; call it as {kind}({', '.join(roles)})")
         return dict(zip(roles, given.args))
 
-    def _event(self, me: str, kind: str, values: dict[str, Any], where: str) -> Event:
+    def _event(
+        self,
+        me: str,
+        kind: str,
+        values: dict[str, Any],
+        where: str,
+    ) -> Event:
         """Return the event for a call, with names in place of objects."""
         for role, value in values.items():
             name = self._name_of(value)
             if name and role != "source":
                 raise located(where, f"it takes a name, and not a replica; write {short(name)}")
-        parts = values | dict.fromkeys(RECEIVERS, me)
+        parts = values | {"replica": me, "destination": me}
         if "source" in values:
             parts["source"] = self._name_of(values["source"])
             if parts["source"] is None or kind == "delta":
@@ -257,7 +272,7 @@ def _check_version(family: Family, version: type) -> None:
     """Raise ScheduleError if the calls of a class cannot be the steps of a data type."""
     name = version.__name__
     if issubclass(version, Logged):
-        remedy = "write its steps as a schedule, and pass both to a Player"
+        remedy = "write the steps as a schedule, and pass it to a Player together with the class"
         raise ScheduleError(f"{name} is operation-based, and a call of apply cannot be recorded as a step; {remedy}")
     has_an_update = any(hasattr(version, kind) for kind in family.updates)
     if not has_an_update or not hasattr(version, "view"):

@@ -21,11 +21,11 @@ from ..schedules.writing import plot, sentence
 from ..types import Family
 from ..types.displays import plain
 from ..types.operations import Logged, original
+from ..types.roles import IMPLICIT
 from .advice import IDS, IGNORED, RANDOM, SHARED, clock_use, without_event
 from .class_data import shared_container
 from .trial import Subject
 
-IMPLICIT = "replica", "destination", "number"  # roles that are not arguments of the method
 OPERATIONS = "An update must change self and return its operation, and `apply` must make the same change elsewhere"
 MEMBERS = (
     "the second argument of __init__, `{}`, receives a tuple of the names of all replicas; "

@@ -12,6 +12,7 @@ from .family import Family
 from .notation import Tombstone
 from .replica import AddsOnce, HasLetters, Member, Replica, World
 
+IMPLICIT = "replica", "destination", "number"  # roles that are not arguments of the method
 OUTSIDER = "printer"  # the device that is tried for the role `outsider`
 ALPHABETS = "xyzuvw", "PQRSTU", "klmnop", "123456"  # one for each replica, so a letter shows who typed it
 

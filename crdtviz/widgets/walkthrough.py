@@ -344,12 +344,13 @@ class Walkthrough(Panel):
         """Return a player and its page. Making either can run the learner's code."""
         given = self._chosen.clocks
         clocks = {name: given[name] for name in case.replicas if name in given}
-        player = self._new_player(self._family, case.schedule, case.replicas, versions, end=end, clocks=clocks)
+        schedule, replicas = case
+        player = self._new_player(self._family, schedule, replicas, versions, end=end, clocks=clocks)
         return player, player.html()
 
 
 def _with_recorded_version(replay: Trace) -> dict[str, Version]:
-    """Return the three versions by their labels, and that of a recording if it is another one."""
+    """Return the three versions by their labels, and the recorded version if it is not one of them."""
     versions: dict[str, Version] = {name: name for name in THREE}
     if replay.version not in replay.family.versions.values():
         is_taken = replay.name in (*THREE, YOURS)

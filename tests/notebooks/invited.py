@@ -1,4 +1,4 @@
-"""The change that the text below the by-hand cell of each lesson invites."""
+"""The change that each lesson asks its reader to make in the by-hand cell."""
 
 from typing import NamedTuple
 

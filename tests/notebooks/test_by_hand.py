@@ -1,4 +1,4 @@
-"""Lessons 01 to 05 show their class and run and draw real objects, and every listing of a program can be pasted."""
+"""Lessons 01 to 05 show their class and draw a recorded story. Every listing of a program can be pasted."""
 
 import ast
 import re
