@@ -12,8 +12,7 @@ from ..base.errors import pick
 from ..base.words import series
 from ..types.tombstone_gc import FAMILY
 from ..types.tombstone_gc.invariant import asked_and_acks, reported
-from .panel import AGAIN, Panel
-from .report import TEMPLATES
+from .panel import AGAIN, TEMPLATES, Panel
 
 MEMBERS = "door", "phone", "laptop"
 NO_REPORT, ADD, REMOVE = 0, 1, 2  # the number of the door's latest update that a device has acknowledged

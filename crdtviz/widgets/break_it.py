@@ -175,9 +175,11 @@ class BreakIt(Panel):
             said.append(f"A game has room for only {STEPS} steps: press Undo or Start again.")
         self.says.value = paragraphs(said)
         won = over or (self.converge and self.converged(trace))
-        self.says._dom_classes = ("verdict", "won") if won else ("verdict",)
         if won:
+            self.says.add_class("won")
             self._show_mark(won=True)
+        else:
+            self.says.remove_class("won")
         if over:
             focus(self.again)  # all buttons on the phones are disabled now
             self.says.value = paragraphs([*said, self.fewest()])  # added later, because it takes a search

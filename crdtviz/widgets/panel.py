@@ -4,16 +4,17 @@ from __future__ import annotations
 
 import re
 from collections.abc import Sequence
-from pathlib import Path
 from typing import Any
 from uuid import uuid4
 
 import IPython
 import ipywidgets as w
+from jinja2 import FileSystemLoader
 from markupsafe import Markup
 
-from ..pictures.player.pages import NO_FORMULAS, SCOPE, marked_up, read_sheet
+from ..pictures.player.pages import HERE, NO_FORMULAS, PAGES, SCOPE, SHEETS, WIDGET_FOLDER, marked_up
 
+TEMPLATES = PAGES.overlay(loader=FileSystemLoader([WIDGET_FOLDER, HERE]))
 WIDGET_VIEW = "application/vnd.jupyter.widget-view+json"
 PARAGRAPHS = {"✓": "<p role=status><b>{}</b></p>", "✗": "<p role=status class=crdtviz-problem>{}</p>"}
 
@@ -59,7 +60,7 @@ class Result:
         self.publish("")
 
 
-STYLE = read_sheet(Path(__file__).with_name("templates") / "panel.css")
+STYLE = SHEETS["panel"]
 # In JupyterLab and Jupyter Notebook, this button is a link to the command that runs its cell.
 RUN_CELL = '<button class=crdtviz-run data-lm-suppress-shortcuts data-commandlinker-command="notebook:run-cell">'
 AGAIN = Markup(f"<style>{STYLE}</style><p class=crdtviz-again>To use this, {RUN_CELL}run the cell</button> (▶).</p>")

@@ -88,6 +88,7 @@ class Phones(w.Box):
         self.events: dict[Event, Event] = {}  # the possible events, by what identifies their buttons
         self.taps: dict[tuple, w.Button] = {}  # by (what identifies the event, number of the copy)
         self.rows: dict[str, dict] = {}  # the boxes that hold the buttons of each phone, by `row_of`
+        self._classes: dict[w.DOMWidget, list[str]] = {}  # the CSS classes that change from step to step
         self.phones = {name: self.phone(name) for name in names}
         self.between = w.HTML().add_class("between")  # what the last event sent from phone to phone
         style = css("page", "phones", "touch")
@@ -129,7 +130,8 @@ class Phones(w.Box):
         for (event, which), tap in self.taps.items():
             if (event, which) not in on_screen:
                 there = is_offered(event, player.family, elements)
-                tap.disabled, tap._dom_classes = not there or event not in self.events, () if there else ("away",)
+                tap.disabled = not there or event not in self.events
+                self._set_classes(tap, [] if there else ["away"])
         alone = player.open and len(player.versions) == 1  # for several versions, the player shows it
         for column, stored in zip(self.phones.values(), world["stores"]):
             column.children[1].value = str(WIRES.stores(stored)) if alone else ""
@@ -158,11 +160,24 @@ class Phones(w.Box):
             seen[event] += 1
             row = self.label(player, (event, which), str(visible(item)), tooltip)
             row.disabled = event not in self.events or "gone" in marks or "missing" in marks
-            row._dom_classes = ("is", *marks.split())  # touch.css adds the words "new", "wrong" and "missing"
+            self._set_classes(row, ["is", *marks.split()])  # touch.css adds the words "new", "wrong" and "missing"
             yield event, which
         come = {-1: ["from-left"], 0: [], 1: ["from-right"]}[screen["come"]]
         phone = self.phones[name].children[0]
-        phone._dom_classes = ("phone", *(state for state in ("here", "left") if screen[state]), *come)
+        states = [state for state in ("here", "left") if screen[state]]
+        self._set_classes(phone, states + come)
+
+    def _set_classes(self, widget: w.DOMWidget, classes: list[str]) -> None:
+        """Replace the CSS classes that this method gave a widget before, in a single message to the browser."""
+        former = self._classes.get(widget, [])
+        if classes == former:
+            return
+        with widget.hold_sync():
+            for name in former:
+                widget.remove_class(name)
+            for name in classes:
+                widget.add_class(name)
+        self._classes[widget] = classes
 
     def fill_letters(self, player: Player, version: int) -> Iterator[tuple]:
         """Show the letters of each text as buttons that delete them, between buttons that insert. Yields their keys."""
@@ -177,7 +192,7 @@ class Phones(w.Box):
                 event = self.events.get(key)
                 tap = self.label(player, (key, 0), text, sentence(event) if event else "")
                 tap.disabled = not event
-                tap._dom_classes = (key[0],)
+                self._set_classes(tap, [key[0]])
                 yield key, 0
 
     def label(self, player: Player, key: tuple[Event, int], text: str, tooltip: str) -> w.Button:
@@ -212,4 +227,4 @@ class Phones(w.Box):
         this, *others = sorted(phones, key=lambda buttons: tap not in buttons)
         place = this.index(tap)
         order = [*this[place:], *reversed(this[:place]), *(button for buttons in others for button in buttons)]
-        return next((button for button in order if not button.disabled and "away" not in button._dom_classes), None)
+        return next((button for button in order if not button.disabled), None)

@@ -4,15 +4,14 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import dataclass, field
-from pathlib import Path
 
-from jinja2 import FileSystemLoader
 from markupsafe import Markup
 
 from ..base.words import isolate
-from ..pictures.player.pages import HERE, PAGES, marked_up, render
+from ..pictures.player.pages import marked_up, render
 from ..records.failed_tests import FailedTest
 from .hints import folded
+from .panel import TEMPLATES
 
 # The titles of the folded texts
 TRIED = "What was tried"
@@ -22,9 +21,6 @@ CONSEQUENCE = "More about this counterexample"
 def prose(text: str) -> Markup:
     """Return text as HTML, with its `code` and its line breaks."""
     return marked_up(isolate(str(text))).replace("\n", Markup("<br>"))
-
-
-TEMPLATES = PAGES.overlay(loader=FileSystemLoader([Path(__file__).with_name("templates"), HERE]))
 
 
 @dataclass

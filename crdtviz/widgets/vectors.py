@@ -9,9 +9,10 @@ import ipywidgets as w
 
 from ..models.common import covers
 from ..pictures.colours import replica_colours
-from ..pictures.player.pages import PAGES, css
+from ..pictures.player.pages import css
 from ..runs.trace import Trace
 from .break_it import BreakIt
+from .panel import TEMPLATES
 
 TITLES = ("Lake", "Zoo", "Pool", "Roof", "Barn", "Boat", "Hall", "Farm")  # each is written at most once
 
@@ -56,7 +57,7 @@ def table(trace: Trace) -> str:
     known = {name: world[name].seen() for name in trace.replicas}
     most = {name: vector.get(name, 0) for name, vector in known.items()}  # each replica knows all its own writes
     _, active = trace.parties(len(trace))
-    return PAGES.get_template("vectors.html").render(
+    return TEMPLATES.get_template("vectors.html").render(
         known=known,
         most=most,
         active=active,

@@ -32,9 +32,8 @@ from .break_it import run_versions
 from .counterexamples import kept_counterexample
 from .examples import Example, example, further_example, published_examples
 from .next_steps import next_steps
-from .panel import STYLE, Panel, paragraphs
+from .panel import STYLE, TEMPLATES, Panel, paragraphs
 from .playground.edits import shifted
-from .report import TEMPLATES
 from .typed_steps import read_steps, split_steps, write_steps
 
 FIRST, EDITED = "The lesson's example", "Your own steps"  # in the list of examples

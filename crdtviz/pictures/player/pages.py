@@ -21,6 +21,7 @@ from ...types.notation import Field
 from ..colours import field_colour
 
 HERE = Path(__file__).with_name("templates")
+WIDGET_FOLDER = Path(__file__).parents[2] / "widgets" / "templates"
 # In an element with these classes, MathJax 3 and 2 leave text such as "$5 and $6" alone.
 NO_FORMULAS = "mathjax_ignore", "tex2jax_ignore"
 # What stays as it is in a style sheet: a string, an address without quotes, an escaped character.
@@ -72,7 +73,9 @@ class Unindent(Extension):
         return re.sub(r"^ +", "", source, flags=re.MULTILINE).replace("\\\n", "{#\n#}")
 
 
-SHEETS = {file.stem: read_sheet(file) for file in sorted(HERE.glob("*.css"))}
+# The widgets' sheets are included, because they extend those of the player and need the same scope.
+_SHEET_FILES = [*HERE.glob("*.css"), *WIDGET_FOLDER.glob("*.css")]
+SHEETS = {file.stem: read_sheet(file) for file in sorted(_SHEET_FILES)}
 
 
 @cache

@@ -68,7 +68,7 @@ def test_the_sheets_of_the_player_are_shrunk():
 @pytest.mark.parametrize(("sheet", "changed_lines"), [("editors", 0), ("steps", 0), ("quiz", 3), ("page", 3)])
 def test_a_changed_sheet_changes_the_style_and_scope_of_only_the_outputs_that_use_it(sheet, changed_lines, tmp_path):
     shutil.copytree(REPOSITORY / "crdtviz", tmp_path / "crdtviz")
-    file = tmp_path / HERE.relative_to(REPOSITORY) / f"{sheet}.css"
+    (file,) = tmp_path.rglob(f"{sheet}.css")
     file.write_bytes(file.read_bytes() + b".cz a { top: 1px; }")
     program = "from crdtviz import Quiz; print(Quiz('later-time').html())"
     after = subprocess.check_output([sys.executable, "-c", program], cwd=tmp_path, text=True)
