@@ -20,6 +20,9 @@ LESSONS := $(VENV)/.installed
 NBVAL := $(VENV)/.installed-nbval
 TESTS := $(VENV)/.installed-tests
 SITE := $(VENV)/site/.installed
+# ESLint 10 needs a newer Node.js than Debian 12 has.
+ESLINT := eslint@9.39.5 @eslint/js@9.39.5 globals@17.15.1
+NODE_MODULES := build/eslint/node_modules
 # The tests of a file stay in one process, so that they share its set-up.
 PYTEST := $(BIN) -m pytest -n 2 --dist loadfile --no-loadscope-reorder
 # Lets kernels import crdtviz without the .pth file in .venv. Python skips that file if macOS has marked it as hidden.
@@ -36,7 +39,7 @@ install it (on Debian and Ubuntu: sudo apt install python3-venv) and run make ag
 endef
 
 .DEFAULT_GOAL := help
-.PHONY: help lab test test-all nbval fuzz site handouts slides worksheets links notebooks pictures bench mutants check clean stale
+.PHONY: help lab test test-all eslint nbval fuzz site handouts slides worksheets links notebooks pictures bench mutants check clean stale
 
 # `make lab -- --no-browser` works too: make treats words after `--` as goals, and words with a `=` as
 # variables. Both are passed on, and these goals do nothing.
@@ -68,6 +71,10 @@ test: $(TESTS) ## Run the tests: unit, records, notebooks, browser
 
 test-all: $(SITE) ## Run all slow tests too: other Pythons, clients and installations, and the web site
 	@$(PYTEST) $(ARGS_ALL)
+
+eslint: ## Check the scripts of the pictures and widgets; needs npm
+	@npm install --prefix $(dir $(NODE_MODULES)) --loglevel=error --no-audit --no-fund --ignore-scripts $(ESLINT)
+	@NODE_PATH=$(NODE_MODULES) $(NODE_MODULES)/.bin/eslint --config .ci/eslint.config.cjs
 
 # nbval_plugin.py chooses the notebooks, unless ARGS names some. Without -rN, pytest would print each difference twice in CI.
 nbval: $(NBVAL) ## Run all lessons and exercises, and compare their outputs with the stored ones

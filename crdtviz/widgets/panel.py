@@ -51,7 +51,7 @@ class Result:
     def publish(self, page: str, update: bool = True) -> None:
         """Show `page` in the place of what was there."""
         if hasattr(self.shell, "kernel"):
-            text = Markup(re.sub("<style>.*?</style>", "", page)).striptags()
+            text = Markup(re.sub(r"(?s)<(style|script)>.*?</\1>", "", page)).striptags()
             bundle = {"text/html": page, "text/plain": text} if page else {}
             self.shell.display_pub.publish(bundle, transient={"display_id": self.name}, update=update)
 
@@ -61,9 +61,7 @@ class Result:
 
 
 STYLE = SHEETS["panel"]
-# In JupyterLab and Jupyter Notebook, this button is a link to the command that runs its cell.
-RUN_CELL = '<button class=crdtviz-run data-lm-suppress-shortcuts data-commandlinker-command="notebook:run-cell">'
-AGAIN = Markup(f"<style>{STYLE}</style><p class=crdtviz-again>To use this, {RUN_CELL}run the cell</button> (▶).</p>")
+AGAIN = Markup(TEMPLATES.get_template("panel.html").render(panel_style=Markup(STYLE)))
 
 
 class Panel(w.VBox):

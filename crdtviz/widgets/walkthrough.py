@@ -40,6 +40,9 @@ FIRST, EDITED = "The lesson's example", "Your own steps"  # in the list of examp
 RECORDED = "Your recording"
 COUNTEREXAMPLE = "The counterexample from your exercise"
 PROMPT, REMOVE = "add a step …", "remove the last step"  # in the menu of next steps
+INSTRUCTIONS = (
+    "Edit the steps, and press Enter. An arrow leads from sender to receiver. Edits are not saved with the notebook."
+)
 YOURS = "yours"  # the label of the learner's column
 THREE = "broken", "attempt", "fixed"
 REFUSED = "crdtviz-refused"  # the class of a message that says why the picture does not fit the controls
@@ -119,8 +122,10 @@ class Walkthrough(Panel):
         self._busy = False  # whether a control is being changed by this class, and not by the user
         self._run: Trace | None = Trace(family, "fixed", events, replicas)  # None while the steps are invalid
         self._live = w.HTML().add_class("crdtviz-live")  # empty until the first change
+        self._sheets = w.HTML(layout={"display": "none"})  # those that the stored picture lacks
+        self._stored = ""  # the page that the notebook saves, once it is displayed
         controls = w.VBox(self._controls()).add_class("crdtviz-controls")
-        super().__init__([controls, self._live])
+        super().__init__([controls, self._sheets, self._live])
         self.add_class("crdtviz-editor")
         if self.former and self.former[0] == first:
             _, former_examples = self.former
@@ -138,7 +143,7 @@ class Walkthrough(Panel):
         """Create the controls, and return their rows."""
         self.example = w.Dropdown(options=list(self._examples), description="Example")
         self.example.observe(partial(self._perform, self._load), "value")
-        self.steps = w.Text(self._chosen.steps, description="Steps", continuous_update=False)
+        self.steps = w.Textarea(self._chosen.steps, description="Steps", rows=2, continuous_update=False)
         self.steps.observe(partial(self._perform, self._edit), "value")
         self.then = w.Dropdown(options=self._menu(), description="Then").add_class("crdtviz-then")
         self.then.observe(partial(self._perform, self._use_menu), "value")
@@ -149,7 +154,7 @@ class Walkthrough(Panel):
         for label in labels:
             self.shown[label] = _checkbox(label)
             self.shown[label].observe(partial(self._perform, self._tick), "value")
-        self.says = w.HTML(paragraphs(["Edit the steps, and press Enter. An arrow leads from sender to receiver."]))
+        self.says = w.HTML(paragraphs([INSTRUCTIONS]))
         self._answers = 0
         self._receipt = w.HTML(RECEIPT.format(0, self.steps.value)).add_class("crdtviz-receipt")
         choices = w.HBox([self.example, *self.shown.values()])
@@ -167,7 +172,8 @@ class Walkthrough(Panel):
         return entries
 
     def _ipython_display_(self) -> None:
-        self._display_with(_page(self.player))
+        self._stored = _page(self.player)
+        self._display_with(self._stored)
 
     def _perform(self, action: Callable[[], list[str]], _: object) -> None:
         """Run a user's action, and show its remarks. If it draws no picture, the old one is dimmed."""
@@ -324,8 +330,16 @@ class Walkthrough(Panel):
         result, problem = run_versions(draw, list(versions.values()))
         if not problem:
             self.player, page = result.value
-            self._live.value = page
+            self._show_live(page)
         return problem
+
+    def _show_live(self, page: str) -> None:
+        """Show a player's page. Each main style sheet is sent only once, because it restyles the whole notebook."""
+        start, end_tag, picture = page.partition("</style>")
+        sheet = start.lstrip() + end_tag
+        if sheet not in self._stored and sheet not in self._sheets.value:
+            self._sheets.value += sheet
+        self._live.value = picture
 
     def _picture(
         self,

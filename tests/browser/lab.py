@@ -265,3 +265,23 @@ class LabPage:
 
     def close(self) -> None:
         self.raw.close()
+
+
+class LateKernel:
+    """Holds back a page's requests for a kernel, as a busy server does."""
+
+    def __init__(self, page):
+        self.is_late = True
+        self.held = []
+        page.raw.route("**/api/sessions*", self._answer)
+
+    def _answer(self, route):
+        if self.is_late and route.request.method == "POST":
+            self.held.append(route)
+        else:
+            route.continue_()
+
+    def arrive(self):
+        self.is_late = False
+        for route in self.held:
+            route.continue_()

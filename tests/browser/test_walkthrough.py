@@ -1,16 +1,16 @@
 """An instructor walks a class through the three versions, in JupyterLab on a projector."""
 
 import re
-from contextlib import closing, suppress
+from contextlib import closing
 
 import pytest
-from playwright.sync_api import Error, expect
+from playwright.sync_api import expect
 
 from crdtviz import Trace
 from crdtviz.schedules.writing import sentence
 from tests.browser.conftest import require
 from tests.browser.firefox import FIREFOX, Firefox
-from tests.browser.lab import PATIENCE
+from tests.browser.lab import PATIENCE, LateKernel
 from tests.browser.screens import LEGIBLE, MEASURE, VIEWS, choose, smallest, whole
 from tests.browser.test_player import document
 from tests.browser.visitors import Visitor
@@ -287,15 +287,7 @@ def test_what_if_runs_the_cell_by_keyboard_and_keeps_step_and_view(page, lab, cl
     name = lab.add(f"what_if_{client}.ipynb", lab.read(LESSONS[0].stem))
     page.opened.add(name)
     page.raw.set_viewport_size({"width": 1366, "height": 768})
-    held = []  # the request for a kernel, which a busy server is slow to answer
-
-    def hold(route):
-        if route.request.method == "POST":
-            held.append(route)
-        else:
-            route.continue_()
-
-    page.raw.route("**/api/sessions*", hold)
+    kernel = LateKernel(page)
     page.raw.goto(f"{lab.url}/{client.replace('lab', 'lab/workspaces/keys/tree')}/{name}?token={lab.token}")
     page.notebook = page.raw.locator(".jp-Notebook")
     page.notebook.get_by_role("link", name="compare the three versions").click(timeout=PATIENCE)
@@ -308,13 +300,9 @@ def test_what_if_runs_the_cell_by_keyboard_and_keeps_step_and_view(page, lab, cl
     expect(area.get_by_text("run this cell")).to_be_hidden()
     assert page.raw.locator(".jupyter-widgets").count() == 0, "nothing runs without a click"
 
-    expect(page.raw.locator("[data-status=initializing]").first).to_be_visible()
     keyboard.press("Enter")
     expect(area.get_by_role("button", name="Starting")).to_be_visible()
-    page.raw.unroute("**/api/sessions*")
-    for route in held:
-        with suppress(Error):  # removing the handler may have let it through
-            route.continue_()
+    kernel.arrive()
     expect(area.get_by_role("textbox")).to_be_editable()
     expect(area.locator("[name=step]").nth(2)).to_be_checked()
     expect(area.get_by_role("radio", name="Code")).to_be_checked()
@@ -322,8 +310,6 @@ def test_what_if_runs_the_cell_by_keyboard_and_keeps_step_and_view(page, lab, cl
     keyboard.press("Tab")
     expect(area.get_by_role("combobox", name="Example")).to_be_focused()
     assert page.raw.locator(".jupyter-widgets.crdtviz-panel").count() == 1, "no other cell has run"
-    what_if(page)
-    expect(area.get_by_role("textbox")).to_be_hidden()
 
 
 @pytest.mark.slow

@@ -68,8 +68,8 @@ class Learner:
         """Run a walkthrough, add a step, and print the text of the picture that the cell then shows."""
         walkthrough = execute(self.cells[cell])
         walkthrough.steps.value += f"; {step}"
-        _, picture = walkthrough.children
-        assert walkthrough.player.html() in picture.value
+        _, sheets, picture = walkthrough.children
+        assert walkthrough.player.html().strip() in sheets.value + picture.value
         print(walkthrough)
 
     def _solution(self, cell: str) -> str:

@@ -1,34 +1,25 @@
 // A walkthrough in full screen, where the keys of a clicker step it.
+/* global MOVES, clickOnBar, pressOnSwitch, jupyter, isSaveKey, isTextField, fullScreenIn, shownPlayer, stepsOf,
+   choicesIn, isOpen, setOpen, needsAttention */
+/* exported canFillScreen, present, fillScreen */
 const canFillScreen = () => document.fullscreenEnabled && CSS.supports("zoom: 1");
 
-// The part of an area that fills the screen, or null
-const fullScreenIn = area => (area.contains(document.fullscreenElement) ? document.fullscreenElement : null);
-
-const fitToScreen = (area, player) => {
-  const screen = fullScreenIn(area);
-  const freeHeight = () => {
-    const above = player.parentElement.getBoundingClientRect().top + screen.scrollTop;
-    return innerHeight - above - controlsHeight(screen);
-  };
-  screen.style.setProperty("--screen-scale", screenScale());
-  if (innerWidth >= NARROW) project(player, freeHeight);
-  else stopProjecting(player);
-};
-
-// The controls make way for the picture, unless they show an error or a text that is not drawn yet.
+// The controls make way for the picture.
 const closeAfterStep = area => {
-  const field = area.querySelector(STEPS);
-  const isUnanswered = field?.value != area.querySelector("[data-answer]")?.dataset.steps;
-  if (!isOpen(area) || isUnanswered || area.querySelector(ERRORS)) return;
+  if (!isOpen(area) || needsAttention(area)) return;
   setOpen(area, false);
   fullScreenIn(area).focus();
 };
 
 const pressInFullScreen = (area, event) => {
-  event.stopPropagation(); // JupyterLab would take a key as a command for cells that nobody can see
+  if (isSaveKey(event)) return;
+  event.stopPropagation(); // JupyterLab would take any other key as a command for cells that nobody can see
   if (event.key == "Escape") return document.exitFullscreen();
-  if (event.target.type == "text" && !event.key.startsWith("Page")) {
-    if (event.key == "Enter") fullScreenIn(area).focus(); // this sends the text, and lets the arrow keys step again
+  if (isTextField(event.target) && !event.key.startsWith("Page")) {
+    if (event.key == "Enter" && !event.isComposing) {
+      event.preventDefault();
+      fullScreenIn(area).focus(); // this sends the text, and lets the arrow keys step again
+    }
     return;
   }
   pressOnSwitch(event);
@@ -39,13 +30,16 @@ const pressInFullScreen = (area, event) => {
   closeAfterStep(area); // also at the last step, which an edit shows
 };
 
-// Handle keys and clicks while an area fills the screen, or until `stop` says so. `update` fits its picture.
-const present = (area, update, stop) => {
+// Handle keys and clicks while an area fills the screen, or until the signal stops that. `update` fits its picture.
+const present = (area, signal, update) => {
   const screen = fullScreenIn(area);
   const listeners = new AbortController();
   const listen = (type, listener) => addEventListener(type, listener, {capture: true, signal: listeners.signal});
-  stop.addEventListener("abort", () => listeners.abort());
+  signal.addEventListener("abort", () => listeners.abort());
   listen("resize", update);
+  listen("input", ({target}) => {
+    if (isTextField(target)) update(); // it may have got another line
+  });
   listen("click", clickOnBar);
   listen("keydown", event => {
     pressInFullScreen(area, event);
@@ -62,9 +56,17 @@ const present = (area, update, stop) => {
     screen.focus({preventScroll: true});
     setOpen(area, true);
     update();
-    screen.scrollIntoView({block: "nearest"});
+    screen.scrollIntoView({block: "start"});
   });
   screen.classList.add("crdtviz-full");
   screen.tabIndex = -1;
   screen.focus();
+  update();
+};
+
+const fillScreen = async (area, player) => {
+  // The outputs of the cell include the controls, and stay when the picture is replaced.
+  const screen = jupyter.areaOf(player) ?? player.parentElement;
+  await screen.requestFullscreen();
+  setOpen(area, false);
 };

@@ -1,5 +1,6 @@
-// Fit a player with merge graphs to a screen or a window.
-// This needs screen.js and projector.css.
+// Fit a player with merge graphs to a screen or a window. This needs projector.css.
+/* global setZoom, enlarge */
+/* exported screenScale, clickOnBar, pressOnSwitch, project, isLegible, stopProjecting */
 const SCREEN = {width: 1160, height: 652}; // the screen for which projector.css is written; others are in proportion
 const TEXT = {least: 0.45, most: 1.27}; // how far the text may shrink and grow on that screen
 const LARGEST_GRAPH = 2.35; // times the size in which it was drawn
@@ -43,7 +44,12 @@ const project = (player, measureHeight, scale = screenScale(), mostText = TEXT.m
   const fits = () => excess() <= 0 && linesAreWhole() && !isStacked();
   const timelineHasWords = () => player.querySelector(".does span")?.offsetParent !== null;
 
-  const setGraphWidth = width => player.style.setProperty("--graph-width", width + "px");
+  // A new value restyles all that inherits it, so the whole player gets it only if its columns need it.
+  const setGraphWidth = width => {
+    const parts = [...player.querySelectorAll(".plot div")];
+    if (player.classList.contains("beside")) parts.push(player);
+    for (const part of parts) part.style.setProperty("--graph-width", width + "px");
+  };
   const resetGraphs = () => setGraphWidth(drawnWidth(graph) * LARGEST_GRAPH * scale);
   const shrinkGraphs = () => {
     const room = onScreen(graph.offsetHeight - 2) - excess();
@@ -62,6 +68,7 @@ const project = (player, measureHeight, scale = screenScale(), mostText = TEXT.m
   const enlargeText = () => {
     const room = (0.98 * measureHeight()) / onScreen(player.offsetHeight);
     const most = usual * Math.min(room, mostText);
+    if (most < 1.03 * usual) return; // too small a gain for another layout
     if (timelineHasWords()) enlarge(player, most, usual, () => fits() && timelineHasWords());
   };
 

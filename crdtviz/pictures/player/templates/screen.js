@@ -1,4 +1,5 @@
 // For pages on a projector: the keys that step them, and how large a part of a page can be.
+/* exported MOVES, setZoom, enlarge */
 const MOVES = {ArrowRight: 1, ArrowDown: 1, PageDown: 1, ArrowLeft: -1, ArrowUp: -1, PageUp: -1};
 
 // Zoom a part to a percentage. With --zoomed, a style can keep something in it at the same size.

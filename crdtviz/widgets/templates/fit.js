@@ -1,0 +1,88 @@
+// Fit a walkthrough to the notebook's window or to the screen, and scroll to it.
+/* global screenScale, project, isLegible, stopProjecting, jupyter, fullScreenIn, shownPlayer, choicesIn,
+   controlsHeight */
+/* exported Fitter, scrollToTop, leadLinksToPicture */
+const NARROW = 600; // below this width, the versions are below each other
+const SPARE = 10; // pixels of the notebook's window that a walkthrough leaves free
+const SMALLEST = 0.7; // if text had to shrink further to fit that window, the page scrolls instead
+
+const fitToWindow = (area, player, {width, height}) => {
+  if (width < NARROW || !height || !CSS.supports("zoom: 1")) return stopProjecting(player);
+  project(player, () => height - controlsHeight(area) - SPARE, 1, 1);
+  if (!isLegible(player, SMALLEST)) stopProjecting(player);
+};
+
+const fitToScreen = (screen, player) => {
+  const freeHeight = () => {
+    const above = player.parentElement.getBoundingClientRect().top + screen.scrollTop;
+    return innerHeight - above - controlsHeight(screen);
+  };
+  screen.style.setProperty("--screen-scale", screenScale());
+  if (innerWidth >= NARROW) project(player, freeHeight);
+  else stopProjecting(player);
+};
+
+class Fitter {
+  #area;
+  #room = {width: 0, height: 0}; // kept, because measuring it would lay out a new picture once more
+  #fitted = {}; // an edit changes several widgets, but the picture should be fitted only once
+
+  constructor(area) {
+    this.#area = area;
+  }
+
+  // Fit the picture, if anything has changed that its size depends on.
+  fit() {
+    const area = this.#area;
+    const player = shownPlayer(area);
+    if (!player) return;
+    const screen = fullScreenIn(area);
+    const size = screen ? ["screen", innerWidth, innerHeight] : [this.#room.width, this.#room.height];
+    const layout = [...size, ...choicesIn(player).options].join();
+    const isSame = player == this.#fitted.player && layout == this.#fitted.layout;
+    if (isSame && controlsHeight(area) == this.#fitted.controls) return;
+    if (screen) fitToScreen(screen, player);
+    else fitToWindow(area, player, this.#room);
+    this.#fitted = {player, layout, controls: controlsHeight(area)};
+  }
+
+  // Fit it now, and whenever the window changes its size.
+  followWindow(signal) {
+    const area = this.#area;
+    const frame = jupyter.windowOf(area);
+    const measure = () => {
+      const player = shownPlayer(area);
+      if (signal.aborted || !player?.offsetHeight) return; // it is hidden, or its style does not apply yet
+      if (!fullScreenIn(area)) this.#room = {width: player.parentElement.clientWidth, height: frame?.clientHeight};
+      this.fit();
+    };
+    const sizes = new ResizeObserver(() => requestAnimationFrame(measure));
+    sizes.observe(area);
+    if (frame) sizes.observe(frame);
+    signal.addEventListener("abort", () => sizes.disconnect());
+    measure();
+  }
+}
+
+// At the top of the window, a walkthrough has room for any later picture, so that no step or edit has to scroll the page
+// and move a button away from the pointer. The page stays where it is if the reader has moved on.
+const scrollToTop = area => {
+  const frame = jupyter.windowOf(area)?.getBoundingClientRect();
+  const {top, bottom} = area.getBoundingClientRect();
+  if (frame && top < frame.bottom && bottom > frame.top) area.scrollIntoView({block: "start"});
+};
+
+// A link to the text above a walkthrough shows the whole picture, and as much of that text as there is room for.
+const leadLinksToPicture = (area, signal) => {
+  const frame = jupyter.windowOf(area);
+  const moveTargets = ({target}) => {
+    if (!target.closest("a")) return;
+    const {bottom, height} = area.getBoundingClientRect();
+    for (const anchor of jupyter.anchorsAbove(area)) {
+      const excess = bottom - anchor.getBoundingClientRect().top - frame.clientHeight;
+      const canFit = height <= frame.clientHeight;
+      anchor.style.scrollMarginTop = canFit && excess > 0 ? `-${excess + SPARE / 2}px` : "";
+    }
+  };
+  frame?.addEventListener("click", moveTargets, {capture: true, signal});
+};

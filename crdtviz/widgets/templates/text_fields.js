@@ -1,0 +1,25 @@
+// Jupyter's keys in the text fields of ipywidgets, which keep all keys to themselves.
+/* global jupyter */
+/* exported isSaveKey, isTextField, sendText, handleKeysInTextFields */
+const isSaveKey = event => (event.ctrlKey || event.metaKey) && event.key.toLowerCase() == "s";
+
+const isTextField = element => element.matches(".crdtviz-panel :is(textarea, [type=text])");
+
+// A field sends its text to the kernel when it loses the focus.
+const sendText = field => {
+  field.blur();
+  field.focus({preventScroll: true});
+};
+
+// Ctrl+S saves. Shift+Enter and Ctrl+Enter send the text, because running the cell would discard it.
+const handleKeysInTextFields = (area, signal) => {
+  const press = event => {
+    if (!isTextField(event.target) || event.defaultPrevented) return;
+    if (isSaveKey(event)) jupyter.passOnKey(area, event);
+    if (event.key == "Enter" && (event.shiftKey || event.ctrlKey || event.metaKey)) {
+      event.preventDefault();
+      sendText(event.target);
+    }
+  };
+  area.addEventListener("keydown", press, {capture: true, signal});
+};

@@ -1,0 +1,99 @@
+"""Jupyter's keys work after a click on any kind of control."""
+
+import re
+
+import pytest
+from playwright.sync_api import expect
+
+from tests.browser.test_lab import tiny
+from tests.cases import everyday
+
+pytestmark = pytest.mark.slow
+QUESTION = 'Player(ask="who-sees-milk")'
+WALKTHROUGH = 'Walkthrough("or_set", "add ana milk; ana -> ben; rem ben milk")'
+# The code of a cell, and what the reader clicks in its output
+CONTROLS = [
+    everyday(QUESTION, [".ask label"], id="answer"),
+    pytest.param(QUESTION, [".ask label", ".reveal"], id="show answer"),
+    pytest.param('Quiz("later-time")', [".quiz label"], id="quiz"),
+    pytest.param("Laws()", [".designs label"], id="design"),
+    pytest.param("Dots()", [".deltas label"], id="delta"),
+    pytest.param("Dots()", ["[type=reset]"], id="start again"),
+    pytest.param(WALKTHROUGH, [".step:last-child .head b"], id="step"),
+    pytest.param(WALKTHROUGH, ["[value=code]"], id="view"),
+    pytest.param(WALKTHROUGH, ["[name=legend]"], id="legend"),
+    pytest.param(WALKTHROUGH, ["[name=view]", ".more"], id="storage"),
+    pytest.param(WALKTHROUGH, [".plot"], id="graph"),
+    pytest.param(WALKTHROUGH, ["[name=what-if]"], id="what if"),
+    pytest.param(WALKTHROUGH, [".widget-checkbox input"], id="version"),
+    pytest.param(WALKTHROUGH, [".widget-dropdown label"], id="menu"),
+    pytest.param(WALKTHROUGH, [".widget-checkbox input", ".crdtviz-live .head b"], id="live picture"),
+    pytest.param('Playground("or_set")', [".adds button"], id="phone"),
+]
+ACTIVE = re.compile("jp-mod-active")
+
+
+def run(tab, code):
+    """Open a notebook with this code and one more cell, run the code, and return its cell."""
+    tab.close_notebooks()
+    tab.switch(tab.lab.add("keys.ipynb", tiny(f"from crdtviz import *\n{code}", "6 * 7")), width=1366, height=900)
+    tab.run_all()
+    return tab.cell(1)
+
+
+def saves(tab):
+    def is_saving(answer):
+        return answer.request.method == "PUT" and "/api/contents/" in answer.url
+
+    with tab.raw.expect_response(is_saving) as saving:
+        tab.raw.keyboard.press("Control+s")
+    assert saving.value.ok
+
+
+@pytest.mark.parametrize(("code", "clicks"), CONTROLS)
+def test_ctrl_s_saves_and_shift_enter_runs_the_cell(tab, code, clicks):
+    cell = run(tab, code)
+    prompt = cell.locator(".jp-InputPrompt")
+    number = prompt.inner_text()
+    for selector in clicks:
+        cell.locator(f"{selector}:visible").first.click()
+    expect(cell).to_have_class(ACTIVE)
+    saves(tab)
+    tab.raw.keyboard.press("Shift+Enter")
+    expect(tab.cell(2)).to_have_class(ACTIVE)
+    expect(prompt).not_to_have_text(number)
+
+
+@pytest.mark.parametrize(
+    ("code", "field", "typed", "result"),
+    [
+        everyday(WALKTHROUGH, "Steps", "; add ben jam", "ben adds jam", id="steps"),
+        pytest.param('Playground("or_set", "add ben tea")', "The schedule", "\nadd ben jam", "adds jam", id="schedule"),
+        pytest.param("Editors()", "ana", "Q", "Q", id="editor"),
+    ],
+)
+def test_in_a_text_field_ctrl_s_saves_and_shift_enter_sends_the_text(tab, code, field, typed, result):
+    output = run(tab, code).locator(".jp-OutputArea")
+    output.get_by_role("textbox", name=field).click()
+    tab.raw.keyboard.press("Control+End")
+    tab.raw.keyboard.type(typed)
+    saves(tab)
+    tab.raw.keyboard.press("Shift+Enter")
+    expect(output).to_contain_text(result, use_inner_text=True)
+    expect(output.get_by_role("textbox", name=field)).to_be_focused()
+
+
+@pytest.mark.parametrize("full_screen", [False, True])
+def test_after_saving_the_arrow_keys_still_step_and_letters_change_no_cells(tab, full_screen):
+    cell = run(tab, WALKTHROUGH)
+    if full_screen:
+        cell.get_by_role("button", name="Full screen").click()
+        expect(cell.get_by_role("button", name="Exit")).to_be_visible()
+    cell.locator(".head b").nth(1).click()
+    saves(tab)
+    for key in ("x", "Shift+M", "ArrowDown"):
+        tab.raw.keyboard.press(key)
+    expect(cell.locator("[name=step]").nth(2)).to_be_checked()
+    tab.raw.keyboard.press("Escape")
+    expect(tab.raw.locator(":fullscreen")).to_have_count(0)
+    expect(tab.notebook.locator(".jp-Cell")).to_have_count(3)
