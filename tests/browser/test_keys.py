@@ -97,3 +97,12 @@ def test_after_saving_the_arrow_keys_still_step_and_letters_change_no_cells(tab,
     tab.raw.keyboard.press("Escape")
     expect(tab.raw.locator(":fullscreen")).to_have_count(0)
     expect(tab.notebook.locator(".jp-Cell")).to_have_count(3)
+
+
+def test_typing_right_after_what_if_changes_no_cells(tab):
+    cell = run(tab, WALKTHROUGH)
+    expect(cell.get_by_role("textbox", name="Steps")).to_be_visible()
+    cell.get_by_role("button", name="What if").click()
+    tab.raw.keyboard.type("rem ana milk")
+    saves(tab)
+    assert [one.cell_type for one in tab.lab.read("keys").cells] == ["markdown", "code", "code"]

@@ -1,6 +1,6 @@
 // The controls of a walkthrough: whether they are shown, and what their widgets cannot do themselves.
 /* global MOVES, jupyter, sendText, fullScreenIn, onRedraw */
-/* exported stepsField, mustRunCell, isOpen, setOpen, showControls, controlsHeight, needsAttention, enterSteps,
+/* exported stepsField, mustRunCell, isOpen, setOpen, showControls, controlsHeight, needsAttention, prepareField,
    setUpControls */
 const ERRORS = ".crdtviz-problem, .crdtviz-refused";
 const STEPS = ".crdtviz-controls textarea";
@@ -42,8 +42,11 @@ const needsAttention = area => {
   return isUnanswered || Boolean(area.querySelector(ERRORS));
 };
 
-const enterSteps = (area, steps) => {
+// Prepare the field of new controls, and enter the steps that the former one had, if any.
+const prepareField = (area, steps) => {
   const field = stepsField(area);
+  field.spellcheck = false;
+  field.enterKeyHint = "go"; // a phone's keyboard would offer a new line
   if (!steps || field.value == steps) return;
   field.value = steps;
   field.dispatchEvent(new Event("change", {bubbles: true}));
@@ -62,6 +65,8 @@ const pasteLines = event => {
 const pressInControls = event => {
   const {key, target} = event;
   if (event.ctrlKey || event.metaKey) return;
+  // "What if" gives the focus to the area. If the reader starts typing there, the letters must not act as commands.
+  if (target == jupyter.areaOf(target) && key.length == 1) event.stopPropagation();
   if (target.matches(STEPS) && key == "Enter" && !event.isComposing) {
     event.preventDefault();
     sendText(target);

@@ -64,8 +64,8 @@ class Fitter {
   }
 }
 
-// At the top of the window, a walkthrough has room for any later picture, so that no step or edit has to scroll the page
-// and move a button away from the pointer. The page stays where it is if the reader has moved on.
+// At the top of the window, a walkthrough has room for any later picture, so that no step or edit has to scroll the
+// page and move a button away from the pointer. The page stays where it is if the reader has moved on.
 const scrollToTop = area => {
   const frame = jupyter.windowOf(area)?.getBoundingClientRect();
   const {top, bottom} = area.getBoundingClientRect();

@@ -38,7 +38,7 @@ const present = (area, signal, update) => {
   signal.addEventListener("abort", () => listeners.abort());
   listen("resize", update);
   listen("input", ({target}) => {
-    if (isTextField(target)) update(); // it may have got another line
+    if (isTextField(target)) update(); // the field may have grown
   });
   listen("click", clickOnBar);
   listen("keydown", event => {

@@ -68,8 +68,8 @@ const jupyter = {
     return Boolean(area.closest(".jp-Cell.jp-mod-active"));
   },
 
-  // While a notebook waits for its kernel, running a cell only removes its outputs. If this is missed, the picture stays
-  // in view but is not saved, until another click runs the cell.
+  // While a notebook waits for its kernel, running a cell only removes its outputs. If this is missed, the picture
+  // stays in view but is not saved, until another click runs the cell.
   isKernelComing(area) {
     const indicators = toolbarParts(area, ".jp-Notebook-ExecutionIndicator");
     const statuses = indicators.map(indicator => indicator.dataset.status);

@@ -1,7 +1,7 @@
 // Give each picture of a walkthrough its buttons, and connect the other scripts.
 // A widget runs no scripts, so the script of the stored picture also serves the live pictures that replace it.
 /* global jupyter, handleKeysInTextFields, CellRunner, PICTURES, fullScreenIn, shownPlayer, onRedraw, Choices,
-   stepsField, mustRunCell, isOpen, setOpen, showControls, enterSteps, setUpControls, Fitter, scrollToTop,
+   stepsField, mustRunCell, isOpen, setOpen, showControls, prepareField, setUpControls, Fitter, scrollToTop,
    leadLinksToPicture, canFillScreen, present, fillScreen */
 const stored = document.currentScript?.parentElement;
 const area = jupyter.areaOf(stored) ?? document.body;
@@ -50,7 +50,8 @@ const newButton = (name, label, action) => {
 
 const addButtons = player => {
   const bar = player.querySelector(".views");
-  for (const button of bar.querySelectorAll("button")) button.remove(); // in a page that the browser saved, they are dead
+  // A page that the browser saved has buttons already, but they no longer work.
+  for (const button of bar.querySelectorAll("button")) button.remove();
   const opener = newButton("what-if", "What if", whatIf);
   opener.dataset.runLabel = opener.textContent;
   bar.firstElementChild.after(opener);
@@ -102,8 +103,9 @@ onRedraw(area, signal, prepareNewPictures);
 fitter.followWindow(signal);
 if (fullScreenIn(area)) present(area, signal, update);
 whenControlsAppear(() => {
-  enterSteps(area, resume?.steps);
-  area.addEventListener("change", afterChoiceInControls, {signal}); // only now, so that those steps keep the chosen one
+  prepareField(area, resume?.steps);
+  // Listen only from here on, because restoring the text is not an edit, and should keep the chosen step.
+  area.addEventListener("change", afterChoiceInControls, {signal});
   if (!jupyter.isActive(area)) return;
   if (resume) showControls(area);
   scrollToTop(area);
