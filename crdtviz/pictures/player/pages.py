@@ -62,12 +62,13 @@ class Unindent(Extension):
     """Removes the indentation of a template when it is loaded, and joins a line that ends in a backslash to the next.
 
     The backslash is for places where Jinja's `{%-` and `-}}` cannot help: between two HTML tags, and after a space that
-    has to stay. Lines in a <pre> lose their indentation too. Inserted values and included scripts stay as they are.
+    has to stay. Lines in a <pre> lose their indentation too. Inserted values stay as they are, and included scripts
+    lose only the lines that begin with `//`.
     """
 
     def preprocess(self, source: str, name: str | None, filename: str | None = None) -> str:
         if name and name.endswith(".js"):
-            return source
+            return re.sub(r"^ *//.*\n", "", source, flags=re.MULTILINE)
         source = source.replace("\r\n", "\n")  # older versions of Jinja2 pass on the CRLF of a file
         # with the line break inside a comment, errors still name the right line
         return re.sub(r"^ +", "", source, flags=re.MULTILINE).replace("\\\n", "{#\n#}")

@@ -101,3 +101,9 @@ def test_an_error_after_joined_lines_names_its_own_line():
     with pytest.raises(TemplateSyntaxError) as raised:
         PAGES.from_string("a\\\n  b\\\n  {% unknown %}")
     assert raised.value.lineno == 3
+
+
+def test_an_included_script_loses_only_its_comment_lines(tmp_path):
+    code = 'if (a) {\n  open("file:///a");\n}'
+    (tmp_path / "a.js").write_text(f"// one\n  // two\n{code}")
+    assert environment(tmp_path).get_template("a.js").render() == code
