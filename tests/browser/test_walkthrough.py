@@ -44,7 +44,9 @@ def comparison(page):
 def run_it(page):
     page.wait_idle()
     what_if(page)
-    expect(comparison(page).get_by_role("textbox")).to_be_editable()
+    # After a restart, the former controls stay in view until the cell runs.
+    controls = comparison(page).locator(".crdtviz-editor:not(.jupyter-widgets-disconnected)")
+    expect(controls.get_by_role("textbox")).to_be_editable()
 
 
 def fills(page, columns):
