@@ -105,7 +105,9 @@ FORMER = {
     "verdicts": "runs.verdicts",
     "widgets": "folded=widgets.source.folded",
     "widgets.failed_tests": "records.failed_tests",
+    "widgets.panel": "RUN_CELL=compat.wrappers.RUN_CELL",
     "widgets.playground.edits": "runs.arrows",
+    "widgets.walkthrough": "WIDGET_VIEW=widgets.panel.WIDGET_VIEW",
     "words": "base.words schedules.writing",
     "workshop": "widgets.workshop",
 }

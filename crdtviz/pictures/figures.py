@@ -43,7 +43,7 @@ def timeline(traces: Traces, ax: Axes | None = None) -> Axes:
     axes.set_label(alt_text(checked))
     if not ax:
         width = axes.bbox.width / axes.figure.dpi * SCREEN_DPI
-        _show_with_alt_text(axes, width, dpi=200)
+        vars(axes)["_repr_mimebundle_"] = lambda **_: _cell_output(axes, width, dpi=200)
     return axes
 
 
@@ -79,22 +79,23 @@ def draw_merge_graph(
     paint(axes, sheet.shapes, scale)
     axes.set_label(sheet.alt)
     if not ax:
-        _show_with_alt_text(axes, sheet.width * sheet.zoom, dpi=144)
+        vars(axes)["_repr_mimebundle_"] = lambda **_: described(axes, sheet)
     return axes
 
 
-def _show_with_alt_text(ax: Axes, width: float, dpi: int) -> None:
-    """Let a notebook show a figure as a PNG that is `width` pixels wide, with its label as alt text."""
+def described(ax: Axes, sheet: Sheet) -> tuple[dict, dict]:
+    """Return a merge graph as the output of a cell."""
+    return _cell_output(ax, sheet.width * sheet.zoom, dpi=144)
 
-    def cell_output(**_: object) -> tuple[dict, dict]:
-        figure: Any = ax.figure
-        png = image(figure, dpi=dpi)
-        alt = ax.get_label()
-        data = {"image/png": b64encode(png).decode(), "text/plain": alt}
-        metadata = {"image/png": {"width": round(width), "alt": alt}}
-        return data, metadata
 
-    vars(ax)["_repr_mimebundle_"] = cell_output
+def _cell_output(ax: Axes, width: float, dpi: int) -> tuple[dict, dict]:
+    """Return a figure as a PNG that a notebook shows `width` pixels wide, with its label as alt text."""
+    figure: Any = ax.figure
+    png = image(figure, dpi=dpi)
+    alt = ax.get_label()
+    data = {"image/png": b64encode(png).decode(), "text/plain": alt}
+    metadata = {"image/png": {"width": round(width), "alt": alt}}
+    return data, metadata
 
 
 def save(picture: Axes | Figure, file: str | Path) -> None:

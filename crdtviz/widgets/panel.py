@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+import sys
 from collections.abc import Sequence
 from typing import Any
 from uuid import uuid4
@@ -12,6 +13,7 @@ import ipywidgets as w
 from jinja2 import FileSystemLoader
 from markupsafe import Markup
 
+from ..compat.importer import restore_names
 from ..pictures.player.pages import HERE, NO_FORMULAS, PAGES, SCOPE, SHEETS, WIDGET_FOLDER, marked_up
 
 TEMPLATES = PAGES.overlay(loader=FileSystemLoader([WIDGET_FOLDER, HERE]))
@@ -142,3 +144,6 @@ def close(widget: w.Widget) -> None:
     for part in filter(None, (*inside, *styles)):
         close(part)
     widget.close()
+
+
+restore_names(sys.modules[__name__])

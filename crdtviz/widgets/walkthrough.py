@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+import sys
 from collections.abc import Callable, Mapping, Sequence
 from functools import partial
 from html import escape
@@ -15,6 +16,7 @@ from markupsafe import Markup
 from ..base.errors import Place, ScheduleError
 from ..base.guard import Case, users_call
 from ..base.words import capitalized, isolate, series
+from ..compat.importer import restore_names
 from ..pictures.player import Player
 from ..pictures.replicas import Recorded, refuse_beside_recording, refuse_replicas
 from ..pictures.timeline import check_picture
@@ -34,6 +36,7 @@ from .examples import Example, example, further_example, published_examples
 from .next_steps import next_steps
 from .panel import STYLE, TEMPLATES, Panel, paragraphs
 from .playground.edits import shifted
+from .steps_field import StepsField
 from .typed_steps import read_steps, split_steps, write_steps
 
 FIRST, EDITED = "The lesson's example", "Your own steps"  # in the list of examples
@@ -143,7 +146,7 @@ class Walkthrough(Panel):
         """Create the controls, and return their rows."""
         self.example = w.Dropdown(options=list(self._examples), description="Example")
         self.example.observe(partial(self._perform, self._load), "value")
-        self.steps = w.Textarea(self._chosen.steps, description="Steps", rows=2, continuous_update=False)
+        self.steps = StepsField(self._chosen.steps)
         self.steps.observe(partial(self._perform, self._edit), "value")
         self.then = w.Dropdown(options=self._menu(), description="Then").add_class("crdtviz-then")
         self.then.observe(partial(self._perform, self._use_menu), "value")
@@ -418,3 +421,6 @@ def _page(player: Player) -> str:
     """Return a player as HTML, with the script for its buttons and its size, and the style of the controls."""
     template = TEMPLATES.get_template("walkthrough.html")
     return template.render(player=Markup(player.html()), panel_style=Markup(STYLE))
+
+
+restore_names(sys.modules[__name__])

@@ -3,13 +3,16 @@
 from dataclasses import replace
 from threading import Event
 
+import ipywidgets
 import pytest
 
-from crdtviz import FAMILIES, BreakIt, Playground, Trace
+from crdtviz import FAMILIES, BreakIt, Playground, Trace, Walkthrough
 from crdtviz.homework.marking import kept, mark, page_names, submissions, write_table
 from crdtviz.hunt import fails
+from crdtviz.pictures import figures
 from crdtviz.pictures.player.screens import storage
 from crdtviz.stage import Stage
+from crdtviz.widgets import panel, walkthrough
 from tests.homework.mocks import HERE
 
 
@@ -41,3 +44,25 @@ def test_fails_says_whether_a_version_goes_wrong():
 
 def test_the_game_has_two_names():
     assert Stage is BreakIt
+
+
+def test_the_field_of_steps_is_a_text_that_submits_only_what_the_reader_sends():
+    field = Walkthrough("or_set", "add ana milk").steps
+    assert isinstance(field, ipywidgets.Text)
+    submitted = []
+
+    def record(sender):
+        submitted.append(sender.value)
+
+    field.on_submit(record)
+    field.value = "add ana jam"
+    field.set_state({"value": "add ana tea"})
+    field.on_submit(record, remove=True)
+    field.set_state({"value": "add ana eggs"})
+    assert submitted == ["add ana tea"]
+
+
+def test_the_helpers_for_outputs_that_version_0_7_had_are_still_there():
+    assert "notebook:run-cell" in panel.RUN_CELL
+    assert walkthrough.WIDGET_VIEW == panel.WIDGET_VIEW
+    assert callable(figures.described)
