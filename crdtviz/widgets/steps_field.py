@@ -7,16 +7,18 @@ from typing import Any
 
 import ipywidgets as w
 
+Callback = Callable[[w.Text], object]
+
 
 class StepsField(w.Textarea, w.Text):
-    """A `Text` that is shown as a `Textarea`, so that a long schedule wraps."""
+    """A `Textarea`, so that a long schedule wraps. It is also a `Text`, because earlier releases offered one."""
 
     def __init__(self, steps: str):
         super().__init__(steps, description="Steps", rows=2, continuous_update=False)
         self._callbacks = w.CallbackDispatcher()
 
-    def on_submit(self, callback: Callable[[w.Text], object], remove: bool = False) -> None:
-        """Call `callback` with this field whenever the reader sends a changed text, or stop doing so."""
+    def on_submit(self, callback: Callback, remove: bool = False) -> None:
+        """Call `callback` with this field whenever the reader sends a changed text. `remove=True` unregisters it."""
         self._callbacks.register_callback(callback, remove=remove)
 
     def set_state(self, sync_data: dict[str, Any]) -> None:

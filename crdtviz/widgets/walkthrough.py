@@ -125,7 +125,7 @@ class Walkthrough(Panel):
         self._busy = False  # whether a control is being changed by this class, and not by the user
         self._run: Trace | None = Trace(family, "fixed", events, replicas)  # None while the steps are invalid
         self._live = w.HTML().add_class("crdtviz-live")  # empty until the first change
-        self._sheets = w.HTML(layout={"display": "none"})  # those that the stored picture lacks
+        self._sheets = w.HTML(layout={"display": "none"})  # the style sheets that the stored picture lacks
         self._stored = ""  # the page that the notebook saves, once it is displayed
         controls = w.VBox(self._controls()).add_class("crdtviz-controls")
         super().__init__([controls, self._sheets, self._live])
