@@ -16,6 +16,7 @@ DAY = r"(?:\d{4}[-/.]\d\d?[-/.]\d\d?|\d\d?[-/.]\d\d?[-/.](?:\d{4}|\d\d))"
 LONG = rf"(?:{NAMED} +\d\d?(?:,? \d{{4}})?|\d\d?\.? {NAMED}(?: \d{{4}})?|\d\d?\.\d\d?\.),?"  # only before a time of day
 ZONE = r"(?:Z| ?[+-]\d\d:?\d\d|[+-]\d\d)"
 MOMENT = rf"(?:(?:{DAY}(?:T|,? )|{LONG} ){CLOCK}{ZONE}?|{DAY})"
+SCIENTIFIC = re.compile(r"(\d)(?:[.,](\d{1,30}))?[Ee]\+(\d\d?)", re.ASCII)  # as a spreadsheet may write a number
 EPOCH = datetime(1970, 1, 1, tzinfo=timezone.utc)
 LEAP_YEAR = 1972  # in which a log without years begins
 CLASH = [{"clock", "date"}, {"clock", "s"}, {"clock", "ms"}, {"clock", "n"}, {"date", "n"}, {"date", "ms"}, {"s", "ms"}]
@@ -61,6 +62,8 @@ class Calendar:
         """
         if re.fullmatch(r"\d{1,1000}(?:\.0+)?", word, re.ASCII):  # a spreadsheet may write 5.0
             return int(word.partition(".")[0])
+        if found := SCIENTIFIC.fullmatch(word):
+            return self._scientific(found)
         if not re.fullmatch(rf"{MOMENT}|{CLOCK}", word, re.ASCII | re.IGNORECASE):
             return None
         written = word
@@ -76,6 +79,16 @@ class Calendar:
             self.unclear = f"{short(written)} is not a valid date or time; correct it"
             return None
         return max(since // timedelta(microseconds=10 ** (6 - self.digits)), 0)
+
+    def _scientific(self, found: re.Match[str]) -> int | None:
+        """Return a number such as 1.2E+01, if it is an integer and all its digits are written."""
+        first, decimals, exponent = found.groups("")
+        places = int(exponent)
+        if len(decimals) < places:
+            self.unclear = f"{short(found[0])} may be rounded; write the number with all its digits"
+            return None
+        fraction = decimals[places:].strip("0")
+        return None if fraction else int(first + decimals[:places])
 
     def day(self, text: str) -> datetime:
         """Return the day that a date names; without a date, the first day."""
@@ -118,7 +131,7 @@ class Calendar:
         """Note that a word is the time of an event. Raises ScheduleError if it cannot be compared with those before."""
         number = self.number(word) or 0
         sort = "date"
-        if word.replace(".", "").isdigit():
+        if word.replace(".", "").isdigit() or SCIENTIFIC.fullmatch(word):
             sort = "ms" if number >= 10**12 else "s" if number >= 10**9 else "n"
         elif re.fullmatch(CLOCK, word, re.IGNORECASE):
             sort = "clock"

@@ -24,7 +24,7 @@ from .events import COUNT_ROLES, EVENTS, Grammar, event_place, keyed, with_commo
 from .forms import LINKS, SYNONYMS, WHOSE
 from .phrases import OUR_CLOCK, Reader, between_semicolons
 from .refusals import check_separated, not_understood, refuse
-from .tables import SEPARATORS, columns, empty_cell, header, labelled
+from .tables import ITEM, SEPARATORS, columns, empty_cell, header, labelled
 from .tokens import IN_FRONT, INVISIBLE, plain_text, undecorated
 from .writing import SAYS
 
@@ -123,7 +123,34 @@ def parse_with_doubts(text: str, grammar: Grammar) -> Reading:
     if unreadable(parsed.events):
         return Reading(parsed, [])  # without these lines, names would seem to occur nowhere else
     found = doubts(reader.used, reader.skipped, reader.grammar)
+    found += _rows_taken_for_comments(plain, lines, reader)
     return Reading(parsed, found + _wrong_clock(lines), reader.calendar.ticks)
+
+
+def _rows_taken_for_comments(text: str, lines: Sequence[tuple[int, str]], reader: Reader) -> Iterator[Doubt]:
+    """Yield a doubt for each row below a header whose first cell may itself begin with #, as #DIV/0! does."""
+    codes = _filled(lines)
+    start, names, separator = header([code for _, code in codes[:20]])
+    if not names:
+        return
+    header_line, _ = codes[start - 1]
+    replicas = {step.event[1] for step in reader.used}
+    for number, line in fenced(text):
+        if number < header_line or not re.match(r"\s*#[^ ]", line):
+            continue
+        first, *others = columns(line, separator) or [""]
+        is_row = len(others) + 1 == len(names) or any(map(reader.kind, others))
+        cell = first.removeprefix("#")
+        is_ordinary = cell[:1].isdigit() or cell in replicas or reader.kind(cell)
+        is_commented_out = is_ordinary and names[0] not in ITEM.split()
+        if is_row and not is_commented_out:
+            remedy = 'if it is a step, correct its first cell or put "…" around it, and otherwise put a space after #'
+            yield Doubt(f"line {number}", f"{short(line.strip())} was skipped as a comment; {remedy}", number)
+
+
+def _filled(lines: Sequence[tuple[int, str]]) -> list[tuple[int, str]]:
+    """Return the lines that have more than separators."""
+    return [(number, code) for number, code in lines if code.strip(",;|:-= \t`")]
 
 
 def _wrong_clock(lines: Sequence[tuple[int, str]]) -> list[Doubt]:
@@ -272,7 +299,7 @@ def foreign_lines(
 
     text: the whole text as it was written, for the letters in a table.
     """
-    codes = [(number, code) for number, code in lines if code.strip(",;|:-= \t`")]
+    codes = _filled(lines)
     start, names, separator = header([code for _, code in codes[:20]])
     skipped = codes[: max(start - 1, 0)]  # a title above the table
     has_letters = any(map(is_insert, reader.grammar.values()))

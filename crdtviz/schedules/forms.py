@@ -55,6 +55,13 @@ ONE_REPLICA = {
 }
 ONE_VALUE = {"{0} UPDATE to|as {1}": "", "{0} VERB = {1}": "", "VERB {0} = {1}": "", **ONE_REPLICA}
 NO_ITEM = {"VERB [on|at] {0}": "", "{0} [is|was] VERB": ""}
+PURGE = {"{0} VERB [its|the] tombstones|tombstone": "", "VERB [the] tombstones on|at {0}": ""}
+# These name their verbs, because the `a` in `add a milk` is a replica.
+WITH_ARTICLE = {
+    "add": "{0} adds|added|creates|created a|an {1}",
+    "rem": "{0} removes|removed|deletes|deleted a|an {1}",
+}
+WHICH_ITEM = "it does not say which item; give each item a name, without an article"
 WHICH_IS_THE_KEY = "it does not say which word is the key; write it as in: phone sets title to draft"
 KEY_AND_VALUE = {
     "VERB {0} {1} [to|as|=|:] {2}": "",
@@ -162,6 +169,10 @@ def forms_of(kind: str, roles: Sequence[str]) -> Iterator[Form]:
         table = NO_ITEM if len(roles) == 1 else ONE_REPLICA
     if kind in COUNTING:
         table = {**table, **SEVERAL_COUNTS}
+    if kind == "purge":
+        table = {**table, **PURGE}
+    if kind in WITH_ARTICLE:
+        table = {**table, WITH_ARTICLE[kind]: WHICH_ITEM}
     if kind in SAYS:
         table = {**table, SAYS[kind].replace("'s", " 's").replace(",", ""): ""}
     if kind == "reset":

@@ -189,3 +189,51 @@ def test_the_playground_warns_when_only_another_data_type_can_read_the_text():
     playground.story.value = "ana adds something"
     playground.kind.value = "or_set"
     assert says(playground.says.value, "line 1 … something")
+
+
+@pytest.mark.parametrize("separator", ",;\t")
+@pytest.mark.parametrize(
+    ("table", "row"),
+    [
+        ("time,device,action,item,to\n1,kiosk,add,map,", "#DIV/0!,kiosk,add,ticket,"),
+        ("time,device,action,item,to\n1,kiosk,add,map,", "#####,kiosk,add,ticket"),
+        ("action,device,item\nadd,kiosk,map", "#N/A,kiosk,ticket"),
+        ("item,action,device\nmap,add,kiosk", "#12,add,kiosk"),
+    ],
+)
+def test_a_row_that_looks_like_a_comment_is_named(table, row, separator):
+    events, (message,) = read(f"{table}\n{row}".replace(",", separator))
+    assert events == [["add", "kiosk", "map"]]
+    assert says(message, f"line 3 … {row[:3]} … comment")
+
+
+@pytest.mark.parametrize("comment", ["# 2,kiosk,add,ticket", "#2,kiosk,add,ticket", "#later, at noon", "#"])
+def test_a_comment_in_a_table_gets_no_message(comment):
+    text = f"#from,the,old,log\ntime,device,action,item\n1,kiosk,add,map\n{comment}"
+    assert read(text) == ([["add", "kiosk", "map"]], [])
+
+
+def test_a_first_cell_in_quotes_is_no_comment():
+    assert read('item,action,device\n"#12",add,kiosk') == ([["add", "kiosk", "#12"]], [])
+
+
+@pytest.mark.parametrize("line", ["server purges tombstones", "the server purged its tombstones"])
+def test_a_purge_may_name_what_it_drops(line):
+    assert read(START + line, "tombstone_gc") == read(START + "purge server", "tombstone_gc")
+
+
+@pytest.mark.parametrize(("line", "item"), [("phone deletes a record", "record"), ("phone removed an egg", "egg")])
+def test_an_item_with_an_indefinite_article_is_read_with_a_warning(line, item):
+    events, (message,) = read(f"add phone {item}\n{line}")
+    assert events[-1] == ["rem", "phone", item]
+    assert line in message
+
+
+@pytest.mark.parametrize(("cell", "time"), [("3E+00", 3), ("1.20e+01", 12), ("1.7E+09", None), ("2.5E+00", None)])
+def test_a_time_in_scientific_notation_is_read_only_if_it_is_exact(cell, time):
+    events, messages = read(f"time,device,action,item\n1,kiosk,add,map\n{cell},kiosk,rem,map", "lww_element_set")
+    if time:
+        assert (events[-1], messages) == (["rem", "kiosk", "map", time], [])
+    else:
+        assert events is None
+        assert cell in messages[0]

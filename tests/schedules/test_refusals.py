@@ -297,7 +297,7 @@ def test_only_a_lost_message_is_said_to_need_no_step():
 @pytest.mark.parametrize(
     ("family", "text", "places"),
     [
-        ("tombstone_gc", "ana adds k; ana -> ben; ana deletes k; ana purges tombstones", ["event 4"]),
+        ("tombstone_gc", "ana adds k; ana -> ben; ana deletes k; ana purges old entries", ["event 4"]),
         ("or_set", "a adds x\na <-> b;a hums; b adds y; add b\nb hums", ["event 4", "event 6", "event 7"]),
         ("or_set", "a hums; a adds x; a syncs with b", ["event 1", "event 3"]),
         ("lww_element_set", "9:00 a adds x; 18:00 a adds y; rem a x", ["event 3"]),
