@@ -13,6 +13,7 @@ from types import TracebackType
 from .messages import Message, combined, parts
 
 YOURS = "Your rule"  # the name of the class that contains a learner's function
+THEIRS = "their folder"  # begins the name of the package in which a user's file is loaded
 OURS = str(Path(__file__).parents[1]) + os.sep  # the folder of this package
 PYTHON = str(Path(os.__file__).parent) + os.sep  # and that of the standard library
 
@@ -22,6 +23,9 @@ def describe(error: BaseException) -> str:
     text = str(TracebackException.from_exception(error))  # works even if str(error) fails
     said = " ".join(f"{type(error).__name__}: {text}".removesuffix(": ").split())
     said = said.replace(f"'{YOURS}' object", "a replica")  # learners write no class
+    said = re.sub(rf"{THEIRS} \d+\.?", ".", said)
+    if isinstance(error, ImportError) and str(error.name).startswith(THEIRS) and not error.path:
+        said += " (this file needs other files of its package, so copy the whole folder)"
     if attribute := _meant_attribute(error):
         said = f"{said.partition('. Did you ')[0]}. Did you mean self.{attribute}?"
     line = users_line(error)

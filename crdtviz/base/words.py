@@ -88,6 +88,11 @@ def visible(value: Any) -> Any:
     return text if text == text.strip() else f'"{text}"'
 
 
+def plain_spaces(text: str) -> str:
+    """Return a plain string without the no-break spaces that pictures need, so that people can search it."""
+    return str(text).replace("\xa0", " ")
+
+
 def printable(line: str) -> str:
     """Escape control characters, so that a name can neither break the line nor control the terminal."""
     if line.isprintable():  # much faster

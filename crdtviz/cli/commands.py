@@ -33,7 +33,7 @@ from ..schedules.reading import named_replicas, read_schedule
 from ..schedules.writing import plot, show_event
 from ..search.adapters import write_adapter
 from ..search.exhaustive import Progress
-from ..search.found import Found
+from ..search.found import Found, for_users
 from ..search.hunt import hunt
 from ..search.judge import Judge
 from ..search.loading import load
@@ -50,7 +50,12 @@ OWN = "your own class, as package.module:MySet or homework.py:MySet"
 def version_of(options: argparse.Namespace) -> Version:
     """Return the requested version: a name, or a class that is loaded."""
     family, version = find(options.family), options.version
-    return load(version) if ":" in version else str(pick(version, family.versions, "version", f", or {OWN}"))
+    if ":" not in version:
+        return str(pick(version, family.versions, "version", f", or {OWN}"))
+    if not sys.flags.safe_path and os.getcwd() not in sys.path:
+        sys.path.insert(0, os.getcwd())  # `python -m crdtviz` does that by itself, but the command `crdtviz` does not
+    loaded: Version = load(version)
+    return loaded
 
 
 def as_json(answer: Any) -> str:
@@ -213,7 +218,7 @@ def full_search(options: argparse.Namespace, version: Version, progress: Progres
     began = now()
     judge = Judge(options.family, version, options.law or "shows", progress=progress, total=options.seconds)
     options.tally = judge.tally
-    found = judge.verdict()
+    found = for_users(judge.verdict())
     left = (options.seconds or (0 if options.law else SECONDS)) - (now() - began)
     if found.outcome is not Outcome.PASSED or left <= 0:
         return found

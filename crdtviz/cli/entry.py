@@ -14,7 +14,7 @@ import sys
 from ..base.errors import ScheduleError
 from ..base.guard import guarded
 from ..base.tracebacks import describe
-from ..base.words import printable
+from ..base.words import plain_spaces, printable
 from ..search.stopping import Tally
 from .commands import when
 from .lab import join_values, open_lab
@@ -37,6 +37,8 @@ def print_answer(answer: str, options: argparse.Namespace) -> None:
         encoding = codecs.lookup(sys.stdout.encoding or "utf-8").name
         if encoding != "utf-8" or printable(answer) != answer:
             answer = json.dumps(json.loads(answer))  # in ASCII, with the escapes of JSON instead of those of Python
+    elif not getattr(options, "as_test", False):
+        answer = plain_spaces(answer)
     print("\n".join(map(printable, answer.split("\n"))), flush=True)
 
 

@@ -10,7 +10,7 @@ from contextlib import contextmanager
 from time import monotonic
 from typing import Any
 
-from ..base.words import amount, printable
+from ..base.words import amount, plain_spaces, printable
 from ..search.exhaustive import Progress
 
 
@@ -73,5 +73,5 @@ def drop_output() -> None:
 
 def complain(message: str, status: int = 2) -> int:
     """Print one line on stderr, and return the exit status."""
-    print(printable(f"crdtviz: {message}"), file=sys.stderr)
+    print(printable(f"crdtviz: {plain_spaces(message)}"), file=sys.stderr)
     return status

@@ -102,7 +102,7 @@ def check_member(name: str, members: tuple[str, ...], where: str) -> None:
 def for_homework(note: str) -> str:
     """Return the note of a hunt without what helps only people who test a package or choose a data type."""
     note = note.replace(MEANT, "").replace(f" {IGNORED}.", "")
-    note = note.replace(", or choose a data type whose methods get a `timestamp`", "")
+    note = note.replace(", or choose a data type whose methods get a `time`", "")
     return "" if "as that data type" in note else note.strip()
 
 

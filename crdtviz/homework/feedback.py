@@ -82,7 +82,7 @@ def explain(
         else:
             schedule, replicas, hint = found.schedule, found.replicas, found.note
     except ScheduleError as error:  # the class fails at once, or not every time
-        hint = without_kinds(message_of(error), "untested", "fewer-events")
+        hint = without_kinds(message_of(error), "untested", "fewer-events", "package")
         told = kinds(message_of(error)).isdisjoint({"shared-data", "random"})  # then the example says the same
     if failed and not schedule:
         replicas = failed[0][1].replicas

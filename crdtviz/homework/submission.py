@@ -21,6 +21,7 @@ from ..runs.possible import first_schedule
 from ..runs.trace import Trace
 from ..schedules.formats import decoded
 from ..search.advice import other_semantics
+from ..search.loading import package_for
 from ..search.random_runs import until_wrong
 from ..search.user_classes import calls, lacking
 from ..types import Family, find
@@ -59,6 +60,7 @@ def run(file: Path, guard: Guard) -> tuple[dict[str, Any], str]:
     """
     name = "homework" if file.stem.partition(".")[0] in sys.modules else file.stem
     module, first, failed_import = ModuleType(name), "", ""
+    module.__package__ = package_for(file.parent)
     sys.modules[name] = module
     sys.path.insert(0, str(file.parent))
     sys.path += [str(folder) for folder in file.parents[1:] if folder.is_relative_to(Path.cwd())]  # for `import src.a`

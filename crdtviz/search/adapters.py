@@ -85,7 +85,7 @@ class {name}:
         return []
 '''
 ARGUMENTS = {  # what is not obvious about an argument
-    "timestamp": "`timestamp` is the time of this event, an integer. Use it instead of the clock.\n"
+    "time": "`time` is the time of this event, an integer. Use it instead of the clock.\n"
     "If the package has a logical clock of its own, leave that alone, and use --law agrees.",
     "source": "Receive all that `source` has stored. It is another {name}, and must not change.",
     "change": "`change` is what a method of another replica returned. It must not change.",

@@ -34,7 +34,8 @@ MEANT = Message(
     'with --law agrees on the command line, or law="agrees" in Python.',
     "intended",
 )
-IGNORED = "A method must change self: if the package returns a new object, store it, as in self.set = self.set.add(…)"
+STORE = "if a package returns a new object, store it in self"
+IGNORED = f"A method must change self: {STORE}"
 SHARED = Message("Store all data in self, not in the class or a default argument", "shared-data")
 RANDOM = Message("What it shows must depend only on the steps, not on random numbers or data outside self.", "random")
 IDS = Message("If its ids differ from run to run, make them from `me` and a counter for this test.", "random")
@@ -304,8 +305,8 @@ def clock_use(family: Family, version: type, schedule: Sequence[Event], replicas
         return ""
     where = readings[0].line
     if family.timed:
-        remedy = "use `timestamp` instead; in a package, replace the clock with unittest.mock.patch"
+        remedy = "use the time that the method gets instead; in a package, replace the clock with unittest.mock.patch"
     else:
-        other = Message(", or choose a data type whose methods get a `timestamp`", "other-type")
+        other = Message(", or choose a data type whose methods get a `time`", "other-type")
         remedy = combined("count in self instead", other)
     return combined(f"{version.__name__} reads the clock ({where}). If that decides what it shows, ", remedy, ".")

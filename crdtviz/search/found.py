@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 from ..base.guard import Case, Outcome
-from ..base.words import amount, printable, series, steps
+from ..base.words import amount, plain_spaces, printable, series, steps
 from ..runs.clocks import wrong_clock
 from ..runs.storage import STORAGE_LAWS
 from ..runs.trace import Trace
@@ -36,6 +36,9 @@ class Found(NamedTuple):
     clocks: which replicas have a wrong clock.
 
     `outcome` says which kind of result this is, so that a program does not have to read the sentences.
+
+    All fields are plain data, with one exception: for a text or an operation-based class, each event is of a subclass
+    of tuple, which has its wording. `tuple(event)` is plain.
     """
 
     schedule: tuple[Event, ...] | None
@@ -102,7 +105,7 @@ class Found(NamedTuple):
         if self.schedule is None:
             return "".join(f"# {printable(line)}\n" for line in str(self).splitlines())
         happened = self.steps or [f"{k}. {sentence(event)}." for k, event in enumerate(self.schedule, 1)]
-        story = [*happened, self.result or self.error]
+        story = [*map(plain_spaces, happened), self.result or self.error]
         return regression_test(
             self.family,
             self.version,
@@ -136,8 +139,11 @@ def nothing_found(subject: Subject, replicas: tuple[str, ...]) -> Found:
 
 
 def for_users(found: Found) -> Found:
-    """Return a result whose note is a plain string instead of a Message, so that any library can store it."""
-    return found._replace(note=str(found.note))
+    """Return a result with plain strings instead of Messages, so that any library can store it."""
+    texts: dict[str, Any] = {"steps": tuple(map(plain_spaces, found.steps))}
+    for name in ("error", "note", "how", "line", "result"):
+        texts[name] = plain_spaces(getattr(found, name))
+    return found._replace(**texts)
 
 
 def explained(found: Found, trace: Trace) -> Found:

@@ -87,7 +87,7 @@ def hunt(
         names_used = Names([replicas], [elements])
         return for_users(report(subject, found, names_used, seconds, omit_advice, True))
     if found.outcome is not Outcome.PASSED:
-        return found
+        return for_users(found)
     names = bounds(family, replicas, elements)
     if not issubclass(version, Logged) or "repeated" in version.network:
         names += ", without late states"
@@ -97,7 +97,8 @@ def hunt(
         schedules = amount(found.tried, "schedule")
         tried = f"{schedules} were tried with {names}. That covers every such schedule of up to {steps}."
     relies = "" if "reliance" in omit_advice else reliance(subject, replicas, elements, found.most)
-    return found._replace(note=combined(tried, found.note, relies, separator=" "))
+    note = combined(tried, found.note, relies, separator=" ")
+    return for_users(found._replace(note=note))
 
 
 def try_all(

@@ -6,16 +6,18 @@ import sys
 from importlib import import_module
 from importlib.util import module_from_spec, spec_from_file_location
 from inspect import isfunction, signature
+from itertools import count
 from pathlib import Path
 from types import ModuleType
 from typing import Any
 
 from ..base.errors import ScheduleError
 from ..base.guard import guarded, users_call
-from ..base.tracebacks import describe
+from ..base.tracebacks import THEIRS, describe
 from ..base.words import listed, short
 
 _folders: set[Path] = set()  # from which files were loaded
+_package_numbers = count(1)
 
 
 def load(name: str | Path) -> Any:
@@ -56,15 +58,32 @@ def _class_names(module: ModuleType) -> list[str]:
 
 
 def import_file(file: str) -> Any:
-    """Import a Python file. It can import its neighbours, as with `python homework.py`."""
+    """Import a Python file. It can import its neighbours, as with `python homework.py`, or as part of a package."""
     folder = Path(file).resolve().parent
     _forget_other_neighbours(folder)
     _folders.add(folder)
     sys.path.insert(0, str(folder))
-    spec: Any = spec_from_file_location(f"their {file}", file)  # a name that no other module can have
+    spec: Any = spec_from_file_location(f"{package_for(folder)}.their file", file)  # a name that no other module has
     module = sys.modules[spec.name] = module_from_spec(spec)
     spec.loader.exec_module(module)
     return module
+
+
+def package_for(folder: Path) -> str:
+    """Return the name of a new package for a file in a folder, so that its relative imports work.
+
+    The package's `__init__.py` runs only if the file imports something from that package.
+    """
+    names: list[str] = []
+    while folder.name.isidentifier() and (folder / "__init__.py").exists():
+        names.insert(0, folder.name)
+        folder = folder.parent
+    if names and str(folder) not in sys.path:
+        sys.path.append(str(folder))  # for imports that begin with the name of the package
+    root = ModuleType(f"{THEIRS} {next(_package_numbers)}")
+    root.__path__ = [str(folder)]
+    sys.modules[root.__name__] = root
+    return ".".join([root.__name__, *names])
 
 
 def _forget_other_neighbours(folder: Path) -> None:

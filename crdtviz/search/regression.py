@@ -23,9 +23,19 @@ def name_of_version(version: Callable, family: Family) -> str:
         return name_of_version(rule, family)  # only the function can be imported
     place = version.__module__ or "__main__"
     if not all(map(str.isidentifier, place.split("."))):  # `load` has read it from a file
-        place = Path(getattr(sys.modules.get(place), "__file__", None) or "__main__").name
+        place = _place_of_file(place)
     ours = (name for name, known in family.versions.items() if known is version)
     return next(ours, f"{place}:{version.__qualname__}")
+
+
+def _place_of_file(module: str) -> str:
+    """Return the name of a loaded file or, if it has relative imports from a package, its name as a module."""
+    file = Path(getattr(sys.modules.get(module), "__file__", None) or "__main__")
+    package, _, _ = module.rpartition(".")
+    _root, *folders = package.split(".")
+    if folders and package in sys.modules:
+        return ".".join([*folders, file.stem])
+    return file.name
 
 
 def import_line(place: str, name: str) -> str:

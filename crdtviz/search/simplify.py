@@ -19,7 +19,8 @@ from .shrink import endless, reductions, without
 from .swarm import Names
 from .trial import Subject, failure
 
-EVENTS = 100_000  # about so many are played in one round of shrinking
+EVENTS = 100_000  # at most about so many are played to find out which events a counterexample needs
+COPIED_EVENTS = 4_000  # the same for an invariant, whose test copies the replicas at each event
 CAUSE = "A longer schedule leads to a wrong screen. The mistake that causes it appears"  # … after 3 steps:
 Fails = Callable[[Case], object]
 
@@ -41,15 +42,28 @@ def simpler_finds(subject: Subject, names: Names, found: Found) -> Iterator[Foun
             found = found.at(cause)._replace(law="own", how=CAUSE)
             yield found
     fails = partial(violates, subject, found.law)
-    for simpler in simplifications(subject.family, found.case, names, fails):
+    budget = COPIED_EVENTS if found.law == "own" else EVENTS
+    for simpler in simplifications(subject.family, found.case, names, fails, budget=budget):
         yield found.at(simpler)
 
 
-def simplifications(family: Family, case: Case, names: Names, fails: Fails) -> Iterator[Case]:
-    """Yield simpler and simpler cases that still fail. The caller can stop at any time."""
+def simplifications(
+    family: Family,
+    case: Case,
+    names: Names,
+    fails: Fails,
+    *,
+    budget: int = EVENTS,
+) -> Iterator[Case]:
+    """Yield simpler and simpler cases that still fail. The caller can stop at any time.
+
+    budget: how many events the shorter schedules that are tried may have in all.
+    """
 
     def still(schedule: Sequence) -> bool:
-        return bool(fails(Case(schedule, case.replicas)))
+        nonlocal budget
+        budget -= len(schedule)
+        return budget >= 0 and bool(fails(Case(schedule, case.replicas)))
 
     for kind in dict.fromkeys(event[0] for event in case.schedule):  # in a long run, this saves many tries
         places = {place for place, event in enumerate(case.schedule) if event[0] == kind}
@@ -58,7 +72,7 @@ def simplifications(family: Family, case: Case, names: Names, fails: Fails) -> I
             case = Case(others, case.replicas)
             yield case
     for _ in range(2):  # with fewer names and late states, more events can go
-        for schedule in reductions(case.schedule, family, still, EVENTS // (len(case.schedule) + 1)):
+        for schedule in reductions(case.schedule, family, still, tries=budget):
             case = Case(schedule, case.replicas)
             yield case
         for change in (on_time, fewer_replicas, fewer_elements):

@@ -22,7 +22,7 @@ from ..types import Family
 from ..types.displays import plain
 from ..types.operations import Logged, original
 from ..types.roles import IMPLICIT
-from .advice import IDS, IGNORED, RANDOM, SHARED, clock_use, without_event
+from .advice import IDS, IGNORED, RANDOM, SHARED, STORE, changes, clock_use, without_event
 from .class_data import shared_container
 from .trial import Subject
 
@@ -35,11 +35,16 @@ MEMBERS = (
 
 def signatures(family: Family) -> dict[str, list[str]]:
     """Return the methods that a class for this data type needs, each with its arguments."""
-    needs = {
-        kind: [role.split()[-1] for role in roles if role not in IMPLICIT] for kind, roles in family.events.items()
-    }
-    changes = {kind: ["change"] for kind in family.kinds_with("number")}  # a delta, not a replica
-    return needs | changes | {"view": []}
+    needs = {}
+    for kind, roles in family.events.items():
+        needs[kind] = [_argument(role) for role in roles if role not in IMPLICIT]
+    deltas = {kind: ["change"] for kind in family.kinds_with("number")}  # a delta, not a replica
+    return needs | deltas | {"view": []}
+
+
+def _argument(role: str) -> str:
+    """Return what the models call the argument that has a role."""
+    return "time" if role == "timestamp" else role.split()[-1]
 
 
 def calls(family: Family) -> dict[str, str]:
@@ -77,7 +82,7 @@ def check_class(
     family = family.for_version(version)
     needed = calls(family)
     if missing := [name for name in needed if not callable(getattr(version, name, None))]:
-        remedy = f"add {', '.join(needed[name] for name in missing)}"
+        remedy = f"define {', '.join(needed[name] for name in missing)}"
         if not hasattr(version, "view"):  # the class was probably not written for crdtviz
             remedy += ", or write an adapter class that has them and calls yours"
         if not hasattr(version, "merge"):
@@ -159,8 +164,13 @@ def likely_cause(trace: Trace, k: int, name: str) -> str:
     if k and trace.view(k, name) == trace.view(k - 1, name):
         if issubclass(trace.version, Logged):
             return OPERATIONS
-        if not stores_element(trace, k, name):
-            return IGNORED
+        changed = changes(trace.family, trace.version, trace.case)
+        if changed[k - 1 :] and name not in changed[k - 1]:
+            method = trace.schedule[k - 1][0]
+            remedy = Message(f"; {STORE}", "package")
+            return combined(f"`{method}` must change self, but this call does not", remedy)
+        if trace.family.item_roles and not stores_element(trace, k, name):
+            return Message(IGNORED, "package")
     seen, right = trace.screens[k][name]
     if len({type(item) for item in plain(seen + right)}) > 1:
         return "Let view return the items as the methods got them"

@@ -43,6 +43,7 @@ def seek(
       with the law "agrees", or if you name `elements`.
     - Random schedules do not copy replicas. They type 120 characters at the start of a text, at its end, and into one
       gap. On a network that reorders, some keep a replica offline until the end.
+    - Shrinking a random schedule plays a limited number of events, so a very long one may keep some needless steps.
     - The note on a find says if its states violate a merge law, if a merge changes its source, or if an update does not
       include the state before it. For your own class, these checks compare only views. The note also says if a class
       with deltas passes 100 short random schedules under causal delivery.
@@ -85,7 +86,7 @@ def verify(
     __tracebackhide__ = True  # pytest then shows the user's line
     judge = Judge(family, cls, law, replicas, elements, keep_names=True, total=seconds)
     try:
-        found = judge.verdict()
+        found = for_users(judge.verdict())
     except ScheduleError as error:
         raise AssertionError(str(error)) from None
     if found.schedule is not None:

@@ -23,9 +23,9 @@ from tests.cases import slow
 
 LIST = "# a list\nadd a milk 1\nmerge a b\nrem b milk 2\nmerge b a\n"
 WORDS = """\
-1. a adds milk at time\xa01. a shows milk.
+1. a adds milk at time 1. a shows milk.
 2. b merges a's copy. b shows milk.
-3. b removes milk at time\xa02. b shows nothing.
+3. b removes milk at time 2. b shows nothing.
 4. a merges b's copy. broken: a shows milk. Should be: nothing. Because in step 4 a's merge ignores \
 that milk was removed.
 """

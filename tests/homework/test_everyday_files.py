@@ -85,3 +85,13 @@ def test_names_that_windows_forbids_give_the_same_table(tmp_path, monkeypatch, s
     monkeypatch.setattr("crdtviz.homework.archives.ON_WINDOWS", True)
     monkeypatch.setattr(Path, "open", open_as_on_windows)
     assert table("windows") == on_linux and "ana?.py" in on_linux
+
+
+@pytest.mark.slow
+def test_a_relative_import_works_or_gets_a_remedy(tmp_path, samples):
+    program = b"from .common import Set\n" + RIGHT.replace(b"set()", b"Set()")
+    package = {"sets/__init__.py": b"", "sets/common.py": b"Set = set", "sets/mine.py": program}
+    _, rows = marks_of(tmp_path, {"ana.zip": zipped(package), "ben.py": program}, samples, seconds=BRIEF)
+    ana, ben = rows.values()
+    assert ana["total"] == "100"
+    assert says(ben["remark"], "common … whole folder")

@@ -11,6 +11,8 @@ from crdtviz import FAMILIES, Family, ScheduleError, Trace, Workshop, hunt, mark
 from crdtviz.cli.entry import main
 from crdtviz.homework.feedback import explain
 from crdtviz.schedules.events import grammar
+from crdtviz.search.judge import Judge
+from crdtviz.search.simplify import COPIED_EVENTS, simpler_finds
 from tests import says
 from tests.cases import slow
 from tests.search.corpus import FOLDER, example
@@ -254,3 +256,19 @@ def test_a_hard_mistake_costs_marks(name, tmp_path, capsys, shared_exams):
     assert main(["marks", example(name)[0], str(FOLDER / f"{name}.py"), "--out", str(tmp_path)]) == 0
     assert 50 < int(capsys.readouterr().out.split()[0]) < 100
     assert " adds " in (tmp_path / "marks.csv").read_text(encoding="utf-8")
+
+
+@pytest.mark.parametrize("needed", [100, 257])
+def test_shrinking_gives_up_on_a_long_counterexample(needed):
+    calls = []
+
+    def tag(self, replica, element, counter):
+        calls.append(counter)
+        return replica, counter % (needed - 1)
+
+    search = Judge("or_set", tag, "own")
+    schedule = [("add", "a", "x"), ("rem", "a", "x")] + [("add", "a", "x")] * (needed - 1)
+    found = search.nothing._replace(schedule=tuple(schedule))
+    *_, simplest = found, *simpler_finds(search.subject, search.names, found)
+    assert len(calls) < 2 * COPIED_EVENTS
+    assert search.subject.fails(simplest.case)

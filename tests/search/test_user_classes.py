@@ -342,7 +342,7 @@ class Logs(LWW):
             "a and b … apart … `me`",
         ),
         ("or_set", type("Keeps", (Adapter,), {"rem": lambda self, _: None}), "a removes x, nothing changes … store it"),
-        ("lww_element_set", ReadsTheClock, "clock (line … test_user_classes.py … `timestamp`"),
+        ("lww_element_set", ReadsTheClock, "clock (line … test_user_classes.py … time that the method gets"),
     ],
 )
 def test_a_counterexample_that_is_the_adapters_fault_says_so(family, version, said):

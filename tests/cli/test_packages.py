@@ -1,0 +1,61 @@
+"""The commands find a class wherever Python would: in a package, or in a module of the current folder."""
+
+import shutil
+import subprocess
+import sys
+from pathlib import Path
+
+import pytest
+
+from tests import REPOSITORY, says
+from tests.homework.mocks import RIGHT
+
+COMMAND = Path(sys.executable).with_name("crdtviz")
+
+
+@pytest.fixture
+def folder(tmp_path):
+    """A folder with a copy of the models."""
+    shutil.copytree(REPOSITORY / "crdtviz/models", tmp_path / "models")
+    return tmp_path
+
+
+def run(folder, *command):
+    return subprocess.run(command, cwd=folder, input="add a milk", capture_output=True, text=True)
+
+
+@pytest.mark.parametrize("place", ["models/or_set.py", "models.or_set", REPOSITORY / "crdtviz/models/or_set.py"])
+def test_a_model_can_be_run_from_its_folder(place, folder):
+    assert "a shows milk" in run(folder, COMMAND, "run", "or_set", f"{place}:OrFixed", "-").stdout
+
+
+@pytest.mark.parametrize("module", ["..or_set", "..", "models.or_set"])
+def test_a_file_deep_in_a_package_can_import_from_it(module, folder):
+    inner = folder / "models/inner"
+    inner.mkdir()
+    (inner / "__init__.py").touch()
+    (inner / "mine.py").write_text(f"from {module} import OrFixed")
+    assert "a shows milk" in run(inner, COMMAND, "run", "or_set", "mine.py:OrFixed", "-").stdout
+
+
+def test_a_file_that_needs_nothing_of_its_package_does_not_run_it(tmp_path):
+    (tmp_path / "__init__.py").write_text("1 / 0")
+    (tmp_path / "mine.py").write_bytes(RIGHT)
+    for name in ("mine.py:MySet", "mine:MySet"):
+        assert "a shows milk" in run(tmp_path, COMMAND, "run", "or_set", name, "-").stdout
+
+
+def test_a_file_without_its_package_gets_a_remedy_that_works(folder):
+    shutil.copy(folder / "models/or_set.py", folder)
+    command = COMMAND, "run", "or_set", "or_set.py:OrFixed", "-"
+    message = run(folder, *command).stderr
+    assert says(message, "common … whole folder")
+    assert "their" not in message
+    shutil.copytree(folder / "models", folder, dirs_exist_ok=True)
+    assert "a shows milk" in run(folder, *command).stdout
+
+
+def test_the_regression_test_for_a_file_in_a_package_can_import_it(folder):
+    test = run(folder, COMMAND, "hunt", "or_set", "models/or_set.py:OrBroken", "--as-test").stdout
+    assert "OrBroken" in test
+    assert run(folder, sys.executable, "-c", test).returncode == 0
