@@ -157,6 +157,8 @@ class ExplainedRun(Run):
             yield at, self.unsafe[at]
         elif self.is_known:
             if at := self.too_late(k, name, item, count):
+                if not self.violations[at] and self._unrepaired_view(at, k, name).count(item) == count:
+                    return  # the repair has helped only because it makes no copies
                 violation = self._violation(at, element)
                 first = at if at == k else _first_made(self, at, violation, new_mistakes(self))
                 yield first, violation[1]
@@ -179,6 +181,16 @@ class ExplainedRun(Run):
             network.play(event)
         self.effort += len(events) + 1
         return self.family.view(network.world[name])
+
+    def _unrepaired_view(self, at: int, k: int, name: str) -> list:
+        """Return the same as `repaired_view`, but with the rule of this version."""
+        k = step_number(k, self.schedule)
+        network = self.branch(at - 1, self.version)
+        with self.users_code:
+            for event in self.schedule[at - 1 : k]:
+                network.play(event)
+                self.effort += 1
+            return self.family.view(network.world[name])
 
     def too_late(self, k: int, name: str, element: Any, count: int) -> int:
         """Return the last event at which the fixed rule would still have made `element` right after event k, or 0.

@@ -18,7 +18,7 @@ from ..base.words import short
 from ..schedules.events import EVENTS
 from .text_judge import TextJudge
 
-NO_RETURN = "Is a `return` missing, or inside a loop that had nothing to do?"
+NO_RETURN = "Does it `return` a value in every case?"
 VALUES = {  # the types of views that are one value, and what they are called
     bool: ("a bool", "the truth value"),
     int: ("an int", "the number"),

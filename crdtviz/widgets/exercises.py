@@ -2,16 +2,19 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from contextlib import suppress
 from copy import deepcopy
+from itertools import product
 from typing import Any, NamedTuple
 
 from ..base.errors import is_integer, pick
 from ..base.guard import guarded, users_call
 from ..base.tracebacks import describe, loop_line
 from ..base.words import series, short
+from ..models.common import covers
 from ..runs.prints import under_heading
+from ..types.displays import NO_RETURN
 from .reasons import crash, endless
 from .report import Report
 from .solved import solved
@@ -22,10 +25,10 @@ class Check(NamedTuple):
 
     given: tuple
     right: Any
-    hint: str  # for an answer that passes the checks before this one, but not this one
+    hint: str  # why this result is right
 
 
-EVERY = "Look at every name in b: a `return` ends the loop."
+EVERY = "Every name in b counts."
 EXERCISES = {
     "numbers": [
         Check(("mia",), 1, "How many of her writes did Noah see before he wrote Garden?"),
@@ -41,15 +44,32 @@ EXERCISES = {
         Check(({"mia": 1, "noah": 1}, {"pia": 1}), False, f"This title is Pia's. {EVERY}"),
     ],
 }
-ONE_BY_ONE = "Compare the numbers of one name at a time."
+ONE_BY_ONE = "Compare the numbers of one name at a time: the one in a must be at least as high as the one in b."
+SMALL_VECTORS = [(["mia"], 10), (["mia", "noah", "omar"], 2)]  # their names, and their highest number
 START = "Change the numbers, and run the cell again."
 ABSENT = "A name can be missing in either dictionary. `a.get(name, 0)` and `b.get(name, 0)` return 0 then."
-ERROR_HINTS = {KeyError: ABSENT, TypeError: ONE_BY_ONE}
 NUMBERS = 'Write a dictionary with a number for each name: `{"mia": 0, "noah": 0}`.'
 SOLVED = {
     "numbers": "Both entries are right.",
     "covers": "Your function is right for every pair of vectors that was tried.",
 }
+
+
+def _vectors(names: list[str], highest: int) -> list[dict[str, int]]:
+    """List all version vectors with numbers up to `highest`. As in the register, an entry of 0 is left out."""
+    vectors = []
+    for numbers in product(range(highest + 1), repeat=len(names)):
+        vectors.append({name: number for name, number in zip(names, numbers) if number})
+    return sorted(vectors, key=len)
+
+
+def _small_pairs() -> Iterator[Check]:
+    """Yield a check of `covers` for every pair of small vectors. The second has its names in the opposite order."""
+    for names, highest in SMALL_VECTORS:
+        firsts = _vectors(names, highest)
+        seconds = _vectors(names[::-1], highest)
+        for a, b in product(firsts, seconds):
+            yield Check((a, b), covers(a, b), ONE_BY_ONE)
 
 
 def as_table(answer: Any, names: list[str]) -> dict[str, int] | None:
@@ -76,11 +96,19 @@ def whole_number(value: Any) -> int | None:
     return None
 
 
+def _is_missing_name(error: BaseException, check: Check) -> bool:
+    """Return whether an error is about a name that only one of two vectors has."""
+    a, b = check.given
+    missing = [(name,) for name in a.keys() ^ b.keys()]
+    return isinstance(error, KeyError) and error.args in missing
+
+
 class Exercise:
     """Check a learner's answer to one of the EXERCISES, and explain the first mistake.
 
     name: "numbers" or "covers".
-    answer: a table {name: number} for "numbers"; a function of two such tables for "covers".
+    answer: a table {name: number} for "numbers"; a function of two such tables for "covers". The function is tried
+        on some chosen pairs, and then on all pairs of small vectors. No entry is 0.
     seconds: the time limit for each call of the function.
 
     For example, `Exercise("numbers", {"mia": 0, "noah": 1})`. A notebook shows the result: whether it is `solved`,
@@ -89,6 +117,8 @@ class Exercise:
 
     def __init__(self, name: str, answer: Callable | dict, seconds: float = 5):
         checks = EXERCISES[pick(name, EXERCISES, "exercise")]
+        if name == "covers":
+            checks = [*checks, *_small_pairs()]
         self._printed: list[str] = []  # by the last call
         mistakes = (self.mistake(name, answer, check, seconds) for check in checks)
         untouched = isinstance(answer, dict) and not any(answer.values())  # as after "Run All Cells"
@@ -122,19 +152,19 @@ class Exercise:
         if result.timed_out:
             return [endless(f"{call} does not finish", loop_line(result.error))]
         if result.failed:
-            advice = [text for kind, text in ERROR_HINTS.items() if isinstance(result.error, kind)]
+            advice = [ABSENT] if _is_missing_name(result.error, check) else []
             return [crash(describe(result.error)), f"The call was {call}.", *advice]
         got = result.value
         if got is None:
             also = f", although it printed {short(result.printed.strip())}" if result.printed else ""
-            return [f"{call} returned nothing{also}.", "Is there a return for this case?"]
+            return [f"{call} returned nothing{also}.", NO_RETURN]
         if getattr(got, "shape", None) == ():  # one value of NumPy, such as the result of `np.all`
             got = got.item()
         if (got == check.right) is True:  # an array gives an array
             return []
         if isinstance(got, bool):
             return [f"{call} returned {got} but should return {check.right}.", check.hint]
-        quotes = ", without quotes" if isinstance(got, str) else ""
+        quotes = ", without quotes" if isinstance(got, str) and got in ("True", "False") else ""
         return [
             f"{call} returned {short(got)}, which is of type {type(got).__name__}.",
             f"Return True or False{quotes}.",

@@ -26,25 +26,37 @@ def all_hints() -> dict[str, list[dict[str, Any]]]:
     return tomllib.loads(files(__package__).joinpath("hints.toml").read_text(encoding="utf-8"))
 
 
-def hints(family: str, wrong: str, also: Callable[[], str], *, returned: str = "", needs: str = "") -> list[str]:
+def hints(
+    family: str,
+    wrong: str,
+    also: Callable[[], str],
+    *,
+    returned: str = "",
+    needs: str = "",
+    values: str = "",
+    code: str = "",
+) -> list[str]:
     """Return the steps of the first hint for a data type that fits.
 
     wrong: the violations in a counterexample, as a Message with their kinds; or the error that stopped the rule.
     also: returns the violations in a longer schedule. It is called only if a hint needs to know.
     returned: values that the rule returned, as text.
     needs: what is unusual about the counterexample, as in hints.toml.
+    values: the variables at the time of an error, as text.
+    code: the source of the rule.
     """
-
+    evidence = {"returned": returned, "values": values, "code": code}
     is_error = kinds(wrong) <= {"stopped", "code"}
 
     def fits(hint: dict[str, Any]) -> bool:
+        for key, text in evidence.items():
+            if key in hint and not re.search(hint[key], text):
+                return False
         if "error" in hint:
             return is_error and bool(re.search(hint["error"], wrong))
         if kinds(wrong).isdisjoint(hint["violation"]):
             return False
         if hint.get("needs", "") != needs:
-            return False
-        if "returned" in hint and not re.search(hint["returned"], returned):
             return False
         return all(kinds(also()) & set(choices) for choices in hint.get("also", []))
 

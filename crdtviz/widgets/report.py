@@ -67,7 +67,7 @@ class Report:
         if self.player:
             lines = [self.lead, verdict]
         lines += [*self.more.values(), *self.notes, *printed]
-        return [line for line in lines if line]
+        return [str(line) for line in lines if line]
 
     def html(self) -> Markup:
         """Return the report as HTML, with its style."""

@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable, Sequence
-from inspect import getattr_static, isfunction, signature
+from inspect import getattr_static, getsource, isfunction, signature
+from types import NoneType
 from typing import Any
 
-from ..base.guard import guarded, users_call
+from ..base.guard import Outcome, guarded, users_call
 from ..base.messages import combined
 from ..runs.possible import latest
 from ..runs.trace import Trace
@@ -18,6 +20,7 @@ from ..search.user_classes import signatures, takes
 from ..types import Family
 from ..types.displays import NO_RETURN
 from ..types.operations import original
+from .variables import as_python
 
 
 def returned(family: Family, rule: Callable, *, base: type | None = None) -> list:
@@ -42,20 +45,37 @@ KINDS = {bool: "True or False", frozenset: "a set of names", dict: "a dictionary
 
 def misfit(family: Family, rule: Callable) -> str:
     """Return a message if a rule returns values of a type that cannot be right, or else ""."""
-    answers, fixed = returned(family, rule), vars(family.fixed)[family.rule]
-    given, right = ({*map(type, some)} for some in (answers, returned(family, fixed)))
-    nothing = type(None)
-    # some rules change their object and return nothing; and instead of False, a rule may return None
-    if nothing in given - right and (right != {bool} or given == {nothing}):
-        return f"Your function returned None. {NO_RETURN}"
+    answers = returned(family, rule)
+    fixed = vars(family.fixed)[family.rule]
+    right = set(map(type, returned(family, fixed)))
+    if NoneType in map(type, answers) and NoneType not in right:
+        means_false = right == {bool} and not _lacks_return(rule)
+        if not means_false:
+            return f"Your function returned None. {NO_RETURN}"
     kind = next((text for kind, text in KINDS.items() if right == {kind}), "")
-    if kind and str in given:
-        quoted = any(answer in signature(fixed).parameters for answer in answers if type(answer) is str)
-        return f"Your function returned text. {'Leave out the quotes.' if quoted else f'It must return {kind}.'}"
-    sets = [answer for answer in answers if type(answer) in (set, frozenset, list, tuple)]
-    if right == {frozenset} and any(type(name) is not str for names in sets for name in names):
-        return "Your function returned a set that contains a set. Leave out the brackets."
+    for answer in answers:
+        if kind and type(answer) is str:
+            is_parameter = answer in signature(fixed).parameters
+            remedy = "Leave out the quotes." if is_parameter else f"It must return {kind}."
+            return f"Your function returned text. {remedy}"
+        is_collection = type(answer) in (set, frozenset, list, tuple)
+        if right == {frozenset} and is_collection and any(type(name) is not str for name in answer):
+            return f"Your function returned `{as_python(answer)}`. It must return one set that contains only names."
     return ""
+
+
+def source_of(rule: Any) -> str:
+    """Return the source of a function without its comments, or "" if Python does not have it."""
+    try:
+        return re.sub("#.*", "", getsource(rule))
+    except (OSError, TypeError):
+        return ""
+
+
+def _lacks_return(rule: Callable) -> bool:
+    """Return whether a function is known to have no `return` at all."""
+    source = source_of(rule).lstrip()
+    return source.startswith("def ") and not re.search(r"\breturn\b", source)
 
 
 def missing_self(family: Family, rule: Callable) -> str:
@@ -91,6 +111,14 @@ def faults(family: Family, version: type, schedule: Sequence[Event], replicas: S
         return combined(*texts, separator="; ")
 
     return guarded(users_call, violations, seconds=1, quiet=True).value or ""
+
+
+def error_in(family: Family, version: type, found: Found) -> BaseException | None:
+    """If a search has ended with an error, run its steps again, and return that error with its traceback."""
+    if found.outcome is not Outcome.ERROR:
+        return None
+    result = guarded(users_call, Trace, family, version, *found.case, seconds=5, quiet=True)
+    return result.error if result.outcome is Outcome.ERROR else None
 
 
 def unusual(family: Family, found: Found, replicas: Sequence[str]) -> str:

@@ -322,7 +322,7 @@ class Walkthrough(Panel):
         yours = self._your_code()
         if yours is None:
             remedy = "Run the cell that defines it: click into its code, and press Ctrl+Enter or ▶."
-            return f"There is no function or class `{self._yours}` yet. {remedy}"
+            return f"Your `{self._yours}` is not defined yet. {remedy}"
         if problem := self._draw_versions(case, versions | {YOURS: yours}, end):
             return f"{problem}. Correct your code, and run its cell."
         return ""

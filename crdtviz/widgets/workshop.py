@@ -25,6 +25,7 @@ from ..runs.trace import Trace
 from ..runs.verdicts import shown_step
 from ..schedules.reading import check_replicas, read_schedule
 from ..schedules.writing import plot
+from ..search.advice import APART
 from ..search.exhaustive import Progress
 from ..search.found import EndlessLoop, Found
 from ..search.hunt import SHORTEST
@@ -41,7 +42,8 @@ from .report import CONSEQUENCE, TRIED, Report
 from .solved import solved
 from .stories import opening_story, replay_story
 from .symptoms import KINDS as KINDS  # it was released with this module
-from .symptoms import faults, misfit, missing_self, returned, unusual
+from .symptoms import error_in, faults, misfit, missing_self, returned, source_of, unusual
+from .variables import values_at
 from .watchdog import Stuck, watching_class, watching_rule
 
 EXAMPLE = 10  # steps of the run that shows what the code prints, if there is no counterexample and no story
@@ -149,7 +151,7 @@ class Workshop:
             if origin := origin_of(interrupt):
                 self.report.notes = [f"It was trying: {plot(origin.schedule)}. {LOOP}"]
         except ScheduleError as error:
-            self.refuse(without_kinds(message_of(error), "fewer-events"))
+            self.refuse(without_kinds(message_of(error), "fewer-events", "package"))
 
     def _judge_unless_stuck(self, rule: Callable, replicas: Sequence, elements: Sequence, seconds: float) -> None:
         """Judge a rule or a class, or report a call of it that does not end."""
@@ -180,17 +182,17 @@ class Workshop:
     @property
     def reason(self) -> str:
         """Why the exercise is solved or not, in one sentence."""
-        return self.report.reason
+        return str(self.report.reason)
 
     @property
     def tried(self) -> str:
         """What the search has tried, if it found no counterexample."""
-        return self.report.more.get(TRIED, "")
+        return str(self.report.more.get(TRIED, ""))
 
     @property
     def consequence(self) -> str:
         """The folded note on which law the counterexample violates, or "" if there is none."""
-        return self.report.more.get(CONSEQUENCE, "")
+        return str(self.report.more.get(CONSEQUENCE, ""))
 
     @property
     def name(self) -> str:
@@ -205,6 +207,7 @@ class Workshop:
             self.answered = rule(*arguments)
             return self.answered
 
+        vars(kept)["__wrapped__"] = rule  # so that hints can read its source
         return family.version(rule if isinstance(rule, type) else kept)
 
     def exercise(self, version: type) -> str:
@@ -236,6 +239,7 @@ class Workshop:
         errors = [result.error for _, result in failing if result.outcome is Outcome.ERROR]
         if errors and found.outcome is not Outcome.ERROR:
             self.report_crashed_test(describe(errors[0]))
+            self._report_values(errors[0])
         self._report_hints()
         self.mark = solved(self.exercise(version), now=self.solved)
         self.said = self.score + self.report.summary()
@@ -243,8 +247,10 @@ class Workshop:
     def _report_hints(self) -> None:
         """Report the hints. One that only explains a mistake in Python is not folded, but comes first."""
         report = self.report
+        explains = bool(self.hints) and "explanation" in kinds(self.hints[0])
+        self.hints = list(map(str, self.hints))  # plain strings, for users
         report.hints = self.hints
-        if self.hints and "explanation" in kinds(self.hints[0]):
+        if explains:
             report.remarks.insert(0, report.reason)
             report.reason, *report.hints = self.hints
 
@@ -270,6 +276,12 @@ class Workshop:
             self.report_violation(version, found, replicas)
         else:
             report_stop(self.report, found)
+            self._report_values(error_in(family, version, found))
+
+    def _report_values(self, error: BaseException | None) -> None:
+        """Report the variables of the learner's code at the time of an error."""
+        if values := values_at(error):
+            self.report.remarks.append(values)
 
     def _report_unfinished(self, found: Found, seconds: float) -> None:
         """Report a search that reached a limit. That says nothing against the code, but a test that fails does."""
@@ -316,7 +328,7 @@ class Workshop:
                 elements,
                 seconds=seconds,
                 progress=progress,
-                omit_advice=["intended", "fewer-events"],
+                omit_advice=["intended", "fewer-events", "package"],
             )
             self.tally = judge.tally
             found = judge.verdict()
@@ -362,12 +374,14 @@ class Workshop:
         clue, evidence = ("", "") if found.law in STORAGE_LAWS else reasons.clue(trace)
         if clue:
             report.remarks.append(clue)
+        if family.knows(version) and APART in found.note:  # the player has no cause for that
+            report.remarks.append(APART)
         report.lead = found.summary()[0] if schedule else ""
         if found.law in STORAGE_LAWS or len(schedule) > STEPS:
             numbers = range(1, len(trace) + 1)
             report.steps = [shown_step(trace, k) for k in numbers]
             for note in (found.result, found.note):
-                if note and note != report.reason:
+                if note and note not in report.reason:
                     report.notes.append(note)
             return
         note = without_kinds(found.note, "law", "evidence") if evidence else found.note
@@ -428,9 +442,15 @@ class Workshop:
         def returned_values() -> str:
             return repr(returned(family, getattr(version, family.rule), base=version))
 
-        values = guarded(users_call, returned_values).value or ""  # a class may lack the rule, or a value its `repr`
+        results = guarded(users_call, returned_values).value or ""  # a class may lack the rule, or a value its `repr`
         return hints(
-            self.name, wrong, lambda: faults(family, version, long, found.replicas), returned=values, needs=needs
+            self.name,
+            wrong,
+            lambda: faults(family, version, long, found.replicas),
+            returned=results,
+            needs=needs,
+            values=values_at(error_in(family, version, found)),
+            code=source_of(getattr(version, family.rule, None)),
         )
 
     def __repr__(self) -> str:

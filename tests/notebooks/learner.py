@@ -36,7 +36,7 @@ class Learner:
         """Run an exercise after replacing its function or class by the solution below it, or one text by another."""
         code = self.cells[cell]
         starter = replace or DEFINITION.findall(code)[0]
-        _print_result(code.replace(starter, by or self._solution(cell)))
+        _print_result(code.replace(starter, by or self.solution(cell)))
 
     def play(self, cell: str, *taps: str) -> None:
         """Run a game or a playground, and tap the buttons that have these tooltips."""
@@ -72,7 +72,7 @@ class Learner:
         assert walkthrough.player.html().strip() in sheets.value + picture.value
         print(walkthrough)
 
-    def _solution(self, cell: str) -> str:
+    def solution(self, cell: str) -> str:
         position = list(self.cells).index(cell)
         below = list(self.cells.values())[position:]
         return SOLUTION.findall("\n".join(below))[0]

@@ -95,5 +95,8 @@ def test_a_fresh_clone_works_on_the_newest_python_and_each_command_adds_only_wha
 
     report = make("test", "ARGS=tests/search/test_libraries.py", folder=clone)
     assert "passed" in report
+    # hints depend on Python's messages, which change
+    hints = "tests/widgets/test_hints.py tests/widgets/test_true_hints.py"
+    make("test", f"ARGS=-m 'slow or not slow' {hints}", folder=clone)
     missing = {*map(distribution, TEST)} - installed_in(clone)
     assert missing == left_out(python_version=PYTHONS[-1])

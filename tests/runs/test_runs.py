@@ -373,7 +373,7 @@ def test_a_set_without_tombstones_forgets_what_was_removed():
 def test_a_view_is_a_list(answer):
     with pytest.raises(TypeError, match="^view returned .*return a list") as caught:
         Trace("or_set", type("Says", (FAMILIES["or_set"].fixed,), {"view": lambda self: answer}), [], ["a"])
-    assert ("missing" in str(caught.value)) == (answer is None)
+    assert ("`return`" in str(caught.value)) == (answer is None)
 
 
 def test_a_view_may_be_long_but_has_an_end():

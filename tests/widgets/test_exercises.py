@@ -30,7 +30,7 @@ def test_a_right_answer_passes(name, answer):
         ("covers", lambda a, b: sum(a.values()) >= sum(b.values()), "Noah … Mia … numbers"),
         ("covers", lambda a, b: all(a.get(name, 0) > b[name] for name in b), "Equal"),
         ("covers", lambda a, b: a == b, "a knows more than b"),
-        ("covers", lambda a, b: any(a.get(name, 0) >= b[name] for name in b), "Noah … every name in b"),
+        ("covers", lambda a, b: any(a.get(name, 0) >= b[name] for name in b), "Noah … Every name in b"),
         ("covers", lambda a, b: {*b} <= {*a}, "Noah's second title"),
         ("covers", lambda a, b: all(a[name] >= b[name] for name in b), "a.get(name, 0)"),
         ("covers", lambda a, b: all(a.get(name, 0) >= b.get(name, 0) for name in ("mia", "noah")), "Pia's"),
@@ -52,3 +52,28 @@ def test_an_untouched_exercise_is_not_judged():
 def test_checks_and_hints_are_unique():
     for checks in EXERCISES.values():
         assert len({str(check.given) for check in checks}) == len({check.hint for check in checks}) == len(checks)
+
+
+@pytest.mark.parametrize(
+    "answer",
+    [
+        lambda a, b: b.items() <= a.items(),
+        lambda a, b: all(n in a and a[n] <= b[n] for n in b),
+        lambda a, b: all(a.get(n, 0) - b[n] in (0, 1) for n in b),
+        lambda a, b: all(str(a.get(n, 0)) >= str(b[n]) for n in b),
+        lambda a, b: all(a.get(n, 0) >= b.get(n, 0) for n in ("mia", "noah", "pia")),
+        lambda a, b: {*b} <= {*a} and all(x >= y for x, y in zip(a.values(), b.values())),
+    ],
+)
+def test_a_wrong_answer_that_fits_the_chosen_pairs_is_not_solved(answer):
+    assert not Exercise("covers", answer).solved
+
+
+def test_an_answer_need_not_expect_an_entry_of_0():
+    assert Exercise("covers", lambda a, b: all(n in a and a[n] >= b[n] for n in b)).solved
+
+
+@pytest.mark.parametrize("answer", [lambda a, b: a[0] >= b[0], lambda a, b: all(a.get(n) >= b[n] for n in b)])
+def test_an_error_gets_its_call_and_no_guess(answer):
+    _error, call = Exercise("covers", answer).said
+    assert "covers({" in call

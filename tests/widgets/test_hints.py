@@ -136,18 +136,17 @@ MISTAKES = {
     "lww_element_set": [
         (both_ways, "which of your lines changes the other replica"),
         (wrong_way, "which way do your lines send"),
-        (earlier_time, "earlier time win"),
-        (copies, "earlier time win"),
+        (earlier_time, "lost it"),
+        (copies, "lost it"),
         (not_stored, "`source.adds`"),
         (only_adds, "`source.removes`"),
         (only_visible, "not on its own list"),
-        (update, "returns nothing"),
-        (lambda self, source: self.remove, "typing error"),
+        (update, "returns `none`"),
+        (lambda self, source: self.remove, "`removes`"),
         (lambda self, source: source.merge(self), "calls a merge"),
-        (lambda self, source: joined(self.adds, source), "without quotes"),
     ],
     "or_set": [
-        (lambda self, replica, element, counter: (replica[0], counter), "similar names"),
+        (lambda self, replica, element, counter: (replica[0], counter), "these names"),
         (lambda self, replica, element, counter: (replica, counter % 10), "why does it repeat"),
         (lambda self, replica, element, counter: counter, "on which replicas"),
         (lambda self, replica, element, counter: (replica, element), "from one add to the next"),
@@ -159,34 +158,39 @@ MISTAKES = {
         (lambda self, replica, element, counter: "replica, counter", "quotes"),
     ],
     "mv_register": [
-        (ones, "had used before"),
-        (first_only, "left out"),
-        (no_default, "`numbers.get(name, 0)`"),
+        (ones, "own number"),
+        (first_only, "does not cover"),
+        (no_default, "`.get(name, 0)`"),
         (too_high, "more than the writer knew"),
         (lambda self: self.siblings[-1][1], "is empty"),
-        (last_one, "different numbers for one person"),
-        (no_value, "before the loop"),
+        (last_one, "own number"),
+        (no_value, "is empty"),
+        (lambda self: max(self.siblings)[1], "is empty"),
+        (lambda self: next(iter(self.siblings))[1], "is empty"),
         (quotes, "leave out the quotes"),
         (lambda self: [1, 2], "return a dictionary"),
-        (lambda self: {name: max(vector) for _, vector in self.siblings for name in vector}, "gives a name"),
+        (lambda self: {name: max(vector) for _, vector in self.siblings for name in vector}, "a number for each name"),
         (lambda self: self.titles, "`self.siblings`"),
     ],
     "causal_context": [
         (lambda self, counter, known: known is None or counter == known + 1, "before it has arrived"),
         (lambda self, counter, known: counter == known + 1, "`(known or 0)`"),
         (lambda self, counter, known: counter == known, "did not advance"),
-        (lambda self, counter, known: None if known else counter == 1, "without a `return`"),
+        (lambda self, counter, known: None if known else counter == 1, "did not advance"),
     ],
     "tombstone_gc": [
-        (lambda self, devices, reporters, departed: devices & reporters, "still had the name"),
+        (lambda self, devices, reporters, departed: devices & reporters, "had not acknowledged"),
         (lambda self, devices, reporters, departed: devices | reporters, "never acknowledge"),
         (lambda self, devices, reporters, departed: devices + reporters, "sets of names"),
+        (lambda self, devices, reporters, departed: devices.copy().discard(self.me), "`set(devices)`"),
+        (lambda self, devices, reporters, departed: reporters.update(devices), "`set(devices)`"),
+        (lambda self, devices, reporters, departed: len(devices), "set of the names"),
     ],
     "counter": [
         (own_entry, "an entry goes down"),
         (negative_down, "minus the sum"),
         (shared_entries, "the same number"),
-        (lambda self, change: self.counts, "typing error"),
+        (lambda self, change: self.counts, "`self.up`"),
     ],
     "text": [
         (skips_one, "the same parent"),
@@ -196,7 +200,7 @@ MISTAKES = {
         (skips_while(lambda other, new: other.id < new.id), "where it was typed"),
         (skips_while(lambda other, new: other.id[1] > new.id[1]), "where it was typed"),
         (skips_while(lambda other, new: other.after > new.after), "compare an id with an id"),
-        (skips_while(lambda other, new: other.time > new.time), "typing error"),
+        (skips_while(lambda other, new: other.time > new.time), "each has an `id`"),
         (runs_past_the_end, "at the very end"),
         (lambda self, new: self.right_of(new.id), "not there yet"),
     ],
@@ -234,19 +238,12 @@ def test_a_hint_does_not_depend_on_the_names_in_a_sentence():
     assert odd.hints == Workshop("lww_element_set", only_adds).hints != []
 
 
-def only_after_the_first(self, counter, known):
-    if known is None:
-        return counter == 1
-    if counter == known:
-        return True
-
-
 @pytest.mark.parametrize(
     ("family", "rule", "explanation", "details"),
     [
         ("or_set", lambda self, replica, element, counter: [replica, counter], "list", "TypeError"),
         ("or_set", lambda self, replica, element, counter: (replica, {counter: 1}), "dictionary", "TypeError"),
-        ("causal_context", only_after_the_first, "`return`", "step"),
+        ("tombstone_gc", lambda self, devices, *_: devices.pop(), "`set(devices)`", "AttributeError"),
     ],
 )
 def test_a_mistake_in_python_is_explained_first_and_not_folded(family, rule, explanation, details):

@@ -87,7 +87,7 @@ def test_results_of_numpy_are_judged():
     np = pytest.importorskip("numpy")  # it is no dependency of ours, but comes with matplotlib
 
     def entries(a, b):
-        return np.array([a.get(name, 0) >= b.get(name, 0) for name in ("mia", "noah", "pia")])
+        return np.array([a.get(name, 0) >= b.get(name, 0) for name in ("mia", "noah", *b)])
 
     assert Exercise("covers", lambda a, b: entries(a, b).all()).solved
     assert says(Exercise("covers", lambda a, b: np.False_).reason, "returned False … should return True")

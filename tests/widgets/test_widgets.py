@@ -100,6 +100,10 @@ def test_a_return_value_that_makes_no_sense(family, rule, expected):
     assert says(said(rule, family), expected)
 
 
+def forgets_to_answer(self, *arguments):
+    len(arguments)  # no return
+
+
 def returns_true_or_none(self, counter, known):
     if counter == (known or 0) + 1:
         return True
@@ -108,7 +112,7 @@ def returns_true_or_none(self, counter, known):
 @pytest.mark.parametrize(
     ("family", "rule", "expected"),
     [
-        *((family, lambda *_: None, "return") for family in FAMILIES if family not in ("lww_element_set", "counter")),
+        *((family, forgets_to_answer, "return") for family in FAMILIES if family not in ("lww_element_set", "counter")),
         ("mv_register", lambda self: joined(*(seen for _, seen in self.siblings)) or None, "return"),
         ("tombstone_gc", lambda *_: "devices", "quotes"),
     ],

@@ -1,0 +1,50 @@
+"""Show the values that the variables of a learner's function had when it raised an error."""
+
+from __future__ import annotations
+
+import re
+from reprlib import Repr
+from traceback import FrameSummary, walk_tb
+from types import FrameType, NoneType
+from typing import Any
+
+from ..base.tracebacks import place
+from ..base.words import series
+
+DATA = NoneType, int, float, str, tuple, list, set, frozenset, dict
+
+
+def values_at(error: BaseException | None) -> str:
+    """Return a sentence with the variables of the learner's function in which an error was raised, or ""."""
+    variables: dict[str, Any] = {}
+    for frame, line in walk_tb(error.__traceback__ if error else None):
+        code = frame.f_code
+        if not place(FrameSummary(code.co_filename, line, code.co_name)):
+            continue
+        if code.co_name.isidentifier():  # a comprehension only adds to the variables of its function
+            variables = {}
+        variables |= _variables(frame)
+    values = [f"`{name} = {as_python(value)}`" for name, value in variables.items()]
+    return f"At that point, it had {series(values)}." if values else ""
+
+
+def _variables(frame: FrameType) -> dict[str, Any]:
+    """Return the data of a call by name. Of an object such as `self`, only the fields that the code names count."""
+    found = {}
+    for name, value in frame.f_locals.items():
+        if isinstance(value, DATA):
+            found[name] = value
+        elif hasattr(value, "__dict__") and not callable(value):
+            for field, held in vars(value).items():
+                if field in frame.f_code.co_names and isinstance(held, DATA):
+                    found[f"{name}.{field}"] = held
+    return {name: value for name, value in found.items() if not name.startswith(("_", "."))}
+
+
+def as_python(value: Any) -> str:
+    """Return a value as Python prints it, but shortened, with its sets in order, and without addresses."""
+    printer = Repr()
+    printer.maxother = 200  # characters
+    if isinstance(value, dict):
+        value = dict(value)  # a defaultdict would also print its class
+    return re.sub(" at 0x[0-9a-fA-F]+", "", printer.repr(value))

@@ -1,0 +1,118 @@
+"""A verdict or a hint says only what is true of the answer."""
+
+import pytest
+
+from crdtviz import Trace, Workshop
+from crdtviz.models import DeltaAttempt, joined
+from tests import says
+
+
+def no_default_number(self):
+    numbers = {}
+    for _, vector in self.siblings:
+        for name in vector:
+            numbers[name] = max(numbers.get(name), vector[name])
+    return numbers
+
+
+def no_default_time(self, source):
+    # self.adds = self.adds.update(source.adds)
+    self.adds = joined(self.adds, source.adds)
+    for item in source.removes:
+        self.removes[item] = max(self.removes.get(item), source.removes[item])
+
+
+def wrong_key(self, counter, known):
+    return counter == self.vector.get(counter) + 1
+
+
+def no_time(self, source):
+    self.adds = joined(self.adds, source.adds)
+    for item in source.removes:
+        self.rem(item)
+
+
+@pytest.mark.parametrize(
+    ("family", "rule", "values"),
+    [
+        ("mv_register", no_default_number, "numbers = {} … vector = {'a': 1}"),
+        ("lww_element_set", no_default_time, "self.removes = {} … item = 'x'"),
+        ("lww_element_set", no_time, "item = 'x'"),
+        ("lww_element_set", lambda self, source: self.adds.union(source.adds), "source.adds = {}"),
+        ("mv_register", lambda self: self.siblings[1][1] if self.siblings else {}, "self.siblings = [("),
+        ("mv_register", lambda self: {title: vector[0] for title, vector in self.siblings}, "self.siblings = [("),
+        ("or_set", lambda self, replica, element, counter: replica.name, "replica = 'a'"),
+        ("or_set", lambda self, replica, element, counter: replica - counter, "counter = 1"),
+        ("causal_context", wrong_key, "counter = 1"),
+        ("tombstone_gc", lambda self, devices, reporters, departed: devices[0], "devices = frozenset({'a', 'b'})"),
+        ("text", lambda self, new: new.id > 0, "new = Insert(id=(1, 'a')"),
+        ("text", lambda self, new: new.id[2], "new = Insert("),
+    ],
+)
+def test_an_error_gets_its_line_and_the_values_and_no_guess(family, rule, values):
+    workshop = Workshop(family, rule)
+    assert says(workshop.reason, "Error … line")
+    assert says(" ".join(workshop.report.remarks), values)
+    assert workshop.hints == []
+
+
+@pytest.mark.parametrize("rule", [lambda self, *sets: sets[:2], lambda self, devices, *_: {len(devices)}])
+def test_a_result_of_the_wrong_type_is_shown(rule):
+    (said,) = Workshop("tombstone_gc", rule).said
+    assert says(said, "returned … { … set … names")
+    assert "brackets" not in said
+
+
+def true_or_none(self, counter, known):
+    if known and counter - known == 1:
+        return True
+
+
+@pytest.mark.parametrize("rule", [lambda self, counter, known: known and counter == known + 1, true_or_none])
+def test_none_in_place_of_false_is_judged_as_false(rule):
+    workshop = Workshop("causal_context", rule)
+    attempt = Workshop("causal_context", DeltaAttempt.absorbs)
+    assert (workshop.said, workshop.words, workshop.hints) == (attempt.said, attempt.words, attempt.hints)
+
+
+class Unequal:
+    """An object that differs from its copy."""
+
+
+@pytest.mark.parametrize("rule", [lambda self, replica, element, counter: (self, counter), lambda *_: Unequal()])
+def test_no_merge_is_blamed_for_a_tag_that_differs_from_its_copy(rule):
+    trace = Trace("or_set", rule, "add a x; a -> b; rem a x; a -> b")
+    assert trace.fails()
+    assert trace.why(-1) == {}
+    assert says(" ".join(Workshop("or_set", rule).report.remarks), "share objects")
+
+
+class ShowsOwnEntry:
+    def __init__(self, me, members):
+        self.me = me
+        self.counts = dict.fromkeys(members, 0)
+
+    def increment(self):
+        self.counts[self.me] += 1
+
+    def decrement(self):
+        self.counts[self.me] -= 1
+
+    def merge(self, source):
+        self.counts = joined(self.counts, source.counts)
+
+    def view(self):
+        return self.counts[self.me]
+
+
+class ReturnsItsMerge(ShowsOwnEntry):
+    def merge(self, source):
+        return joined(self.counts, source.counts)
+
+
+def test_only_a_method_that_changes_nothing_is_told_to_change_self():
+    assert "change self" not in str(Workshop("counter", ShowsOwnEntry).report)
+    report = str(Workshop("counter", ReturnsItsMerge).report)
+    assert says(report, "`merge` … change self")
+    assert "package" not in report
+    assert "add" not in report
