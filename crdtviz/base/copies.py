@@ -14,7 +14,7 @@ SHARED = type, FunctionType, ModuleType, type(Lock()), type(RLock()), type(lru_c
 # recognized first, because searches spend much of their time here
 PLAIN = {int, tuple, list, set, frozenset, dict, bool, float, bytes, NoneType}
 REMEDY = (
-    "Define both __getstate__, which returns its data without locks, connections and native objects, "
+    "Store only data such as sets and lists in it, or else define both __getstate__, which returns such data, "
     "and __setstate__, which restores the object from that data"
 )
 FLATTEN = "Let __getstate__ return its data as a flat list, and let __setstate__ restore the object from that"
@@ -94,7 +94,9 @@ class DataFreezer(Freezer):
     """A Freezer only for comparing objects: it ignores which classes, functions, modules and locks they refer to."""
 
     def place(self, held: Any) -> int | None:
-        return -1 if isinstance(held, SHARED) else super().place(held)
+        if isinstance(held, (*SHARED, Freezer)):  # the Freezer of a log has their addresses
+            return -1
+        return super().place(held)
 
 
 def by_attributes(held: Any) -> Any:

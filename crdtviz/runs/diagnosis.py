@@ -160,7 +160,7 @@ def _unsafe_steps(trace: Trace) -> dict[int, str]:
 
 
 def _remark(trace: Trace, k: int) -> str:
-    """Explain the surprising results of step k. At the last step, repeat the earlier ones that still hold."""
+    """Explain the surprising results of step k. At the last step, repeat the earlier ones, with their steps."""
     sentences = trace.surprises(k)
     if k < len(trace) or k > LONG:
         return "; ".join(sentences)
@@ -172,7 +172,7 @@ def _remark(trace: Trace, k: int) -> str:
             if isinstance(surprise, Surprise):
                 earlier.pop(surprise.element, None)
                 if at < k:
-                    earlier[surprise.element] = f"{surprise} (see step {at})"
+                    earlier[surprise.element] = f"in step {at}, {surprise}"
     return "; ".join([*earlier.values(), *sentences])
 
 
@@ -185,7 +185,7 @@ def _omission(trace: Trace, k: int) -> str:
         source, at = trace.parties(step)
         sent = trace.worlds[trace.source_step(step)][source]
         for omission in omissions(sent, trace.worlds[k][at]):
-            return f"in step {step}, {at}'s merge ignored {omission}"
+            return f"in step {step}, {at}'s merge left out {omission}"
     return ""
 
 

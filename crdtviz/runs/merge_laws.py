@@ -136,6 +136,8 @@ class Experiments:
             yield Claim("The merge is not commutative", forward, backward)
 
     def inflationary(self, k: int) -> Iterator[Claim]:
+        if self.known and self.trace.schedule[k - 1][0] == "purge":
+            return  # even a right purge stores less than before
         for me, before, after, empty in self.update_at(k):
             both = self.merged(empty, after, before)
             if self.view(both) == self.view(self.merged(empty, before, after)):  # otherwise the merge is at fault

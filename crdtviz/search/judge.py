@@ -181,7 +181,7 @@ class Judge:
         if deep > SHORT:
             yield self.exhaustive(self.law, two, one, deep, "A longer schedule breaks it")
         if self.law == "shows" and self._kind.is_explained:
-            how = "Every screen is right in the short schedules. But there is a mistake that no screen shows,"
+            how = "Every screen is right in the short schedules. But there is a mistake that no screen shows yet,"
             hidden = self.exhaustive("own", two, one, deep, how)
             yield hidden._replace(tries="the same for mistakes that no screen shows")
         if purging:

@@ -37,7 +37,7 @@ EXERCISES = {
     "covers": [
         Check(({"mia": 1}, {"mia": 1}), True, "Equal numbers are enough."),
         Check(({"mia": 1, "noah": 2}, {"mia": 1}), True, "It does not matter that a knows more than b."),
-        Check(({"noah": 2}, {"mia": 1}), False, "Noah's two titles say nothing about Mia's. Compare her numbers."),
+        Check(({"noah": 2}, {"mia": 1}), False, "Noah's two titles say nothing about Mia's. Her numbers are 0 and 1."),
         Check(({"mia": 1}, {"mia": 1, "noah": 1}), False, f"Noah's title is missing from a. {EVERY}"),
         Check(({"mia": 2, "noah": 1}, {"mia": 1, "noah": 2}), False, "Noah's second title is missing from a."),
         Check(({"mia": 1, "noah": 2}, {"mia": 2, "noah": 1}), False, "Mia's second title is missing from a."),

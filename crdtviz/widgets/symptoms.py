@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
-import re
+import ast
 from collections.abc import Callable, Sequence
 from inspect import getattr_static, getsource, isfunction, signature
+from textwrap import dedent
 from types import NoneType
 from typing import Any
 
@@ -41,6 +42,7 @@ def returned(family: Family, rule: Callable, *, base: type | None = None) -> lis
 
 
 KINDS = {bool: "True or False", frozenset: "a set of names", dict: "a dictionary"}
+EMPTY_LOOP = "It needs a `return` after its loop, which may have nothing to do."
 
 
 def misfit(family: Family, rule: Callable) -> str:
@@ -51,7 +53,7 @@ def misfit(family: Family, rule: Callable) -> str:
     if NoneType in map(type, answers) and NoneType not in right:
         means_false = right == {bool} and not _lacks_return(rule)
         if not means_false:
-            return f"Your function returned None. {NO_RETURN}"
+            return f"Your function returned None. {EMPTY_LOOP if _ends_with_loop(rule) else NO_RETURN}"
     kind = next((text for kind, text in KINDS.items() if right == {kind}), "")
     for answer in answers:
         if kind and type(answer) is str:
@@ -64,18 +66,51 @@ def misfit(family: Family, rule: Callable) -> str:
     return ""
 
 
-def source_of(rule: Any) -> str:
-    """Return the source of a function without its comments, or "" if Python does not have it."""
+def _definition(rule: Any) -> ast.stmt | None:
+    """Return the statement that defines a function, or None if Python does not have its source."""
     try:
-        return re.sub("#.*", "", getsource(rule))
-    except (OSError, TypeError):
-        return ""
+        return ast.parse(dedent(getsource(rule))).body[0]
+    except (OSError, TypeError, SyntaxError, IndexError):
+        return None
+
+
+def source_of(rule: Any) -> str:
+    """Return the source of a function without its comments, or ""."""
+    definition = _definition(rule)
+    return ast.unparse(definition) if definition else ""
 
 
 def _lacks_return(rule: Callable) -> bool:
     """Return whether a function is known to have no `return` at all."""
-    source = source_of(rule).lstrip()
-    return source.startswith("def ") and not re.search(r"\breturn\b", source)
+    definition = _definition(rule)
+    if not isinstance(definition, ast.FunctionDef):
+        return False
+    return not any(isinstance(node, ast.Return) for node in ast.walk(definition))
+
+
+def _ends_with_loop(rule: Callable) -> bool:
+    """Return whether the last statement of a function is known to be a plain `for` loop."""
+    match _definition(rule):
+        case ast.FunctionDef(body=[*_, ast.For(orelse=[])]):
+            return True
+    return False
+
+
+def other_data(family: Family, version: type) -> str:
+    """Return a remark if a rule makes a replica store other data than the fixed rule does, or else ""."""
+    if family.telling or not family.stores or not family.knows(version):  # tags, for example, may have any form
+        return ""
+    replicas = "a", "b"
+    schedule = next(random_schedules(family, replicas, ("x", "y")))
+    trace = Trace(family, version, schedule, replicas)
+    for k, world in enumerate(trace.worlds[1:], 1):
+        _, name = trace.parties(k)
+        yours = "; ".join(family.stores(world[name])) or "nothing"
+        fixed = "; ".join(family.stores(trace.twin.worlds[k][name])) or "nothing"
+        if yours != fixed:
+            example = f"In one run, a replica stores `{yours}` instead of `{fixed}`."
+            return f"The screens are right, but your rule stores other data than the fixed version. {example}"
+    return ""
 
 
 def missing_self(family: Family, rule: Callable) -> str:

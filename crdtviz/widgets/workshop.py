@@ -42,7 +42,7 @@ from .report import CONSEQUENCE, TRIED, Report
 from .solved import solved
 from .stories import opening_story, replay_story
 from .symptoms import KINDS as KINDS  # it was released with this module
-from .symptoms import error_in, faults, misfit, missing_self, returned, source_of, unusual
+from .symptoms import error_in, faults, misfit, missing_self, other_data, returned, source_of, unusual
 from .variables import values_at
 from .watchdog import Stuck, watching_class, watching_rule
 
@@ -365,6 +365,8 @@ class Workshop:
             report.reason = capitalized(f"{all_tests}the search found no counterexample.")
             report.solved = True
             report.remarks = [text for text, kind in parts(found.note) if kind in ON_CARD]
+            if tests and (remark := other_data(find(self.family), version)):
+                report.remarks.append(remark)
 
     def report_violation(self, version: type, found: Found, replicas: Sequence[str]) -> None:
         """Report a counterexample, in a player if one can show it."""
@@ -387,6 +389,8 @@ class Workshop:
         note = without_kinds(found.note, "law", "evidence") if evidence else found.note
         if family.knows(version) and not unusual(family, found, replicas):
             evidence, note = found.note, ""  # the player names the cause
+            if "law" in kinds(evidence) and family.rule != "merge":
+                evidence = f"Your `{family.rule}` also has this consequence. {evidence}"
         report.more[CONSEQUENCE] = evidence
         if note:
             report.notes.append(note)

@@ -2,8 +2,8 @@
 
 import pytest
 
-from crdtviz import Trace, Workshop
-from crdtviz.models import DeltaAttempt, joined
+from crdtviz import Player, Trace, Workshop
+from crdtviz.models import DeltaAttempt, MvFixed, joined
 from tests import says
 
 
@@ -116,3 +116,57 @@ def test_only_a_method_that_changes_nothing_is_told_to_change_self():
     assert says(report, "`merge` … change self")
     assert "package" not in report
     assert "add" not in report
+
+
+def returns_in_its_loop(self):
+    for _, vector in self.siblings:
+        return vector
+
+
+def test_only_a_rule_that_ends_with_a_loop_is_told_so():
+    assert "loop" in str(Workshop("mv_register", returns_in_its_loop).report)
+    assert "loop" not in str(Workshop("mv_register", lambda self: {}.update()).report)
+
+
+def counts_twice(self):
+    numbers = MvFixed.seen(self)
+    return numbers | {self.me: numbers.get(self.me, 0) + 1}
+
+
+def test_a_rule_with_right_screens_and_other_data_gets_a_remark(no_search):
+    (remark,) = Workshop("mv_register", counts_twice).report.remarks
+    assert says(remark, "stores … 2 … instead of … 1")
+    assert not Workshop("mv_register", MvFixed.seen).report.remarks
+
+
+def test_a_purge_is_not_blamed_for_storing_less():
+    assert not Workshop("tombstone_gc", lambda self, devices, reporters, departed: devices and reporters).consequence
+
+
+def test_a_repeated_remark_begins_with_the_step_that_it_is_about():
+    schedule = "add a x 1; a -> b; rem a x 3; rem b x 0; b -> a"
+    assert says(Player("lww_element_set", schedule, versions="fixed").words()[-1], "step 4 … no effect")
+
+
+class SendsFunctions:
+    def __init__(self, me, members):
+        self.total = 0
+
+    def increment(self):
+        return self.apply(lambda total: total + 1)
+
+    def decrement(self):
+        return self.apply(lambda total: total - 1)
+
+    def apply(self, operation):
+        self.total = operation(self.total)
+        return operation
+
+    def view(self):
+        return self.total
+
+
+def test_a_function_as_an_operation_is_no_global_variable(small_search):
+    workshop = Workshop("counter", SendsFunctions)
+    assert workshop.solved
+    assert "global" not in str(workshop.report)
