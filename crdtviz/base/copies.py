@@ -94,9 +94,7 @@ class DataFreezer(Freezer):
     """A Freezer only for comparing objects: it ignores which classes, functions, modules and locks they refer to."""
 
     def place(self, held: Any) -> int | None:
-        if isinstance(held, (*SHARED, Freezer)):  # the Freezer of a log has their addresses
-            return -1
-        return super().place(held)
+        return -1 if isinstance(held, SHARED) else super().place(held)
 
 
 def by_attributes(held: Any) -> Any:

@@ -157,8 +157,10 @@ class ExplainedRun(Run):
             yield at, self.unsafe[at]
         elif self.is_known:
             if at := self.too_late(k, name, item, count):
-                if not self.violations[at] and self._unrepaired_view(at, k, name).count(item) == count:
-                    return  # the repair has helped only because it makes no copies
+                if not self.violations[at]:
+                    unrepaired = self._unrepaired_view(at, k, name)
+                    if unrepaired.count(item) == count:
+                        return  # the repair has helped only because it makes no copies
                 violation = self._violation(at, element)
                 first = at if at == k else _first_made(self, at, violation, new_mistakes(self))
                 yield first, violation[1]

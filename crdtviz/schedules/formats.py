@@ -37,6 +37,7 @@ OWN_COMMENT = re.compile(r"""("[^"]*"?|'[^']*'?)|(?<!\S)#.*""", re.DOTALL)  # in
 FENCE = re.compile(r"\s*(?:>\s*)?(?:```|~~~)")
 DATA = re.compile(r"""\s*(?:[\[{]|\(\s*[(\["'])""")  # how JSON and Python literals begin
 
+Lines = Sequence[tuple[int, str]]  # each with its number
 Row = Mapping[str, str]  # the cells of a table's row by column; empty for any other line
 
 
@@ -127,10 +128,10 @@ def parse_with_doubts(text: str, grammar: Grammar) -> Reading:
     return Reading(parsed, found + _wrong_clock(lines), reader.calendar.ticks)
 
 
-def _rows_taken_for_comments(text: str, lines: Sequence[tuple[int, str]], reader: Reader) -> Iterator[Doubt]:
+def _rows_taken_for_comments(text: str, lines: Lines, reader: Reader) -> Iterator[Doubt]:
     """Yield a doubt for each row below a header whose first cell may itself begin with #, as #DIV/0! does."""
     codes = _filled(lines)
-    start, names, separator = header([code for _, code in codes[:20]])
+    start, names, separator = _header_of(codes)
     if not names:
         return
     header_line, _ = codes[start - 1]
@@ -148,7 +149,12 @@ def _rows_taken_for_comments(text: str, lines: Sequence[tuple[int, str]], reader
             yield Doubt(f"line {number}", f"{short(line.strip())} was skipped as a comment; {remedy}", number)
 
 
-def _filled(lines: Sequence[tuple[int, str]]) -> list[tuple[int, str]]:
+def _header_of(lines: Lines) -> tuple[int, list[str], str]:
+    """Find the `header` of a table among the first lines."""
+    return header([code for _, code in lines[:20]])
+
+
+def _filled(lines: Lines) -> list[tuple[int, str]]:
     """Return the lines that have more than separators."""
     return [(number, code) for number, code in lines if code.strip(",;|:-= \t`")]
 
@@ -300,7 +306,7 @@ def foreign_lines(
     text: the whole text as it was written, for the letters in a table.
     """
     codes = _filled(lines)
-    start, names, separator = header([code for _, code in codes[:20]])
+    start, names, separator = _header_of(codes)
     skipped = codes[: max(start - 1, 0)]  # a title above the table
     has_letters = any(map(is_insert, reader.grammar.values()))
     written = text.splitlines(keepends=True) if has_letters else []

@@ -12,7 +12,7 @@ from ..base.words import amount
 from ..runs.deliveries import network_name
 from ..runs.trace import Trace
 from ..schedules.writing import plot
-from ..types.operations import NETWORKS, Logged, assumption, original
+from ..types.operations import NETWORKS, Logged, assumption, original, without_log
 from .advice import SECONDS, shared_state
 from .exhaustive import shortest
 from .random_runs import random_schedules
@@ -78,7 +78,11 @@ def _stores_other_data_again(first: Trial) -> bool:
     """Return whether the replicas of a trial store other data if it is run again."""
     second = Trial(first.subject, first.replicas, first.schedule).run(first.schedule)
     freeze = DataFreezer().freeze
-    return freeze(first.network.world) != freeze(second.network.world)
+
+    def stored(trial: Trial) -> bytes:
+        return freeze([without_log(part) for part in trial.network.world.values()])
+
+    return stored(first) != stored(second)
 
 
 def on_network(

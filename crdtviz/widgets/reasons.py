@@ -37,7 +37,9 @@ def with_full_stop(text: str) -> str:
 def crash(error: str) -> str:
     """Return the reason for an error, given as `describe` words it."""
     what = with_backticks(error, "stopped")
-    return with_full_stop(f"Your code stopped with {what}")
+    has_line = "code" in kinds(error)  # if not, our code may have failed on what the learner's code stored
+    who = "Your code" if has_line else "The test of your code"
+    return with_full_stop(f"{who} stopped with {what}")
 
 
 def failed_test(name: str) -> str:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import ast
 from collections.abc import Callable, Sequence
-from inspect import getattr_static, getsource, isfunction, signature
+from inspect import getattr_static, getsource, isfunction, signature, unwrap
 from textwrap import dedent
 from types import NoneType
 from typing import Any
@@ -66,12 +66,16 @@ def misfit(family: Family, rule: Callable) -> str:
     return ""
 
 
-def _definition(rule: Any) -> ast.stmt | None:
-    """Return the statement that defines a function, or None if Python does not have its source."""
+def _definition(rule: Any) -> ast.FunctionDef | None:
+    """Return the `def` of a function; or None for a lambda, or if Python does not have the source."""
+    rule = unwrap(rule)
     try:
-        return ast.parse(dedent(getsource(rule))).body[0]
+        statement = ast.parse(dedent(getsource(rule))).body[0]
     except (OSError, TypeError, SyntaxError, IndexError):
         return None
+    if isinstance(statement, ast.FunctionDef) and statement.name == rule.__name__:
+        return statement
+    return None
 
 
 def source_of(rule: Any) -> str:
@@ -83,7 +87,7 @@ def source_of(rule: Any) -> str:
 def _lacks_return(rule: Callable) -> bool:
     """Return whether a function is known to have no `return` at all."""
     definition = _definition(rule)
-    if not isinstance(definition, ast.FunctionDef):
+    if definition is None:
         return False
     return not any(isinstance(node, ast.Return) for node in ast.walk(definition))
 

@@ -32,13 +32,15 @@ def _variables(frame: FrameType) -> dict[str, Any]:
     """Return the data of a call by name. Of an object such as `self`, only the fields that the code names count."""
     found = {}
     for name, value in frame.f_locals.items():
+        if name.startswith(("_", ".")):  # it is unused, or Python's own
+            continue
         if isinstance(value, DATA):
             found[name] = value
         elif hasattr(value, "__dict__") and not callable(value):
             for field, held in vars(value).items():
                 if field in frame.f_code.co_names and isinstance(held, DATA):
                     found[f"{name}.{field}"] = held
-    return {name: value for name, value in found.items() if not name.startswith(("_", "."))}
+    return found
 
 
 def as_python(value: Any) -> str:

@@ -151,7 +151,10 @@ class Workshop:
             if origin := origin_of(interrupt):
                 self.report.notes = [f"It was trying: {plot(origin.schedule)}. {LOOP}"]
         except ScheduleError as error:
-            self.refuse(without_kinds(message_of(error), "fewer-events", "package"))
+            problem = without_kinds(message_of(error), "fewer-events", "package", "untested")
+            if "untested" in kinds(message_of(error)):  # for a learner, the simplest schedule is a test too
+                problem = f"Your code fails a basic test: {problem}"
+            self.refuse(problem)
 
     def _judge_unless_stuck(self, rule: Callable, replicas: Sequence, elements: Sequence, seconds: float) -> None:
         """Judge a rule or a class, or report a call of it that does not end."""
@@ -365,7 +368,8 @@ class Workshop:
             report.reason = capitalized(f"{all_tests}the search found no counterexample.")
             report.solved = True
             report.remarks = [text for text, kind in parts(found.note) if kind in ON_CARD]
-            if tests and (remark := other_data(find(self.family), version)):
+            remark = guarded(users_call, other_data, find(self.family), version).value
+            if tests and remark:  # only for the five families, whose lessons say what to store
                 report.remarks.append(remark)
 
     def report_violation(self, version: type, found: Found, replicas: Sequence[str]) -> None:

@@ -320,8 +320,9 @@ def test_json_is_valid_in_any_encoding_of_the_terminal(encoding, element):
 
 
 @pytest.mark.slow
-def test_a_regression_test_is_the_same_file_in_any_encoding_of_the_terminal():
-    command = "hunt", "lww_element_set", "broken", "--as-test"
+def test_a_regression_test_is_the_same_file_in_any_encoding_of_the_terminal(tmp_path):
+    (tmp_path / "sets.py").write_text(HOMEWORK.replace("Wrong", "Café"), encoding="utf-8")
+    command = "hunt", "or_set", f"{tmp_path / 'sets.py'}:Café", "--as-test"
     written = process(*command, encoding="cp1252").stdout
     assert not written.isascii() and written == process(*command).stdout
     compile(written, "test_pasted.py", "exec")

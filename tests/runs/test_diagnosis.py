@@ -178,9 +178,9 @@ class DropsOverruledAdds(FAMILIES[LWW].fixed):
         (
             "broken",
             "add ana milk at 1; ana -> ben; rem ana milk at 2; rem ben milk at 3; add ben milk at 4; ben <-> ana",
-            "step 6 … ana … ignored … removal of milk … 3 … add … 4",
+            "step 6 … ana … left out … removal of milk … 3 … add … 4",
         ),
-        (DropsOverruledAdds, "add a x at 1; rem a x at 2; a -> b", "step 3 … b … ignored … add of x … removal"),
+        (DropsOverruledAdds, "add a x at 1; rem a x at 2; a -> b", "step 3 … b … left out … add of x … removal"),
     ],
 )
 def test_right_replicas_in_different_boxes_say_what_a_merge_left_out(version, schedule, remark):

@@ -609,7 +609,8 @@ def test_without_a_greatest_length_a_hunt_goes_on_until_its_time_ends():
     assert says(found.note, f"{found.tried:,} … 2 replicas … 2 elements")
     assert found.tried >= hunt("mv_register", "fixed", max_events=found.most).tried
     lengths, tries = [now[0] for now in told], [now[3] for now in told]
-    assert lengths == sorted(lengths) and lengths[-1] == found.most + 1 and tries == sorted(tries)
+    assert lengths == sorted(lengths) and tries == sorted(tries)
+    assert lengths[-1] in (found.most, found.most + 1)  # the time can also end between two lengths
     assert len(hunt("or_set", LosesTheSixth, elements=["x"], max_events=None).schedule) == 6
 
 

@@ -47,6 +47,10 @@ def update(self, source):
     self.removes = self.removes.update(source.removes)
 
 
+def merges_back(self, source):
+    source.merge(self)
+
+
 def ones(self):
     return {name: 1 for _, vector in self.siblings for name in vector}
 
@@ -143,7 +147,7 @@ MISTAKES = {
         (only_visible, "not on its own list"),
         (update, "returns `none`"),
         (lambda self, source: self.remove, "`removes`"),
-        (lambda self, source: source.merge(self), "calls a merge"),
+        (merges_back, "calls a merge"),
     ],
     "or_set": [
         (lambda self, replica, element, counter: (replica[0], counter), "these names"),

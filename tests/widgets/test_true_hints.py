@@ -170,3 +170,12 @@ def test_a_function_as_an_operation_is_no_global_variable(small_search):
     workshop = Workshop("counter", SendsFunctions)
     assert workshop.solved
     assert "global" not in str(workshop.report)
+
+
+def test_code_that_ran_to_its_end_is_not_said_to_have_stopped():
+    reason = Workshop("lww_element_set", lambda self, source: setattr(self, "removes", None)).reason
+    assert says(reason, "test … stopped … NoneType")
+
+
+def test_a_class_that_fails_at_once_is_not_called_untested():
+    assert says(Workshop("counter", ShowsOwnEntry).reason, "fails … test … 0 instead of 1")
