@@ -25,7 +25,7 @@ def describe(error: BaseException) -> str:
     said = said.replace(f"'{YOURS}' object", "a replica")  # learners write no class
     said = re.sub(rf"{THEIRS} \d+\.?", ".", said)
     if isinstance(error, ImportError) and str(error.name).startswith(THEIRS) and not error.path:
-        said += " (this file needs other files of its package, so copy the whole folder)"
+        said += " (replace this import with the code that it needs, or copy or hand in the whole folder of the package)"
     if attribute := _meant_attribute(error):
         said = f"{said.partition('. Did you ')[0]}. Did you mean self.{attribute}?"
     line = users_line(error)

@@ -40,7 +40,7 @@ class MySet:
         return sum(self.up.values()) - sum(self.down.values())
 
 
-waits = iter([3])
+waits = iter([7])  # seconds: more than a stage of the search may take
 """
 WAIT = "threading.Event().wait(next(waits, 0))"  # once, as if other programs had the processor
 WORK = "sum(range(100_000))"
@@ -58,7 +58,7 @@ def marked(folder, program, *options):
 
 @pytest.mark.slow
 def test_time_without_the_processor_does_not_cut_the_search_short(tmp_path, capsys):
-    row = marked(tmp_path, COUNTER.replace("WAIT", WAIT).replace("WORK", "pass"), "--seconds", "8")
+    row = marked(tmp_path, COUNTER.replace("WAIT", WAIT).replace("WORK", "pass"), "--seconds", "20")
     assert row["hunt"] == "0" and "cut short" not in capsys.readouterr().out
 
 
