@@ -48,6 +48,7 @@ ONE_BY_ONE = "Compare the numbers of one name at a time: the one in a must be at
 SMALL_VECTORS = [(["mia"], 10), (["mia", "noah", "omar"], 2)]  # their names, and their highest number
 START = "Change the numbers, and run the cell again."
 ABSENT = "A name can be missing in either dictionary. `a.get(name, 0)` and `b.get(name, 0)` return 0 then."
+ERROR_HINTS = {KeyError: ABSENT}  # only for an error about a missing name
 NUMBERS = 'Write a dictionary with a number for each name: `{"mia": 0, "noah": 0}`.'
 SOLVED = {
     "numbers": "Both entries are right.",
@@ -152,7 +153,7 @@ class Exercise:
         if result.timed_out:
             return [endless(f"{call} does not finish", loop_line(result.error))]
         if result.failed:
-            advice = [ABSENT] if _is_missing_name(result.error, check) else []
+            advice = [ERROR_HINTS[KeyError]] if _is_missing_name(result.error, check) else []
             return [crash(describe(result.error)), f"The call was {call}.", *advice]
         got = result.value
         if got is None:
