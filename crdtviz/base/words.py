@@ -13,6 +13,7 @@ from typing import Any
 RIGHT_TO_LEFT = "\u2068?([\u0590-\u08ff\ufb1d-\ufefc]+(?: [\u0590-\u08ff\ufb1d-\ufefc]+)*)\u2069?"
 HIDDEN_SPACE = re.compile(r"[^\S ]| (?= )|(?<= ) ")  # all but a single space
 SPACE_SIGNS = {"\n": "↵", "\r": "↵", "\t": "⇥"}
+ADDRESS = re.compile(" at 0x[0-9a-fA-F]+")  # in the `repr` of an object; it differs in each run
 LONG_ID = re.compile(r"(?=[a-f.:-]*\d)[\da-f.:-]{16,}")  # such as a UUID, a random number or the time
 
 
@@ -63,9 +64,10 @@ def short(value: Any) -> str:
     """Return any value as text of at most about 40 characters, for an error message."""
     if isinstance(value, str):
         text = json.dumps(value[:60], ensure_ascii=False)
+        text = text.replace("\xa0", r"\u00a0")  # or else `plain_spaces` would change the value
     else:
         try:
-            text = re.sub(" at 0x[0-9a-fA-F]+", "", repr(value))  # an address differs in each run
+            text = ADDRESS.sub("", repr(value))
         except Exception:  # a hostile __repr__ must not hide the real error
             text = f"a {type(value).__name__}"
     text = text.encode("utf-8", "backslashreplace").decode()

@@ -48,8 +48,8 @@ def read_schedule(
     - In CSV and TSV, a cell with letters is taken literally, even a space, a `#` or a line break. Put quotes around a
       cell that has one letter and spaces, and around spaces in a TSV without a header.
     - A row that begins with `#` is a comment. Below a header, it gets a warning if the `#` may be part of its first
-      cell, as in `#DIV/0!`. A space after the `#` avoids that. A number can be written as `1.2E+01`, if no digit is
-      missing.
+      cell, as in `#DIV/0!`. A space after the `#` avoids that.
+    - A time can be written as `1.2E+01`, if no digit is missing.
     - Dates count in seconds, or in a finer unit if one of them needs it. Unix times of 13, 16 or 19 digits count in
       milli-, micro- or nanoseconds. The output uses that unit, and so do the numbers in `--clocks` that have none.
       `run --json` records a unit finer than seconds as `ticks_per_second`.

@@ -43,7 +43,10 @@ SHARING = (
     "After a merge, the replicas share data: when {event}, {name} changes as well. "
     "That is harmless only if replicas live on different machines."
 )
-APART = "These steps pass if the replicas share objects in one program. Replicas on different machines cannot do that."
+APART = Message(
+    "These steps pass if the replicas share objects in one program. Replicas on different machines cannot do that.",
+    "apart",
+)
 BOTH_ORDERS = (
     "Two letters are seen in both orders. If they are concurrent, either order would be right as long as all replicas "
     "choose it, so the fault can also be in the earlier step that ordered them."

@@ -37,8 +37,8 @@ class Found(NamedTuple):
 
     `outcome` says which kind of result this is, so that a program does not have to read the sentences.
 
-    All fields are plain data, with one exception: for a text or an operation-based class, each event is of a subclass
-    of tuple, which has its wording. `tuple(event)` is plain.
+    All fields are plain data, with one exception: for a text or an operation-based class, the events belong to a
+    subclass of tuple that also stores a sentence. `tuple(event)` returns a plain tuple.
     """
 
     schedule: tuple[Event, ...] | None

@@ -19,7 +19,7 @@ from .shrink import endless, reductions, without
 from .swarm import Names
 from .trial import Subject, failure
 
-EVENTS = 100_000  # at most about so many are played to find out which events a counterexample needs
+EVENTS = 100_000  # the most events that are played while a counterexample is shortened
 COPIED_EVENTS = 4_000  # the same for an invariant, whose test copies the replicas at each event
 CAUSE = "A longer schedule leads to a wrong screen. The mistake that causes it appears"  # … after 3 steps:
 Fails = Callable[[Case], object]
@@ -57,7 +57,7 @@ def simplifications(
 ) -> Iterator[Case]:
     """Yield simpler and simpler cases that still fail. The caller can stop at any time.
 
-    budget: how many events the shorter schedules that are tried may have in all.
+    budget: the total number of events to play while trying shorter schedules.
     """
 
     def still(schedule: Sequence) -> bool:

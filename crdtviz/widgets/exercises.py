@@ -25,7 +25,7 @@ class Check(NamedTuple):
 
     given: tuple
     right: Any
-    hint: str  # why this result is right
+    hint: str  # shown if the answer gives another result
 
 
 EVERY = "Every name in b counts."
@@ -37,7 +37,7 @@ EXERCISES = {
     "covers": [
         Check(({"mia": 1}, {"mia": 1}), True, "Equal numbers are enough."),
         Check(({"mia": 1, "noah": 2}, {"mia": 1}), True, "It does not matter that a knows more than b."),
-        Check(({"noah": 2}, {"mia": 1}), False, "Noah's two titles say nothing about Mia's. Her numbers are 0 and 1."),
+        Check(({"noah": 2}, {"mia": 1}), False, "Noah's two titles say nothing about Mia's. She is missing from a."),
         Check(({"mia": 1}, {"mia": 1, "noah": 1}), False, f"Noah's title is missing from a. {EVERY}"),
         Check(({"mia": 2, "noah": 1}, {"mia": 1, "noah": 2}), False, "Noah's second title is missing from a."),
         Check(({"mia": 1, "noah": 2}, {"mia": 2, "noah": 1}), False, "Mia's second title is missing from a."),
@@ -67,9 +67,9 @@ def _vectors(names: list[str], highest: int) -> list[dict[str, int]]:
 def _small_pairs() -> Iterator[Check]:
     """Yield a check of `covers` for every pair of small vectors. The second has its names in the opposite order."""
     for names, highest in SMALL_VECTORS:
-        firsts = _vectors(names, highest)
-        seconds = _vectors(names[::-1], highest)
-        for a, b in product(firsts, seconds):
+        forwards = _vectors(names, highest)
+        backwards = _vectors(names[::-1], highest)
+        for a, b in product(forwards, backwards):
             yield Check((a, b), covers(a, b), ONE_BY_ONE)
 
 

@@ -1,4 +1,4 @@
-"""Run a learner's rule to see what it returns and violates: for the choice of a hint, and to reject it early."""
+"""Run a learner's rule and read its source, to choose a hint or a remark, or to reject the rule early."""
 
 from __future__ import annotations
 
@@ -42,7 +42,7 @@ def returned(family: Family, rule: Callable, *, base: type | None = None) -> lis
 
 
 KINDS = {bool: "True or False", frozenset: "a set of names", dict: "a dictionary"}
-EMPTY_LOOP = "It needs a `return` after its loop, which may have nothing to do."
+EMPTY_LOOP = "It needs a `return` after its loop, because the loop may not run at all."
 
 
 def misfit(family: Family, rule: Callable) -> str:
@@ -101,7 +101,7 @@ def _ends_with_loop(rule: Callable) -> bool:
 
 
 def other_data(family: Family, version: type) -> str:
-    """Return a remark if a rule makes a replica store other data than the fixed rule does, or else ""."""
+    """Return a remark if a rule makes a replica store different data from the fixed version, or else ""."""
     if family.telling or not family.stores or not family.knows(version):  # tags, for example, may have any form
         return ""
     replicas = "a", "b"
@@ -113,7 +113,7 @@ def other_data(family: Family, version: type) -> str:
         fixed = "; ".join(family.stores(trace.twin.worlds[k][name])) or "nothing"
         if yours != fixed:
             example = f"In one run, a replica stores `{yours}` instead of `{fixed}`."
-            return f"The screens are right, but your rule stores other data than the fixed version. {example}"
+            return f"The screens are right, but your rule does not store the same data as the fixed version. {example}"
     return ""
 
 

@@ -2,14 +2,13 @@
 
 from __future__ import annotations
 
-import re
 from reprlib import Repr
 from traceback import FrameSummary, walk_tb
 from types import FrameType, NoneType
 from typing import Any
 
 from ..base.tracebacks import place
-from ..base.words import series
+from ..base.words import ADDRESS, series
 
 DATA = NoneType, int, float, str, tuple, list, set, frozenset, dict
 
@@ -29,7 +28,7 @@ def values_at(error: BaseException | None) -> str:
 
 
 def _variables(frame: FrameType) -> dict[str, Any]:
-    """Return the data of a call by name. Of an object such as `self`, only the fields that the code names count."""
+    """Return the local variables of a call. For an object such as `self`, return the fields that the code uses."""
     found = {}
     for name, value in frame.f_locals.items():
         if name.startswith(("_", ".")):  # it is unused, or Python's own
@@ -49,4 +48,4 @@ def as_python(value: Any) -> str:
     printer.maxother = 200  # characters
     if isinstance(value, dict):
         value = dict(value)  # a defaultdict would also print its class
-    return re.sub(" at 0x[0-9a-fA-F]+", "", printer.repr(value))
+    return ADDRESS.sub("", printer.repr(value))

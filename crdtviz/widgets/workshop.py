@@ -25,7 +25,6 @@ from ..runs.trace import Trace
 from ..runs.verdicts import shown_step
 from ..schedules.reading import check_replicas, read_schedule
 from ..schedules.writing import plot
-from ..search.advice import APART
 from ..search.exhaustive import Progress
 from ..search.found import EndlessLoop, Found
 from ..search.hunt import SHORTEST
@@ -368,9 +367,10 @@ class Workshop:
             report.reason = capitalized(f"{all_tests}the search found no counterexample.")
             report.solved = True
             report.remarks = [text for text, kind in parts(found.note) if kind in ON_CARD]
-            remark = guarded(users_call, other_data, find(self.family), version).value
-            if tests and remark:  # only for the five families, whose lessons say what to store
-                report.remarks.append(remark)
+            if tests:  # only the five families have any, and their lessons say what to store
+                remark = guarded(users_call, other_data, find(self.family), version).value
+                if remark:
+                    report.remarks.append(remark)
 
     def report_violation(self, version: type, found: Found, replicas: Sequence[str]) -> None:
         """Report a counterexample, in a player if one can show it."""
@@ -380,8 +380,8 @@ class Workshop:
         clue, evidence = ("", "") if found.law in STORAGE_LAWS else reasons.clue(trace)
         if clue:
             report.remarks.append(clue)
-        if family.knows(version) and APART in found.note:  # the player has no cause for that
-            report.remarks.append(APART)
+        if family.knows(version):  # the player cannot name a cause if only copies go wrong
+            report.remarks += [text for text, kind in parts(found.note) if kind == "apart"]
         report.lead = found.summary()[0] if schedule else ""
         if found.law in STORAGE_LAWS or len(schedule) > STEPS:
             numbers = range(1, len(trace) + 1)

@@ -4,6 +4,7 @@ import pytest
 import yaml
 
 from crdtviz import Exercise, Trace, Workshop, hunt, marks, seek, shrink, verify
+from crdtviz.base.words import plain_spaces, short
 
 
 def crashes(self, replica, element, counter):
@@ -51,6 +52,10 @@ RESULTS = {
 def test_a_result_can_be_stored_as_yaml(name, small_search):
     stored = yaml.safe_dump(RESULTS[name]())  # it refuses subclasses of str and tuple
     assert yaml.safe_load(stored)
+
+
+def test_a_no_break_space_in_a_quoted_value_does_not_become_an_ordinary_one():
+    assert plain_spaces(short("\xa0")) != short(" ")
 
 
 def test_a_regression_test_has_ordinary_spaces():

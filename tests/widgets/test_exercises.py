@@ -27,7 +27,7 @@ def test_a_right_answer_passes(name, answer):
     [
         ("numbers", {"noah": 2}, "Mia's entry"),
         ("numbers", {"mia": 1, "noah": 1}, "Noah's entry"),
-        ("covers", lambda a, b: sum(a.values()) >= sum(b.values()), "Noah … Mia … numbers"),
+        ("covers", lambda a, b: sum(a.values()) >= sum(b.values()), "Noah … Mia … missing"),
         ("covers", lambda a, b: all(a.get(name, 0) > b[name] for name in b), "Equal"),
         ("covers", lambda a, b: a == b, "a knows more than b"),
         ("covers", lambda a, b: any(a.get(name, 0) >= b[name] for name in b), "Noah … Every name in b"),

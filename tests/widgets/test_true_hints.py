@@ -3,7 +3,7 @@
 import pytest
 
 from crdtviz import Player, Trace, Workshop
-from crdtviz.models import DeltaAttempt, MvFixed, joined
+from crdtviz.models import CounterFixed, DeltaAttempt, MvFixed, joined
 from tests import says
 
 
@@ -90,24 +90,24 @@ def test_no_merge_is_blamed_for_a_tag_that_differs_from_its_copy(rule):
 class ShowsOwnEntry:
     def __init__(self, me, members):
         self.me = me
-        self.counts = dict.fromkeys(members, 0)
+        self.counter = CounterFixed(me)
 
     def increment(self):
-        self.counts[self.me] += 1
+        self.counter.increment()
 
     def decrement(self):
-        self.counts[self.me] -= 1
+        self.counter.decrement()
 
     def merge(self, source):
-        self.counts = joined(self.counts, source.counts)
+        self.counter.merge(source.counter)
 
     def view(self):
-        return self.counts[self.me]
+        return self.counter.up.get(self.me, 0)
 
 
 class ReturnsItsMerge(ShowsOwnEntry):
     def merge(self, source):
-        return joined(self.counts, source.counts)
+        return joined(self.counter.up, source.counter.up)
 
 
 def test_only_a_method_that_changes_nothing_is_told_to_change_self():
