@@ -22,7 +22,7 @@ from crdtviz.schedules.reading import named_replicas, read_schedule
 from crdtviz.schedules.writing import show_schedule
 from crdtviz.widgets.playground.edits import tidied
 from crdtviz.widgets.workshop import Workshop
-from tests.search.test_user_classes import Hostile
+from tests.search.faulty import Hostile
 
 # an interrupt may come while Hypothesis listens to the garbage collector: it is lost there, and comes again
 pytestmark = pytest.mark.filterwarnings("ignore:Exception ignored", "ignore::crdtviz.ScheduleWarning")

@@ -4,7 +4,7 @@ import pytest
 
 from binder.site.handouts import for_touch
 from tests.notebooks.execute import CORE
-from tests.notebooks.test_lessons import prose
+from tests.notebooks.lessons import prose
 
 
 @pytest.mark.parametrize("path", CORE, ids=lambda path: path.stem)

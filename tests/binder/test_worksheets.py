@@ -1,10 +1,8 @@
 """The worksheets ask all that a lesson asks, and answer nothing. The answers are on a page of their own."""
 
-import os
 import re
 import shutil
 from html import unescape
-from unittest.mock import patch
 
 import nbformat
 import pytest
@@ -14,17 +12,9 @@ from binder.worksheets.pdfs import find_browser, usual_places
 from crdtviz import Player, Trace
 from crdtviz.pictures.player.quiz import questions
 from tests.binder import run_tool
+from tests.binder.worksheets import LESSONS, TOOL, write_pages
 from tests.notebooks.cells import code_cell_with
 from tests.notebooks.execute import NOTEBOOKS
-
-LESSONS = sorted(path.stem for path in NOTEBOOKS.glob("0[1-578]_*.ipynb"))
-TOOL = "binder.worksheets.build"
-
-
-def write_pages(folder):
-    """Write the pages, without PDFs: no browser has this name. Return what is printed."""
-    with patch.dict(os.environ, CHROMIUM="no-browser"):
-        return run_tool(TOOL, folder)
 
 
 @pytest.fixture(scope="module")

@@ -10,8 +10,10 @@ import pytest
 from playwright.sync_api import expect, sync_playwright
 
 from binder.worksheets.pdfs import find_browser
-from tests.browser.lab import Lab, LabPage
+from tests.browser.firefox import FIREFOX, Firefox
+from tests.browser.lab import RESULTS, Lab, LabPage
 from tests.browser.servers import PLAIN_HOST
+from tests.browser.visitors import Chromium
 
 CHROMIUM = Path(find_browser() or os.environ.get("CHROMIUM") or "/usr/bin/chromium")
 # A busy machine is slow, not wrong: five seconds, the default, would fail there.
@@ -113,3 +115,18 @@ def pytest_runtest_makereport(item, call):
                 lab_page.reusable = False  # a dialog that was left open would make the next tests fail too
                 lab_page.keep(item.name)
     return report
+
+
+@pytest.fixture(params=["chromium", "firefox"])
+def window(request, tmp_path):
+    if request.param == "chromium":
+        window = Chromium(request.getfixturevalue("chromium"))
+    else:
+        require(FIREFOX, "apt install firefox-esr, or name a browser in FIREFOX")
+        window = Firefox(tmp_path / "profile")
+    yield window
+    report = getattr(request.node, "report", None)
+    if report is not None and report.failed:
+        RESULTS.mkdir(exist_ok=True)
+        window.screenshot(RESULTS / f"site-{request.param}.png")
+    window.close()

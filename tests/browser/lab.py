@@ -285,3 +285,9 @@ class LateKernel:
         self.is_late = False
         for route in self.held:
             route.continue_()
+
+
+def tiny(*sources: str) -> nbformat.NotebookNode:
+    cells = [nbformat.v4.new_markdown_cell("# Tiny"), *map(nbformat.v4.new_code_cell, sources)]
+    metadata = {"kernelspec": {"display_name": "Python 3 (ipykernel)", "language": "python", "name": "python3"}}
+    return nbformat.v4.new_notebook(cells=cells, metadata=metadata)

@@ -3,7 +3,7 @@
 import pytest
 
 from crdtviz import Playground
-from tests.browser.test_older_browsers import unreadable
+from tests.browser.accessibility import unreadable
 
 # what Colab changes, in src/index.css of github.com/googlecolab/colab-cdn-widget-manager; the colours are our own
 COLAB = 'theme=dark style="--jp-layout-color0:#fff;--jp-layout-color2:#444;--jp-ui-font-color1:#ddd"'

@@ -3,7 +3,7 @@
 import pytest
 from playwright.sync_api import expect
 
-from tests.browser.test_lab import tiny
+from tests.browser.lab import tiny
 
 pytestmark = pytest.mark.slow
 

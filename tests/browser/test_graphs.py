@@ -11,29 +11,13 @@ from tests.browser.accessibility import serious_findings
 from tests.browser.conftest import require
 from tests.browser.firefox import FIREFOX, Firefox
 from tests.browser.lab import step_through
-from tests.browser.test_player import MOST_WITH_CODE, THEMES, document, shown
+from tests.browser.measures import PLACES, SMALLEST
+from tests.browser.players import MOST_WITH_CODE, THEMES, document, shown
 from tests.cases import slow, slow_except
-from tests.notebooks.test_graphs import player_of
-from tests.notebooks.test_lessons import LESSONS, WITH_VERSIONS
+from tests.notebooks.lessons import LESSONS, WITH_VERSIONS
+from tests.notebooks.pictures import player_of
 
 each_lesson = pytest.mark.parametrize("path", slow_except(WITH_VERSIONS, LESSONS[0]), ids=lambda path: path.stem)
-# For each graph, the number of the box that is nearest to each token.
-PLACES = """all => all.map(svg => {
-  const boxes = [...svg.querySelectorAll('.state')].map(box => box.getBoundingClientRect());
-  return Object.fromEntries([...svg.querySelectorAll('.replica')].map(token => {
-    const {left, right, top, bottom} = token.getBoundingClientRect();
-    const gaps = boxes.map(box => Math.hypot(
-      Math.max(box.left - right, left - box.right, 0), Math.max(box.top - bottom, top - box.bottom, 0)
-    ));
-    return [token.textContent.split(' ')[0], gaps.indexOf(Math.min(...gaps))];
-  }));
-})"""
-# The size on the screen of the smallest text that can be seen.
-SMALLEST = """player => Math.min(...[...player.querySelectorAll('*')]
-  .filter(part => [...part.childNodes].some(node => node.nodeType == Node.TEXT_NODE && node.data.trim()))
-  .filter(part => part.checkVisibility({visibilityProperty: true}))
-  .map(part => parseFloat(getComputedStyle(part).fontSize) * (part.getScreenCTM?.().d ?? 1))
-)"""
 # How everything in a player looks.
 LOOKS = """player => [...player.querySelectorAll('*')].map(part => {
   const {width, height} = part.getBoundingClientRect(), style = getComputedStyle(part);

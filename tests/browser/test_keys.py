@@ -5,7 +5,7 @@ import re
 import pytest
 from playwright.sync_api import expect
 
-from tests.browser.test_lab import tiny
+from tests.browser.lab import tiny
 from tests.cases import everyday
 
 pytestmark = pytest.mark.slow

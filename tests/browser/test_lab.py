@@ -3,18 +3,11 @@
 import json
 from pathlib import Path
 
-import nbformat
 import pytest
 from jupyterlab.commands import get_app_dir
 from playwright.sync_api import TimeoutError, expect
 
-from tests.browser.lab import Lab
-
-
-def tiny(*sources: str) -> nbformat.NotebookNode:
-    cells = [nbformat.v4.new_markdown_cell("# Tiny"), *map(nbformat.v4.new_code_cell, sources)]
-    metadata = {"kernelspec": {"display_name": "Python 3 (ipykernel)", "language": "python", "name": "python3"}}
-    return nbformat.v4.new_notebook(cells=cells, metadata=metadata)
+from tests.browser.lab import Lab, tiny
 
 
 @pytest.mark.slow

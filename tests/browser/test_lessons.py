@@ -5,15 +5,13 @@ from playwright.sync_api import expect
 
 from crdtviz.pictures.graphs.model import StateGraph
 from tests.browser.lab import PATIENCE, step_through
+from tests.browser.measures import HEIGHT, MOST, PLACES, SMALLEST
 from tests.browser.screens import LEGIBLE, SCREENS, VIEWS, choose, smallest, whole
-from tests.browser.test_graphs import PLACES, SMALLEST
-from tests.browser.test_verdict import HEIGHT, MOST
-from tests.browser.test_walkthrough import EXECUTE, comparison, fills, leave, run_it, what_if
+from tests.browser.walkthrough import EXECUTE, comparison, fills, leave, run_it, what_if
 from tests.notebooks.execute import CORE
 from tests.notebooks.invited import INVITED, changed_cell
-from tests.notebooks.test_graphs import player_of
-from tests.notebooks.test_lessons import LESSONS, WITH_VERSIONS
-from tests.notebooks.test_what_if import walkthrough_at_what_if
+from tests.notebooks.lessons import LESSONS, WITH_VERSIONS
+from tests.notebooks.pictures import player_of, walkthrough_at_what_if
 
 ENOUGH = 200  # pixels of a player's height: its question or its buttons, and its timeline
 HAS_OUTPUT = """([place, text]) => {

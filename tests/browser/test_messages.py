@@ -3,8 +3,7 @@
 import pytest
 
 from crdtviz import Player
-from tests.browser.test_player import document
-from tests.browser.test_site import window  # noqa: F401
+from tests.browser.players import document
 
 pytestmark = pytest.mark.slow
 # After a click on a step: for each slanted arrow in sight, [step, lane] at both ends, and whether it is dimmed.

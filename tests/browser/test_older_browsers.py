@@ -5,11 +5,11 @@ import sys
 from pathlib import Path
 
 import pytest
-from axe_playwright_python.sync_playwright import Axe
 
 from binder.shared import PAGE_STYLE
 from crdtviz.pictures.player import Player, Quiz
-from tests.browser.test_player import ASK, STORY, story
+from tests.browser.accessibility import unreadable
+from tests.browser.players import ASK, STORY, story
 
 THEMES = Path(sys.prefix, "share", "jupyter", "lab", "themes", "@jupyterlab")
 BODY = "<style>body{color:var(--jp-ui-font-color1);background:var(--jp-layout-color0)}</style>"
@@ -27,15 +27,6 @@ def without(page, *parts):
         assert part in page
         page = page.replace(part, re.sub("[a-z]+", "unknown", part, count=1))
     return page
-
-
-def unreadable(page, where=".crdtviz"):
-    """Words that stand out too little. Those in exactly the colour behind them, axe-core only calls incomplete."""
-    options = {"runOnly": ["color-contrast"], "resultTypes": ["violations", "incomplete"]}
-    found = Axe().run(page, where, options).response
-    assert found["passes"]
-    nodes = [node for one in found["violations"] + found["incomplete"] for node in one["nodes"]]
-    return [node["html"] for node in nodes if node["any"][0]["data"]["messageKey"] in (None, "equalRatio")]
 
 
 @pytest.mark.slow

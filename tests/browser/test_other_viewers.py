@@ -10,7 +10,7 @@ import pytest
 
 from crdtviz import Player, Workshop
 from crdtviz.pictures.player.quiz import questions
-from tests.browser.test_older_browsers import unreadable
+from tests.browser.accessibility import unreadable
 from tests.cases import slow_except
 from tests.notebooks.execute import CORE
 

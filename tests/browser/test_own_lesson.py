@@ -7,8 +7,8 @@ import nbformat
 import pytest
 from playwright.sync_api import expect
 
-from tests.browser.test_lab import tiny
-from tests.project.test_docs import BLOCK, read
+from tests.browser.lab import tiny
+from tests.project.manual import BLOCK, read
 
 pytestmark = pytest.mark.slow
 

@@ -4,7 +4,7 @@ import pytest
 
 from crdtviz import Dots, Laws
 from tests.browser.accessibility import serious_findings
-from tests.browser.test_player import THEMES, document, shown
+from tests.browser.players import THEMES, document, shown
 from tests.cases import slow
 
 

@@ -3,9 +3,9 @@
 import pytest
 from playwright.sync_api import expect
 
-from tests.browser.test_walkthrough import comparison
+from tests.browser.walkthrough import comparison
 from tests.cases import everyday
-from tests.notebooks.test_lessons import WITH_VERSIONS
+from tests.notebooks.lessons import WITH_VERSIONS
 
 pytestmark = pytest.mark.slow
 FIRST, *OTHERS = [path.stem for path in WITH_VERSIONS]

@@ -5,8 +5,6 @@ from __future__ import annotations
 import hashlib
 import json
 import re
-import subprocess
-import sys
 import threading
 from contextlib import closing
 from pathlib import Path
@@ -16,26 +14,18 @@ from playwright.sync_api import expect
 
 from binder.shared.links import LESSONS
 from binder.site.browser_python import TOOLS
-from tests import REPOSITORY, says
+from tests import says
 from tests.browser.conftest import require
-from tests.browser.firefox import FIREFOX, Firefox
-from tests.browser.lab import RESULTS
 from tests.browser.servers import NGINX, Quiet, plain_nginx, python_server
-from tests.browser.test_walkthrough import FILLS
+from tests.browser.site import EXERCISE, READY, build
 from tests.browser.visitors import Chromium, Visitor
+from tests.browser.walkthrough import FILLS
 from tests.cases import everyday
 from tests.notebooks.invited import INVITED, changed_cell
-from tests.notebooks.test_design_lessons import COUNTER, TEXT, solution
-from tests.notebooks.test_saved import saved_playground
+from tests.notebooks.lessons import COUNTER, TEXT, solution
+from tests.notebooks.saved import saved_playground
 
 pytestmark = pytest.mark.slow
-
-
-def build(folder: Path) -> Path:
-    command = [sys.executable, "-m", "binder.site.build", str(folder)]
-    done = subprocess.run(command, cwd=REPOSITORY, capture_output=True, text=True)
-    assert done.returncode == 0, done.stderr
-    return folder
 
 
 @pytest.fixture(scope="session")
@@ -77,28 +67,11 @@ def plain_address(site, tmp_path):
         yield f"{server}people/course/"
 
 
-@pytest.fixture(params=["chromium", "firefox"])
-def window(request, tmp_path):
-    if request.param == "chromium":
-        window = Chromium(request.getfixturevalue("chromium"))
-    else:
-        require(FIREFOX, "apt install firefox-esr, or name a browser in FIREFOX")
-        window = Firefox(tmp_path / "profile")
-    yield window
-    report = getattr(request.node, "report", None)
-    if report is not None and report.failed:
-        RESULTS.mkdir(exist_ok=True)
-        window.screenshot(RESULTS / f"site-{request.param}.png")
-    window.close()
-
-
-READY = "window.jupyterapp?.shell.currentWidget?.sessionContext?.kernelDisplayStatus == 'idle'"
 ELSEWHERE = (
     "performance.getEntriesByType('resource').map(one => one.name).filter(name => !name.startsWith(location.origin))"
 )
 
 
-EXERCISE = ".jp-Cell:has([data-jupyter-id='Your-turn']) ~ .jp-CodeCell"
 GAME = ".jp-Cell:has([data-jupyter-id='Break-it']) ~ .jp-CodeCell"
 # Replaces the code of a cell, as a paste would.
 PUT = """(() => {

@@ -4,16 +4,11 @@ import pytest
 from playwright.sync_api import expect
 
 from crdtviz import FAMILIES, Workshop
-from tests.browser.test_lab import tiny
+from tests.browser.lab import tiny
+from tests.browser.measures import HEIGHT, MOST
 from tests.cases import slow_except
 
-MOST = 620  # pixels; JupyterLab leaves 647 of a screen of 768
 WITH_RULES = ["lww_element_set", "or_set", "mv_register", "causal_context", "tombstone_gc", "counter", "text"]
-HEIGHT = """output => {
-  const hint = [...output.querySelectorAll("summary")].find(fold => fold.textContent.startsWith("Hint"));
-  const last = hint ?? output.querySelector(".stage");
-  return last.getBoundingClientRect().bottom - output.querySelector(".crdtviz-verdict").getBoundingClientRect().top;
-}"""
 
 
 @pytest.mark.slow

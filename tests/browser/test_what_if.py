@@ -8,7 +8,7 @@ from playwright.sync_api import expect
 
 from tests import REPOSITORY
 from tests.browser.lab import PATIENCE, LateKernel
-from tests.browser.test_walkthrough import comparison, edit, fills, leave, run_it, what_if
+from tests.browser.walkthrough import comparison, edit, fills, leave, run_it, what_if
 from tests.cases import everyday
 
 pytestmark = pytest.mark.slow

@@ -10,9 +10,9 @@ import pytest
 import crdtviz
 from crdtviz import FAMILIES, Family, Player, Playground, Trace
 from crdtviz.compat.table import FORMER
+from tests.earlier.releases import RELEASES, lines
 from tests.earlier.surface import public_members
-from tests.earlier.test_names import RELEASES, lines
-from tests.project.test_imports import has_a_file
+from tests.project.repository import has_a_file
 
 PRESENT = [f"crdtviz.{path}" for path in FORMER if has_a_file(f"crdtviz.{path}")]
 # public methods that no release has yet

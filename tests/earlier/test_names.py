@@ -3,21 +3,13 @@
 import inspect
 import re
 import time
-from pathlib import Path
 from pkgutil import resolve_name
 
 import pytest
 
 from crdtviz import FAMILIES, BreakIt, Family, Player, Playground, Trace, Workshop
+from tests.earlier.releases import RELEASES, lines
 from tests.earlier.surface import arguments, public_members
-
-HERE = Path(__file__).parent
-# Since the second release, new arguments are keyword-only.
-RELEASES = ["70c81d4", "c6a3b45", "09b4ad3", "5060066", "0.4.0", "0.5.0", "0.6.0", "0.7.0"]
-
-
-def lines(file):
-    return [line for line in (HERE / file).read_text(encoding="utf-8").splitlines() if line and line[0] != "#"]
 
 
 def words(signature):

@@ -9,8 +9,8 @@ from crdtviz.homework.cells import as_python
 from crdtviz.homework.marking import mark_folder
 from crdtviz.homework.submission import sources
 from tests import says
+from tests.homework.marks import marks_of
 from tests.homework.mocks import BRIEF, RIGHT, WRONG, notebook, zipped
-from tests.homework.test_marking import marks_of
 
 INSTALLS = b"try:\n    from builtins import set as Set\nexcept ImportError:\n    %pip install sets\n"
 

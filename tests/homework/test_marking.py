@@ -4,7 +4,6 @@ import csv
 import json
 import shutil
 from pathlib import Path
-from unittest.mock import patch
 
 import pytest
 
@@ -14,8 +13,9 @@ from crdtviz.homework.exam import points, shares
 from crdtviz.homework.marking import mark_folder
 from tests import says
 from tests.cases import slow, slow_except
-from tests.homework.mocks import BRIEF, lay_out
-from tests.homework.test_growth import solution
+from tests.homework.marks import marks_of
+from tests.homework.mocks import BRIEF
+from tests.homework.solutions import solution
 
 HERE = Path(__file__).parent / "submissions"
 RIGHT = (HERE / "right_tags.py").read_text(encoding="utf-8")
@@ -68,15 +68,6 @@ def unusual_files():
     cells = [{"cell_type": "code", "source": text.splitlines(keepends=True)} for text in CELLS]
     files["notebook.ipynb"] = json.dumps({"cells": cells}).encode()
     return files
-
-
-def marks_of(place, files, exam, **limit):
-    """The folder with the marks of some submissions, and the rows of its table by submission."""
-    folder, out = lay_out(place / "submissions", files), place / "marks"
-    with patch("crdtviz.homework.marking.exam", exam):
-        mark_folder("or_set", folder, out, "MySet", 2, lambda *_: None, **limit)
-    with (out / "marks.csv").open(encoding="utf-8-sig", newline="") as file:
-        return out, {row["submission"]: row for row in csv.DictReader(file)}
 
 
 @pytest.fixture(scope="module")

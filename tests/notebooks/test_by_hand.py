@@ -14,7 +14,7 @@ from crdtviz.records.cases import RECORDS
 from tests import says
 from tests.notebooks.cells import Sources, code_cell_with, variables
 from tests.notebooks.invited import INVITED, changed_cell
-from tests.notebooks.test_lessons import LESSONS, WITH_VERSIONS
+from tests.notebooks.lessons import LESSONS, WITH_VERSIONS
 
 each_lesson = pytest.mark.parametrize("path", LESSONS, ids=lambda path: path.stem)
 

@@ -15,12 +15,9 @@ from crdtviz import FAMILIES, Player, Trace, hunt, merge_graph
 from crdtviz.search.random_runs import random_schedules
 from crdtviz.types.text import Insert, TextFixed
 from tests.cases import slow
-from tests.notebooks.cells import Sources
-from tests.notebooks.execute import NOTEBOOKS
-from tests.pictures.graphs.test_model import taken
+from tests.notebooks.lessons import COUNTER, TEXT, solution
+from tests.pictures.graphs.reading import taken
 
-COUNTER = Sources(NOTEBOOKS / "07_counter.ipynb")
-TEXT = Sources(NOTEBOOKS / "08_text.ipynb")
 DOORS, WRITERS = ["north", "south"], ["ana", "ben"]
 BOTH_SEE_AT = "insert ana 0 a; insert ana 1 t; ana -> ben"
 BOTH_SEE_CAT = "insert ana 0 c; insert ana 1 a; insert ana 2 t; ana -> ben"
@@ -29,12 +26,6 @@ BOTH_SEE_CAT = "insert ana 0 c; insert ana 1 a; insert ana 2 t; ana -> ben"
 @pytest.fixture(autouse=True)
 def nothing_solved(monkeypatch):
     monkeypatch.setattr("crdtviz.widgets.solved.done", set())
-
-
-def solution(cell):
-    """Return the code in a cell of text."""
-    (code,) = re.findall(r"```python\n(.*?)```", cell, flags=re.S)
-    return code
 
 
 def judged(cell, answer):

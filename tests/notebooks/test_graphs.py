@@ -1,12 +1,8 @@
 """Each lesson steps through its three versions with their merge graphs, which have the shapes that its text names."""
 
-import re
-from itertools import takewhile
-
-import nbformat
 import pytest
 
-from binder.shared.lessons import lesson, run
+from binder.shared.lessons import lesson
 from crdtviz import Player, Trace, draw_merge_graph, merge_graph
 from crdtviz.pictures.graphs.captions import captions
 from crdtviz.pictures.graphs.column import Column
@@ -16,26 +12,9 @@ from crdtviz.types.notation import item
 from tests import says
 from tests.cases import slow_except
 from tests.notebooks.execute import NOTEBOOKS
-from tests.notebooks.test_lessons import LESSONS, WITH_VERSIONS
-from tests.pictures.graphs.test_model import taken
-
-
-def on_main_path(path, code):
-    """The one cell of the main path that has some code."""
-    cells = takewhile(lambda cell: "## Going further" not in cell.source, nbformat.read(path, as_version=4).cells)
-    (cell,) = [cell for cell in cells if cell.cell_type == "code" and code in cell.source]
-    return cell
-
-
-def player_of(path):
-    code = "Walkthrough(" if path in WITH_VERSIONS else "graph=True"
-    return run(on_main_path(path, code).source)
-
-
-def step_of_figure(path):
-    """The one step that the figure shows, or None if it shows all."""
-    found = re.search(r"step=(\d+)", on_main_path(path, "draw_merge_graph(").source)
-    return int(found[1]) if found else None
+from tests.notebooks.lessons import LESSONS, WITH_VERSIONS
+from tests.notebooks.pictures import on_main_path, player_of, step_of_figure
+from tests.pictures.graphs.reading import taken
 
 
 def graphs(number):

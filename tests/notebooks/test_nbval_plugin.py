@@ -12,7 +12,7 @@ from crdtviz.types.or_set import OrSet
 from crdtviz.widgets.source import Program
 from tests import REPOSITORY, says
 from tests.notebooks.execute import EVERY, EXERCISE, KERNELSPEC, RESULTS
-from tests.notebooks.test_nbval import nbval
+from tests.notebooks.replay import nbval
 
 pytestmark = [pytest.mark.slow, pytest.mark.everyday]
 IMPORTS = "from crdtviz import Player, program\nfrom crdtviz.types.or_set import OrFixed, OrSet\n"

@@ -5,15 +5,10 @@ import sys
 
 import pytest
 
-from tests import PROJECT, REPOSITORY
-from tests.notebooks.test_nbval import EVERY, code_cells
-
-
-def added_for_nbval() -> list[str]:
-    """The packages that the manual tells users of pip to install before they run nbval."""
-    page = (REPOSITORY / "binder" / "README.md").read_text(encoding="utf-8")
-    (packages,) = re.findall(r"pip install .*?(nbval.*)", page)
-    return packages.split()
+from tests import PROJECT
+from tests.notebooks.execute import EVERY
+from tests.notebooks.lessons import code_cells
+from tests.notebooks.replay import added_for_nbval
 
 
 @pytest.mark.parametrize("path", EVERY, ids=lambda path: path.stem)

@@ -10,33 +10,14 @@ from binder.shared.lessons import lesson
 from crdtviz.pictures.player.quiz import questions
 from tests.notebooks.cells import Sources
 from tests.notebooks.execute import CORE, EVERY, NOTEBOOKS
+from tests.notebooks.wording import LONGEST, TERMS, sentences
 
-LONGEST = 30  # words in a sentence
 LIMIT = 600_000  # bytes of a notebook; lesson 04 stores two pictures of the dots besides its players and its figures
 PLAYERS = 5  # the failure, the engineer's test, a prediction, the comparison, and a limit of the fix
-TERMS = [
-    *("network partition", "consensus"),
-    *("replica", "concurrent", "converge", "commutative", "associative", "idempotent"),
-    *(r"join\b", "clock skew", "Lamport timestamp", "add-wins", "tag"),
-    *("sibling", "version vector", "happens.before", "partial order", "semilattice", "inflation"),
-    *("delta", r"dots?\b", "causal context", "causal delivery"),
-    *("tombstone", "safety", "liveness", "causal(ly)? stab", "eventual consistency"),
-    *("G-Counter", "PN-Counter", "RGA", "interleaving", "operational transformation"),
-]
 
 
 def cells(path, kind):
     return [cell for cell in nbformat.read(path, as_version=4).cells if cell.cell_type == kind]
-
-
-def sentences(text):
-    """The sentences of a markdown text: no code blocks, tables, headings or tags; a list item ends its sentence."""
-    text = re.sub(r"```.*?```", "", text, flags=re.S)
-    text = re.sub(r"<[^>]+>", "\n\n", text)
-    text = re.sub(r"\[([^\]]*)\]\([^)]*\)", r"\1", text)
-    lines = [line for line in text.splitlines() if not line.lstrip().startswith(("|", "#"))]
-    blocks = re.split(r"\n\s*\n|\n\s*(?:[-*>]|\d+\.)\s", "\n" + "\n".join(lines))
-    return [part for block in blocks for part in re.split(r"(?<=[.?!:;])[\s*_”\"]+", block.replace("\n", " ")) if part]
 
 
 @pytest.mark.parametrize("path", CORE, ids=lambda path: path.stem)

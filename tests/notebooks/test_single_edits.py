@@ -11,8 +11,8 @@ from crdtviz.pictures.graphs.model import StateGraph
 from crdtviz.runs.diagnosis import diagnose
 from crdtviz.runs.verdicts import wrong_views
 from crdtviz.widgets.next_steps import next_steps
-from tests.notebooks.test_graphs import player_of
-from tests.notebooks.test_lessons import WITH_VERSIONS
+from tests.notebooks.lessons import WITH_VERSIONS
+from tests.notebooks.pictures import player_of
 
 
 def single_edits(fixed):

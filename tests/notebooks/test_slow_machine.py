@@ -6,7 +6,7 @@ import pytest
 
 from tests.notebooks.execute import RESULTS
 from tests.notebooks.learner import Learner
-from tests.notebooks.test_nbval import code_cells
+from tests.notebooks.lessons import code_cells
 
 
 def exercises():

@@ -10,7 +10,7 @@ from crdtviz import Player
 from crdtviz.pictures.player.quiz import questions
 from tests.notebooks.cells import code_cell_with
 from tests.notebooks.execute import CORE
-from tests.notebooks.test_lessons import WITH_VERSIONS, prose
+from tests.notebooks.lessons import WITH_VERSIONS, prose
 
 each_notebook = pytest.mark.parametrize("path", CORE, ids=lambda path: path.stem)
 each_lesson = pytest.mark.parametrize("path", WITH_VERSIONS, ids=lambda path: path.stem)

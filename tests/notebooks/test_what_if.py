@@ -1,24 +1,12 @@
 """Each lesson's "what if" has the answer that its text gives, and its table is that of its record."""
 
-import re
-
 import pytest
 
 from binder.shared.lessons import execute
 from crdtviz.records.cases import RECORDS
 from tests.cases import slow_except
-from tests.notebooks.test_graphs import on_main_path
-from tests.notebooks.test_lessons import LESSONS, WITH_VERSIONS, prose
-
-
-def questions(path):
-    return re.findall(r"<summary>(What if [^?]*\?)", prose(path))
-
-
-def walkthrough_at_what_if(path, number=0):
-    walkthrough = execute(on_main_path(path, "Walkthrough(").source)
-    walkthrough.example.value = questions(path)[number]
-    return walkthrough
+from tests.notebooks.lessons import LESSONS, WITH_VERSIONS, prose
+from tests.notebooks.pictures import on_main_path, questions, walkthrough_at_what_if
 
 
 def what_if(number, *order):

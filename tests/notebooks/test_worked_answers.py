@@ -13,7 +13,7 @@ from crdtviz.types.mv_register import covers
 from crdtviz.types.or_set import OrFixed
 from tests.meaning import History
 from tests.notebooks.execute import NOTEBOOKS
-from tests.notebooks.test_lessons import prose
+from tests.notebooks.lessons import prose
 
 # 02: a remove-wins set
 

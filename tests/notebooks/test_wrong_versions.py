@@ -11,8 +11,8 @@ from crdtviz.pictures.graphs.model import StateGraph
 from crdtviz.pictures.player.screens import transfer
 from crdtviz.types.causal_context import DeltaAttempt, DeltaFixed, DeltaSet
 from tests import says
-from tests.notebooks.test_graphs import player_of, step_of_figure
-from tests.notebooks.test_lessons import LESSONS, WITH_VERSIONS, cell_of, prose
+from tests.notebooks.lessons import LESSONS, WITH_VERSIONS, cell_of, prose
+from tests.notebooks.pictures import player_of, step_of_figure
 
 
 @pytest.mark.parametrize("path", LESSONS[3:], ids=lambda path: path.stem)

@@ -5,7 +5,7 @@ import pytest
 from crdtviz import FAMILIES, Player, draw_merge_graph, merge_graph, timeline
 from crdtviz.base.copies import Freezer
 from crdtviz.pictures.player.screens import storage
-from tests.runs.test_runs import NAMES, at_random
+from tests.runs.random_schedules import NAMES, at_random
 
 
 def with_side_effect(family, version):

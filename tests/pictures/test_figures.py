@@ -20,20 +20,8 @@ from crdtviz.runs.trace import Trace
 from crdtviz.types import FAMILIES
 from tests import says
 from tests.cases import slow
-from tests.runs.test_runs import at_random
-
-STORY = "add ana milk 1\nmerge ana ben\nrem ben milk 2\nmerge ben ana"
-MILK = [Trace("lww_element_set", version, STORY, ["ana", "ben"]) for version in ("broken", "fixed")]
-NAMES = {"a": "constantinople1", "b": "$\\frac$ 5% <b>", "c": "שלום", "d": "dora", "e": "e_1^2"}
-NAMES |= {"w": "mmmmmmmmmmmmmmm", "x": "$y_2$ & 5%", "y": "תפוח ירוק", "z": "<script>"}
-LETTERS = {"x": "$", "y": "ת", "z": "<"}
-
-
-def renamed(event, names):
-    """An event with other names. In a text, a letter stays one character."""
-    if event[0] == "insert" and names:
-        return event[0], names[event[1]], event[2], LETTERS.get(event[3], event[3])
-    return tuple(names.get(part, part) for part in event)
+from tests.pictures.examples import MILK, NAMES, renamed
+from tests.runs.random_schedules import at_random
 
 
 def test_a_merge_graph_says_which_states_are_equal_and_what_they_came_from():
@@ -134,9 +122,8 @@ def test_a_second_font_supplies_what_the_first_lacks(tmp_path):
 
 @pytest.mark.slow
 def test_files_are_the_same_in_every_run_and_a_notebook_shows_a_figure(tmp_path):
-    code = (
-        "import sys; from tests.pictures.test_figures import *; [save(timeline(MILK), file) for file in sys.argv[1:]]"
-    )
+    code = "import sys; from crdtviz import save, timeline; from tests.pictures.examples import MILK"
+    code += "; [save(timeline(MILK), file) for file in sys.argv[1:]]"
     here, there = ([tmp_path / f"{run}.{ending}" for ending in ("svg", "pdf", "png")] for run in "ab")
     for file in here:
         save(timeline(MILK), file)

@@ -11,7 +11,7 @@ from crdtviz.pictures.messages import lost_deltas
 from crdtviz.pictures.player.screens import transfer
 from crdtviz.pictures.timeline import Timeline
 from tests import says
-from tests.runs.test_network import NAMES, random_history
+from tests.runs.random_histories import NAMES, random_history
 
 UNSAFE = "add a x; merge a b; rem a x; merge a b; ack b a; deliver b a 2; purge a"  # and no screen is wrong
 

@@ -12,8 +12,8 @@ from nbformat.v4 import new_code_cell, new_markdown_cell, new_notebook
 
 from tests import REPOSITORY
 from tests.notebooks.execute import EVERY
-from tests.project.test_setup import files
-from tests.types.test_own_types import Flag, FlagAttempt, FlagBroken, FlagFixed, flag, own_tag
+from tests.project.repository import files
+from tests.types.flag import Flag, FlagAttempt, FlagBroken, FlagFixed, flag, own_tag
 
 USED = """
 from crdtviz import BreakIt, Playground, Trace, Workshop, draw_merge_graph, save, timeline, verify

@@ -18,16 +18,12 @@ from crdtviz.cli.entry import main
 from crdtviz.records.cases import RECORDS
 from tests import README, REPOSITORY
 from tests.notebooks.execute import CORE, EVERY
-from tests.notebooks.test_graphs import player_of
+from tests.notebooks.pictures import player_of
+from tests.project.manual import BLOCK, read
 from tests.tools import pictures
 
-BLOCK = re.compile(r"^```(python|console)\n(.*?)^```$", re.DOTALL | re.MULTILINE)
 FENCED = re.compile(r"^ *```.*?^ *```$", re.DOTALL | re.MULTILINE)
 MOST_WORDS = 3000
-
-
-def read(page: str) -> str:
-    return (REPOSITORY / page).read_text(encoding="utf-8")
 
 
 def pages() -> list[str]:

@@ -10,7 +10,7 @@ import grimp
 
 import crdtviz
 from tests import REPOSITORY
-from tests.project.test_setup import files
+from tests.project.repository import files, has_a_file
 
 HEAVY = ["matplotlib", "networkx", "numpy", "ipywidgets", "IPython", "traitlets", "hypothesis", "jinja2"]
 
@@ -40,11 +40,6 @@ def test_public_names_are_documented_and_listed():
     assert set(crdtviz.__all__) <= set(dir(crdtviz)) and not hasattr(crdtviz, "nothing")
 
 
-def has_a_file(module):
-    path = REPOSITORY.joinpath(*module.split("."))
-    return path.with_suffix(".py").exists() or (path / "__init__.py").exists()
-
-
 def test_only_the_tests_of_compatibility_import_from_former_paths():
     former = []
     for name in files():
@@ -52,3 +47,12 @@ def test_only_the_tests_of_compatibility_import_from_former_paths():
             modules = re.findall(r"(?:from|import) (crdtviz(?:\.\w+)+)", (REPOSITORY / name).read_text("utf-8"))
             former += [(name, module) for module in modules if not has_a_file(module)]
     assert former == []
+
+
+def test_no_file_imports_a_file_of_tests():
+    graph = grimp.build_graph("tests", "binder", "crdtviz", cache_dir=None)
+    tests = [module for module in sorted(graph.modules) if ".test_" in module]
+    assert __name__ in tests
+    for module in tests:
+        importers = graph.find_modules_that_directly_import(module)
+        assert not importers, f"Move what they need from {module} into a module that is named after its job."

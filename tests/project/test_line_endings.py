@@ -1,27 +1,8 @@
 """Git on Windows turns LF into CRLF unless it is told not to, and so do some editors."""
 
-import shutil
-import subprocess
-
 from crdtviz.pictures.player.pages import environment
 from tests import REPOSITORY
-from tests.project.test_setup import files
-
-
-def git(folder, *arguments):
-    author = "-c", "user.name=Ana", "-c", "user.email=ana@example.edu", "-c", "commit.gpgsign=false"
-    subprocess.run(["git", *author, *arguments], cwd=folder, check=True, capture_output=True)
-
-
-def committed(folder):
-    """Make a folder a repository with the project's files, as they are now, and return it."""
-    for name in files():
-        (folder / name).parent.mkdir(parents=True, exist_ok=True)
-        shutil.copy(REPOSITORY / name, folder / name)
-    git(folder, "init")
-    git(folder, "add", "--force", ".")
-    git(folder, "commit", "--message", "Copy the project")
-    return folder
+from tests.project.repository import committed, files, git
 
 
 def test_a_clone_on_windows_has_the_same_bytes(tmp_path):

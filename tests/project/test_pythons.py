@@ -9,8 +9,8 @@ import pytest
 
 from tests import GROUPS, README
 from tests.cases import left_out
-from tests.project.test_line_endings import committed
-from tests.project.test_setup import TEST, distribution, make
+from tests.project.repository import committed, make
+from tests.project.requirements import TEST, distribution
 
 PYTHONS = ["3.11", "3.12", "3.13", "3.14", "3.15"]
 PLATFORMS = ["x86_64-unknown-linux-gnu", "aarch64-unknown-linux-gnu", "x86_64-apple-darwin", "aarch64-apple-darwin"]

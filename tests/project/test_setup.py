@@ -14,17 +14,17 @@ from pathlib import Path
 from urllib.parse import parse_qs, urlsplit
 
 import pytest
-import yaml
 from hypothesis import given, strategies
 
 import crdtviz
 from binder.shared.links import on_pages, remote
 from tests import FIGURES, GROUPS, PROJECT, REPOSITORY, mark
 from tests.cases import needs
+from tests.project.repository import files, make
+from tests.project.requirements import TEST, conda, distribution
 from tests.tools import benchmark, faults, visits
 
 RUNTIME, SITE = GROUPS["pinned"], GROUPS["site"]
-TEST = [requirement for requirement in GROUPS["nbval"] + GROUPS["test"] if requirement != "crdtviz[nbval]"]
 # Lessons use pycrdt where it is installed, and a hub keeps its own kernel. The package imports neither.
 OPTIONAL = {"ipykernel", "pycrdt"}
 PUBLISHED = {"nexus", "xotl"}  # the tests find them, where make has put them
@@ -34,17 +34,6 @@ TOP_LEVEL = {
     "notebooks", "crdtviz", "tests", "binder", "environment.yml", "pyproject.toml", "Makefile",
     "README.md", "CONTRIBUTING.md", "LICENSE", "CHANGELOG.md", ".ci",
 }  # fmt: skip
-
-
-def conda(path: str) -> tuple[list[str], list[str]]:
-    """What an environment file asks of conda, and what of pip."""
-    asked = yaml.safe_load((REPOSITORY / path).read_text())["dependencies"]
-    (pip,) = [entry["pip"] for entry in asked if isinstance(entry, dict)]
-    return [entry for entry in asked if isinstance(entry, str)], pip
-
-
-def distribution(requirement: str) -> str:
-    return re.split(r"[=<>!~ \[]", requirement)[0].lower().replace("_", "-")
 
 
 def pin(requirement: str) -> str:
@@ -65,23 +54,6 @@ def imported(folder: str) -> dict[str, Path]:
                 continue
             found.update({name.split(".")[0]: path.relative_to(REPOSITORY) for name in names})
     return found
-
-
-def files() -> list[str]:
-    """The project's files: what git ignores, such as environments and caches, is no part of it."""
-    if not (REPOSITORY / ".git").exists() or not shutil.which("git"):
-        pytest.skip("this is not a clone, or git is missing, so the project's files are not known")
-    listed = ["git", "ls-files", "--cached", "--others", "--exclude-standard"]
-    names = subprocess.run(listed, cwd=REPOSITORY, capture_output=True, text=True, check=True).stdout.splitlines()
-    return [name for name in names if (REPOSITORY / name).exists()]
-
-
-def make(*arguments: str, folder: Path = REPOSITORY) -> str:
-    # Under `make test`, the outer make's flags and arguments would reach this one.
-    clean = {k: v for k, v in os.environ.items() if not k.startswith("MAKE") and k not in ("MFLAGS", "ARGS")}
-    done = subprocess.run(["make", *arguments], cwd=folder, env=clean, capture_output=True, text=True)
-    assert done.returncode == 0, done.stdout + done.stderr
-    return done.stdout
 
 
 @pytest.mark.parametrize("requirement", [pytest.param(one, marks=needs(distribution(one))) for one in RUNTIME + TEST])

@@ -4,7 +4,7 @@ import pytest
 import yaml
 
 from tests import REPOSITORY, says
-from tests.project.test_setup import make
+from tests.project.repository import make
 
 TEACHERS, MAINTAINERS = "pages.yml", "tests.yml"
 

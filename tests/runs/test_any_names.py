@@ -9,7 +9,7 @@ from crdtviz.pictures.player.screens import transfer
 from crdtviz.runs.diagnosis import diagnose
 from crdtviz.runs.possible import COLOURS
 from crdtviz.schedules.events import REPLICA_ROLES
-from tests.runs.test_runs import at_random
+from tests.runs.random_schedules import at_random
 
 # No name is the start of another, so that pairs of names keep their order too.
 UNUSUAL = [

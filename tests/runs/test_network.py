@@ -1,7 +1,6 @@
 """States that arrive late or twice."""
 
 from dataclasses import replace
-from random import Random
 
 import pytest
 
@@ -9,25 +8,9 @@ from crdtviz import FAMILIES, Player, ScheduleError, Trace, read_schedule, show_
 from crdtviz.runs.verdicts import verdict
 from tests import says
 from tests.cases import slow_except
-from tests.meaning import History, possible
+from tests.runs.random_histories import NAMES, random_history
 
-NAMES = ["a", "b", "c"]
 PURGED = "add a x; merge a b; rem a x; merge a b; ack b a; ack a b; purge a; purge b"
-
-
-def random_history(family, seed):
-    """A schedule with late states and resets, and what the replicas that have not left should show after each step."""
-    chance, history, schedule, right = Random(seed), History(family, NAMES), [], []
-    for k in range(25):
-        late = [("deliver", *chance.sample(NAMES, 2), chance.randint(0, k))]
-        resets = [("reset", chance.choice(NAMES))] if seed % 3 == 0 and k == 12 else []
-        events = [event for event in possible(history, ["x", "y"]) if event[0] != "depart" or k > 20]
-        events += filter(history.can, late)
-        kind = chance.choice(sorted({event[0] for event in events}))
-        schedule.append(chance.choice(resets or [event for event in events if event[0] == kind]))
-        history.do(schedule[-1])
-        right.append({name: history.view(name) for name in NAMES if name not in history.left})
-    return schedule, right
 
 
 def called_unsafe(trace):

@@ -1,35 +1,19 @@
 """Runs: what everybody shows and should show, why it is wrong, and what cannot happen."""
 
-import random
 import tracemalloc
 
 import pytest
 
 from crdtviz import Trace, shrink
 from crdtviz.base.errors import ScheduleError
-from crdtviz.runs.network import Network
 from crdtviz.runs.possible import first_schedule, following, ticks
-from crdtviz.runs.world import new_world, views
+from crdtviz.runs.world import views
 from crdtviz.types import FAMILIES
 from crdtviz.types.roles import outside
 from crdtviz.types.tombstone_gc import PlainSet
 from tests import says
 from tests.cases import slow_except
-
-NAMES = ["c", "a", "b"]
-
-
-def at_random(family, events, seed, names=NAMES):
-    """A schedule of so many events that can all happen, the same for the same seed."""
-    chance, kind = random.Random(seed), FAMILIES[family]
-    network = Network(kind, new_world(kind.fixed, names))
-    for _ in range(events):
-        choices = list(following(network.world, kind, ["z", "w", "y", "x"], times=(0, 1, 2), blind=True))
-        rare = {"depart", "observe"} if chance.random() < 0.9 else set()  # after them little can go wrong
-        does = chance.choice(sorted({event[0] for event in choices} - rare))
-        event = chance.choice([choice for choice in choices if choice[0] == does])
-        network.play(event)
-        yield event
+from tests.runs.random_schedules import NAMES, at_random
 
 
 @pytest.mark.parametrize("family", slow_except(FAMILIES, "or_set"))

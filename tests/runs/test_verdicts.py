@@ -6,7 +6,7 @@ from crdtviz import Trace
 from crdtviz.runs.verdicts import verdict
 from crdtviz.types import FAMILIES
 from tests import says
-from tests.runs.test_runs import at_random
+from tests.runs.random_schedules import at_random
 
 LWW = FAMILIES["lww_element_set"]
 Theirs = type("Theirs", (LWW.fixed,), {})

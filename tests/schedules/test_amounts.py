@@ -9,8 +9,7 @@ import pytest
 from crdtviz import Player, Playground, Trace
 from crdtviz.cli.entry import main
 from tests import says
-from tests.schedules.test_doubts import read
-from tests.schedules.test_refusals import refusal
+from tests.schedules.messages import read, refusal
 from tests.work import counting
 
 UP, DOWN = ["increment", "a"], ["decrement", "a"]

@@ -1,34 +1,21 @@
 """No line is misread silently: it is read correctly, or a message names it. Clear forms get no message."""
 
 import json
-import warnings
 from pathlib import Path
 
 import pytest
 
-from crdtviz import FAMILIES, Player, ScheduleError, ScheduleWarning, read_schedule, show_schedule
+from crdtviz import FAMILIES, Player, ScheduleWarning, show_schedule
 from crdtviz.cli.entry import main
-from crdtviz.schedules.reading import named_replicas
 from crdtviz.widgets.playground.playground import Playground
 from tests import says
-from tests.schedules.test_formats import FORMS, OWN
+from tests.schedules.forms import FORMS, OWN
+from tests.schedules.messages import read
 
 MISREAD, TYPED = (
     json.loads(Path(__file__).with_name(name).read_text("utf-8")) for name in ("misread.json", "typed.json")
 )
 START = "add phone milk\nmerge phone server\n"
-
-
-def read(text, family="or_set", replicas=None):
-    """The events of a text, or None, and all messages. By default, the replicas are those that occur in it."""
-    grammar = FAMILIES[family].events
-    with warnings.catch_warnings(record=True) as caught:
-        warnings.simplefilter("always", ScheduleWarning)
-        try:
-            events, _ = read_schedule(text, replicas or named_replicas(text, grammar) or ["a"], grammar)
-        except ScheduleError as error:
-            return None, [str(error)]
-    return [[*event] for event in events], [str(warning.message) for warning in caught]
 
 
 @pytest.mark.parametrize("case", MISREAD, ids=lambda case: case["kind"])

@@ -8,7 +8,7 @@ from crdtviz import FAMILIES, ScheduleError, read_schedule, show_schedule
 from crdtviz.schedules.formats import is_json, parse
 from crdtviz.schedules.phrases import Reader
 from tests import says
-from tests.schedules.test_doubts import read
+from tests.schedules.messages import read
 
 OR_SET = FAMILIES["or_set"].events
 

@@ -12,17 +12,11 @@ from crdtviz.cli.entry import main
 from crdtviz.schedules.reading import named_replicas, parse_text
 from crdtviz.schedules.writing import show_step
 from tests import says
-from tests.runs.test_runs import at_random
-from tests.schedules.test_doubts import read
+from tests.runs.random_schedules import at_random
+from tests.schedules.messages import read, refusal
 from tests.work import counting
 
 THREE = "a adds x\na adds y to the list\na -> b\nb goes offline\n# a remark\nadd b\n"
-
-
-def refusal(text, family="or_set", replicas=None):
-    events, [message] = read(text, family, replicas)
-    assert events is None
-    return message
 
 
 @pytest.mark.parametrize(

@@ -6,30 +6,15 @@ from hypothesis import strategies as st
 
 from crdtviz import FAMILIES, Player, Playground, read_schedule, show_schedule
 from tests.cases import slow_except
+from tests.schedules.words import WORDS, single_letters
 
 pytestmark = pytest.mark.filterwarnings("error::crdtviz.ScheduleWarning")
-WORDS = """
-    her me my the The it its their this all nobody add adds merge set removed syncs purge deliver to as at on from with
-    and is step time shows = : ; , . ... 's @ @5 -> <-> # // ``` ~~~ > - * [ ] { ( ) " ' “ ” ’ « \\ 0 1 -1 5.0 1. 9:05
-    2026-06-19 03/04/2024 2026-06-19T14:18:00Z 1781878680 ERROR op device item x=1 a,b etc.
-    \u200b \ufeff e\u0301 \x1b[0m
-""".split()
 GAPS = ["", " ", "\t", "\xa0", "\n", "\r", "\x85", "\u2028", "\u2029"]
 WORD = st.sampled_from(WORDS)
 NAMES = WORD | st.tuples(WORD, st.sampled_from(GAPS), WORD).map("".join)
 COUNTS = {"timestamp": st.integers(0, 2**63 - 1), "number": st.integers(1, 9), "step sent": st.just(0)}
 COUNTS["text position"] = st.integers(0, 999)
 COMMON = {"reset": ("device",), "deliver": ("source", "destination", "step sent")}
-
-
-def single_letters(schedule):
-    """The same events, but an insert for each letter of a word."""
-    for kind, *arguments in schedule:
-        if kind == "insert":
-            name, position, word = arguments
-            yield from ((kind, name, position + place, letter) for place, letter in enumerate(word))
-        else:
-            yield kind, *arguments
 
 
 def assert_reads_back(schedule, grammar):

@@ -14,7 +14,7 @@ from crdtviz.schedules.reading import named_replicas, read_schedule
 from crdtviz.schedules.writing import sentence, show_event, show_schedule
 from tests import says
 from tests.cases import slow_except
-from tests.schedules.test_round_trip import single_letters
+from tests.schedules.words import single_letters
 
 GRAMMARS = {name: family.events for name, family in FAMILIES.items()}
 NAMES = st.text(min_size=1, max_size=6).filter(lambda name: not any(0xD800 <= ord(c) <= 0xDFFF for c in name))

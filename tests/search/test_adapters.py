@@ -15,7 +15,7 @@ from crdtviz.search.adapters import write_adapter
 from crdtviz.search.user_classes import lacking
 from crdtviz.types import FAMILIES, find
 from tests import says
-from tests.types.test_own_types import flag
+from tests.types.flag import flag
 
 
 class Prices:

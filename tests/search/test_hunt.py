@@ -25,9 +25,9 @@ from crdtviz.types import FAMILIES
 from tests import says
 from tests.cases import slow, slow_except
 from tests.meaning import EVENTS, History, first_wrong_text, possible
+from tests.search.faulty import DELTA, GC, LWW, MV, OR, KeepsItsSourcesSets, TiesToTheRemove
 
 PEOPLE = ["ana", "ben", "cem"]
-LWW, OR, MV, DELTA, GC, *_ = (family.fixed for family in FAMILIES.values())
 
 
 @pytest.mark.parametrize(
@@ -143,21 +143,6 @@ class ForgetsTimeZero(LWW):
     def merge(self, source):
         super().merge(source)
         self.adds = {element: time for element, time in self.adds.items() if time}
-
-
-class TiesToTheRemove(LWW):
-    def view(self):
-        return sorted(element for element, time in self.adds.items() if time > self.removes.get(element, -1))
-
-
-class KeepsItsSourcesSets(OR):
-    """Takes over the very sets of its source, and later changes them."""
-
-    def merge(self, source):
-        if not self.live and not self.buried:
-            self.live, self.buried = source.live, source.buried
-        else:
-            super().merge(source)
 
 
 class ShowsOne(MV):

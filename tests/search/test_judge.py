@@ -16,14 +16,7 @@ from crdtviz.search.simplify import COPIED_EVENTS, simpler_finds
 from tests import says
 from tests.cases import slow
 from tests.search.corpus import FOLDER, example
-
-OR, GC = FAMILIES["or_set"].fixed, FAMILIES["tombstone_gc"].fixed
-
-
-class Loops(OR):
-    def rem(self, element):
-        while True:
-            pass
+from tests.search.endless import GC, OR, Loops, LoopsIfShared
 
 
 class Slow(OR):
@@ -40,15 +33,6 @@ def test_an_infinite_loop_is_a_counterexample_whose_test_ends(short_limits):
         Trace("or_set", Loops, found.schedule, found.replicas, seconds=0.1)
     with pytest.raises(AssertionError, match="infinite loop"):
         verify("or_set", Loops, seconds=0.3)
-
-
-class LoopsIfShared(OR):
-    def merge(self, source):
-        while self.buried is source.buried:
-            pass
-        super().merge(source)
-        if self.buried == source.buried:
-            self.buried = source.buried
 
 
 class LoopsLater(OR):

@@ -7,7 +7,7 @@ import pytest
 from crdtviz import Trace, verify
 from tests import says
 from tests.cases import needs
-from tests.runs.test_runs import NAMES, at_random
+from tests.runs.random_schedules import NAMES, at_random
 from tests.search.libraries import Loro, Yjs, YjsWithOneId
 
 LIBRARIES = [Yjs, pytest.param(Loro, marks=needs("loro"))]

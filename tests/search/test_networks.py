@@ -12,8 +12,8 @@ from crdtviz.records.cases import answers
 from crdtviz.types import find, name_of_type
 from tests import says
 from tests.cases import needs
-from tests.runs.test_network import random_history
-from tests.runs.test_runs import NAMES
+from tests.runs.random_histories import random_history
+from tests.runs.random_schedules import NAMES
 from tests.search.corpus import example
 from tests.search.libraries import LoroUpdates
 from tests.search.second_part.small import Adds, Paths, PycrdtUpdates, Revives

@@ -10,7 +10,7 @@ from crdtviz import FAMILIES, hunt, seek
 from crdtviz.cli.entry import main
 from crdtviz.search.stopping import ends
 from tests import says
-from tests.search.test_judge import Loops, LoopsIfShared
+from tests.search.endless import Loops, LoopsIfShared
 
 FAMILY = FAMILIES["or_set"]
 

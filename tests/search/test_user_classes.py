@@ -16,7 +16,7 @@ from crdtviz.search.advice import MEANT
 from crdtviz.types import FAMILIES, find
 from crdtviz.widgets.workshop import Workshop
 from tests import says
-from tests.search.test_hunt import KeepsItsSourcesSets, TiesToTheRemove
+from tests.search.faulty import Hostile, KeepsItsSourcesSets, TiesToTheRemove
 
 LWW, OR, MV, *_ = (family.fixed for family in FAMILIES.values())
 
@@ -145,15 +145,6 @@ def test_an_interrupt_that_gets_lost_comes_again_and_is_not_printed(short_limits
 
     assert says(str(hunt("or_set", Loses, seconds=0.2)), "a removes x … time limit")
     assert lost == []
-
-
-class Hostile:
-    """Whatever is asked of it, it raises."""
-
-    def __str__(self):
-        raise RuntimeError
-
-    __repr__ = __hash__ = __eq__ = __lt__ = __iter__ = __len__ = __bool__ = __str__
 
 
 def unspeakable(*_):

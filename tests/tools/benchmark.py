@@ -28,7 +28,7 @@ from tests import write_figures
 from tests.browser.conftest import CHROMIUM, FLAGS
 from tests.browser.lab import Lab, LabPage
 from tests.browser.screens import VIEWS, choose
-from tests.browser.test_walkthrough import comparison, run_it
+from tests.browser.walkthrough import comparison, run_it
 from tests.notebooks.execute import NOTEBOOKS, client
 from tests.tools import faults, long_input, long_use, mutated_classes, visits
 from tests.tools.long_use import memory, opened

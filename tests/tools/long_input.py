@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from time import process_time
 
-from tests.schedules.test_formats import PIECES, read_long_line
+from tests.schedules.forms import PIECES, read_long_line
 
 SHORT, LONG = 6_000, 60_000  # characters
 

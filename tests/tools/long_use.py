@@ -17,11 +17,10 @@ from playwright.sync_api import sync_playwright
 from crdtviz.types import FAMILIES
 from crdtviz.widgets.playground.playground import Playground
 from tests.browser.conftest import CHROMIUM, FLAGS
-from tests.browser.lab import Lab, LabPage
-from tests.browser.test_lab import tiny
+from tests.browser.lab import Lab, LabPage, tiny
 from tests.notebooks.execute import NOTEBOOKS, client
-from tests.runs.test_runs import at_random
-from tests.widgets.test_playground import begin, change
+from tests.runs.random_schedules import at_random
+from tests.widgets.playground import begin, change
 
 ROUNDS = 20
 # IPython keeps every result, and what it showed, as long as its kernel lives (its issue 10082). The rest is ours.

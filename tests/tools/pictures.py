@@ -21,9 +21,9 @@ from crdtviz.widgets.walkthrough import _page
 from tests.browser.conftest import CHROMIUM, FLAGS
 from tests.browser.lab import Lab, LabPage
 from tests.browser.screens import choose
-from tests.browser.test_walkthrough import comparison, run_it
+from tests.browser.walkthrough import comparison, run_it
 from tests.notebooks.execute import NOTEBOOKS
-from tests.notebooks.test_graphs import player_of
+from tests.notebooks.pictures import player_of
 
 FILE = NOTEBOOKS / "pictures" / "comparison.gif"
 LESSON = NOTEBOOKS / "01_lww_element_set.ipynb"

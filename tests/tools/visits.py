@@ -13,7 +13,7 @@ from playwright.sync_api import sync_playwright
 from tests import write_figures
 from tests.browser.conftest import CHROMIUM, FLAGS
 from tests.browser.servers import Quiet, python_server
-from tests.browser.test_site import EXERCISE, READY, build
+from tests.browser.site import EXERCISE, READY, build
 from tests.browser.visitors import Chromium, Visitor
 
 TABLE = """

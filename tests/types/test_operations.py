@@ -11,8 +11,8 @@ from crdtviz.homework.score import growth
 from crdtviz.types import find
 from tests import says
 from tests.cases import slow
-from tests.runs.test_network import random_history
-from tests.runs.test_runs import NAMES
+from tests.runs.random_histories import random_history
+from tests.runs.random_schedules import NAMES
 from tests.search.corpus import FOLDER, example
 
 ASSUMPTION = "once … causal order"

@@ -10,8 +10,8 @@ from crdtviz.types.text import Text, TextFixed
 from tests import says
 from tests.cases import slow_except
 from tests.meaning import first_wrong_text
-from tests.runs.test_network import random_history
-from tests.runs.test_runs import NAMES, at_random
+from tests.runs.random_histories import random_history
+from tests.runs.random_schedules import NAMES, at_random
 
 TIE = "insert a 0 x\ninsert b 0 y\nmerge a b\nmerge b a"
 

@@ -19,7 +19,7 @@ from crdtviz.types.roles import OUTSIDER
 from crdtviz.types.tombstone_gc import confirmed_removals
 from tests.cases import slow_except
 from tests.meaning import EVENTS, History, possible
-from tests.runs.test_runs import NAMES, at_random
+from tests.runs.random_schedules import NAMES, at_random
 
 VALUES = ["red", "blue"]  # equal ones as well
 

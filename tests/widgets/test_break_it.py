@@ -5,17 +5,8 @@ import pytest
 
 from crdtviz.base.errors import ScheduleError
 from crdtviz.widgets.break_it import BreakIt
-from tests.widgets.test_playground import Forgetful
-
-
-def taps(stage):
-    """The buttons on the phones that can be tapped, by what they do."""
-    return {tap.tooltip: tap for tap in stage.phones.taps.values() if not tap.disabled}
-
-
-def play(stage, *events):
-    for words in events:
-        taps(stage)[words].click()
+from tests.widgets.answers import Forgetful
+from tests.widgets.game import play, taps
 
 
 @pytest.fixture

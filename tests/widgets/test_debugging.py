@@ -10,7 +10,7 @@ from crdtviz.base.limits import at_most
 from crdtviz.types.family import joined
 from tests import says
 from tests.cases import slow
-from tests.widgets.test_report import Operations
+from tests.widgets.answers import Operations
 
 NAMES = ["ana", "ben"], ["milk", "eggs"]
 

@@ -7,7 +7,7 @@ import pytest
 from crdtviz import FAMILIES, BreakIt, Playground, ScheduleError
 from tests import says
 from tests.cases import slow
-from tests.widgets.test_break_it import play
+from tests.widgets.game import play
 
 NAMES = ["ana", "ben"], ["milk"]
 

@@ -21,9 +21,10 @@ from crdtviz.widgets.playground.fits import data_type_of, fits
 from crdtviz.widgets.playground.playground import Playground
 from tests import says
 from tests.cases import slow_except
+from tests.widgets.answers import Forgetful
+from tests.widgets.playground import SCHEDULE, begin, change, choose, press, taps
 
 VERSIONS = ("broken", "attempt", "fixed")
-SCHEDULE = "add ana milk 1\nana -> ben\nrem ben milk 2\nben -> ana"
 
 
 @pytest.fixture
@@ -48,19 +49,6 @@ def test_former_names_of_arguments_still_work():
     ]
     with pytest.raises(TypeError, match="story.*schedule"):
         Playground("or_set", story="", schedule="")
-
-
-def press(ground, name):
-    ground.buttons[name].click()
-
-
-def taps(ground):
-    """The enabled buttons on the phones, by tooltip."""
-    return {tap.tooltip: tap for tap in ground.phones.taps.values() if not tap.disabled}
-
-
-def choose(ground, words):
-    taps(ground)[words].click()
 
 
 def test_a_schedule_can_be_a_list_of_events():
@@ -270,27 +258,6 @@ def test_running_a_cell_again_leaves_no_widgets_or_states_behind(run_cell):
     assert (len(live._instances), len(ground.past)) == before
 
 
-class Forgetful:
-    """A plain set without tombstones, as many real programs have. Removing "bomb" raises an exception."""
-
-    def __init__(self, me, members):
-        self.items = set()
-
-    def add(self, item):
-        self.items = self.items | {item}
-
-    def rem(self, item):
-        if item == "bomb":
-            raise KeyError(item)
-        self.items = self.items - {item}
-
-    def merge(self, source):
-        self.items = self.items | source.items
-
-    def view(self):
-        return sorted(self.items)
-
-
 def test_a_class_of_your_own_is_shown_next_to_the_fixed_version():
     ground = Playground(Forgetful)
     assert ground.kind.value == "or_set" and "wrong" in ground.picture and "Forgetful" in ground.picture
@@ -390,23 +357,6 @@ def test_any_invalid_text_gets_one_message(ground, text):
 def test_a_picture_has_a_limit(ground):
     ground.story.value = "add ana milk 1\n" * (STEPS + 1)
     assert says(ground.says.value, "101 … 100 … Shrink")
-
-
-def change(ground, k):
-    """Make change number `k`: tap a phone. Before every tenth, save the page and start a new schedule."""
-    if k % 10 == 0:
-        press(ground, "Save")
-        ground.kind.value = list(FAMILIES)[k // 10 % len(FAMILIES)]
-        ground.story.value = ""
-    able = [*taps(ground).values()]
-    able[k % len(able)].click()
-    assert ground.good, ground.says.value
-
-
-def begin(ground):
-    """Switch to another data type and back, which makes new phones."""
-    ground.story.value, ground.kind.value = "", "or_set"
-    ground.kind.value, ground.story.value = "lww_element_set", SCHEDULE
 
 
 @pytest.mark.slow

@@ -15,7 +15,7 @@ from crdtviz.types.family import joined
 from crdtviz.widgets import stories
 from tests import says
 from tests.cases import slow
-from tests.widgets.test_widgets import PEOPLE, both_ways, loops, raises, right
+from tests.widgets.answers import PEOPLE, Operations, both_ways, loops, raises, right
 
 LWW = "lww_element_set"
 judged = cache(Workshop)
@@ -75,24 +75,6 @@ class Maximum:
 
     def view(self):
         return sum(self.counts.values())
-
-
-class Operations:
-    def __init__(self, me, members):
-        self.total = 0
-
-    def increment(self):
-        return self.apply(1)
-
-    def decrement(self):
-        return self.apply(-1)
-
-    def apply(self, operation):
-        self.total += operation
-        return operation
-
-    def view(self):
-        return self.total
 
 
 @pytest.mark.parametrize(

@@ -11,8 +11,8 @@ from crdtviz.schedules.reading import parse_text
 from crdtviz.schedules.writing import show_schedule
 from crdtviz.widgets.panel import close
 from tests.cases import slow_except
-from tests.schedules.test_round_trip import WORDS
-from tests.widgets.test_playground import choose, press
+from tests.schedules.words import WORDS
+from tests.widgets.playground import choose, press
 
 START = [("add", "ana", "milk"), ("merge", "ana", "ben")]
 

@@ -7,7 +7,7 @@ from markupsafe import Markup
 from crdtviz import Vectors
 from crdtviz.widgets.vectors import TITLES
 from tests import says
-from tests.widgets.test_break_it import play, taps
+from tests.widgets.game import play, taps
 
 
 def rows(game):

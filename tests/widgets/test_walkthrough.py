@@ -12,7 +12,7 @@ from crdtviz.records.cases import RECORDS, SOLVES, fixtures
 from crdtviz.widgets.walkthrough import COUNTEREXAMPLE, EDITED, FIRST, PROMPT, REFUSED, REMOVE
 from tests import says
 from tests.cases import slow_except
-from tests.runs.test_runs import at_random
+from tests.runs.random_schedules import at_random
 from tests.work import counting
 
 PARTY = "mv_register", "write mia Park; write noah Beach; mia -> noah; write noah Garden", ["mia", "noah"]

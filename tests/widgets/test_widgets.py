@@ -16,27 +16,7 @@ from crdtviz.widgets.symptoms import misfit
 from crdtviz.widgets.workshop import Workshop
 from tests import says
 from tests.cases import slow
-
-PEOPLE = (["ana", "ben"], ["milk", "eggs"])
-
-
-def right(self, source):
-    self.adds = joined(self.adds, source.adds)
-    self.removes = joined(self.removes, source.removes)
-
-
-def both_ways(self, source):
-    right(self, source)
-    source.removes = joined(source.removes, self.removes)
-
-
-def raises(self, source):
-    self.adds = self.adds + source.adds
-
-
-def loops(self, source):
-    while True:
-        pass
+from tests.widgets.answers import PEOPLE, both_ways, raises, right
 
 
 def prints(self, source):

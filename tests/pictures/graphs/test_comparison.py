@@ -14,9 +14,10 @@ from crdtviz.pictures.graphs.legend import legend
 from crdtviz.pictures.graphs.shapes import Arrow, Rect, Text
 from crdtviz.pictures.timeline import PEOPLE
 from tests import says
-from tests.notebooks.test_graphs import player_of
-from tests.notebooks.test_lessons import LESSONS
-from tests.pictures.graphs.test_pictures import area, compared, styled, written
+from tests.notebooks.lessons import LESSONS
+from tests.notebooks.pictures import player_of
+from tests.pictures.graphs.examples import compared
+from tests.pictures.graphs.reading import area, styled, written
 
 
 def lesson(number):

@@ -8,7 +8,7 @@ from crdtviz.pictures.graphs.shapes import extent
 from crdtviz.pictures.graphs.sheet import Sheet
 from crdtviz.pictures.player.graph import GraphFigure
 from tests.cases import slow_except
-from tests.pictures.graphs.test_pictures import random_traces
+from tests.pictures.graphs.examples import random_traces
 
 DIAMOND = "add a x 1; add a y 2; a -> b; rem b x 4; rem a y 5; b -> a; add b z 6"
 

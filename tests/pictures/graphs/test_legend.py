@@ -8,7 +8,8 @@ from crdtviz import FAMILIES, Player
 from crdtviz.pictures.graphs.legend import legend
 from crdtviz.pictures.graphs.shapes import Arrow, Rect, Text
 from crdtviz.pictures.player.graph import GraphFigure
-from tests.pictures.graphs.test_pictures import compared, each_family, random_traces, styled
+from tests.pictures.graphs.examples import compared, each_family, random_traces
+from tests.pictures.graphs.reading import styled
 
 # What must be in the legend exactly if it is in the picture
 LOOKS = [(Arrow, "dotted"), (Rect, "missed"), (Rect, "wrong"), (Rect, "lacking"), (Rect, "strike")]

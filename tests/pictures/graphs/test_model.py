@@ -1,7 +1,6 @@
 """What a merge graph says about a run is true."""
 
 from dataclasses import replace
-from uuid import uuid4
 
 import pytest
 
@@ -10,7 +9,9 @@ from crdtviz.pictures.graphs.captions import captions
 from crdtviz.pictures.graphs.model import StateGraph
 from crdtviz.types.or_set import OrSet
 from tests.cases import slow
-from tests.runs.test_runs import at_random
+from tests.pictures.graphs.examples import Union
+from tests.pictures.graphs.reading import taken
+from tests.runs.random_schedules import at_random
 
 
 def run(family, version, schedule, **more):
@@ -19,16 +20,6 @@ def run(family, version, schedule, **more):
 
 def graph_of(*arguments):
     return merge_graph(run(*arguments), nodes="states")
-
-
-def taken(graph, step):
-    """The edge that each replica took in a step, as (start, end, direction)."""
-    return {
-        who: (start, end, edge["direction"])
-        for start, end, edge in graph.edges(data=True)
-        for k, who in zip(edge["steps"], edge["replicas"])
-        if k == step
-    }
 
 
 def test_concurrent_updates_and_their_merges_form_a_diamond():
@@ -93,25 +84,6 @@ def test_a_rule_that_stores_what_the_fixed_version_cannot_read_still_has_a_graph
 def test_a_data_type_that_does_not_describe_its_states_shows_their_attributes():
     stores = graph_of(replace(FAMILIES["or_set"], stores=None), "fixed", "add a x").nodes[1]["stores"]
     assert [line.partition(":")[0] for line in stores] == ["live", "buried"]
-
-
-class Union:
-    """A user's own class, with random tags, in which a merge brings back what was removed."""
-
-    def __init__(self, me, members):
-        self.tags = {}
-
-    def add(self, element):
-        self.tags[element] = uuid4()
-
-    def rem(self, element):
-        self.tags.pop(element, None)
-
-    def merge(self, source):
-        self.tags |= source.tags
-
-    def view(self):
-        return list(self.tags)
 
 
 def test_nothing_is_claimed_about_what_a_users_class_stores():

@@ -5,7 +5,6 @@ import subprocess
 import sys
 from dataclasses import replace
 from functools import cache
-from html import unescape
 from itertools import combinations
 
 import pytest
@@ -16,37 +15,18 @@ from matplotlib.transforms import Bbox
 
 from crdtviz import FAMILIES, Player, Playground, Trace, Workshop, draw_merge_graph
 from crdtviz.cli.entry import main
-from crdtviz.pictures.graphs.comparison import Comparison
-from crdtviz.pictures.graphs.model import StateGraph
 from crdtviz.pictures.graphs.shapes import Arrow, Rect, Text, shifted
 from crdtviz.pictures.player.graph import GraphFigure
 from tests import says
 from tests.cases import slow, slow_except
-from tests.notebooks.test_graphs import player_of
-from tests.notebooks.test_lessons import LESSONS
-from tests.pictures.graphs.test_model import Union
-from tests.pictures.test_figures import MILK, NAMES, STORY, renamed
-from tests.runs.test_runs import at_random
+from tests.notebooks.lessons import LESSONS
+from tests.notebooks.pictures import player_of
+from tests.pictures.examples import MILK, STORY
+from tests.pictures.graphs.examples import Union, compared, each_family, random_traces
+from tests.pictures.graphs.reading import area, styled, written
+from tests.runs.random_schedules import at_random
 
-each_family = pytest.mark.parametrize("family", slow_except(FAMILIES, "or_set"))
 SEEDS = [*range(16), 17, 20, 25]  # the last four have rare faults, such as a wrong order of letters
-
-
-def random_traces(family, seed):
-    """All versions on up to 3 replicas and 12 events; some schedules have a reset, and some have awkward names."""
-    replicas, names = ("abc", "ab", "abc", "a")[seed % 4], NAMES if seed % 3 == 0 else {}
-    events = [*at_random(family, 12 - seed % 5, seed, replicas)]
-    if seed % 5 == 1 and ("depart", "a") not in events:
-        events.append(("reset", "a"))
-    schedule = [renamed(event, names) for event in events]
-    return Player(family, schedule, [names.get(name, name) for name in replicas]).traces
-
-
-def area(shape):
-    """The inside of a text or a rectangle. Shapes may touch, and digits have nothing below the line."""
-    if isinstance(shape, Text) and shape.text.removesuffix("!").isdigit():
-        return Bbox.from_bounds(shape.x, shape.y + 2, shape.width, 10)
-    return Bbox.from_bounds(shape.x, shape.y, shape.width, shape.height).padded(-0.1)
 
 
 def apart(areas):
@@ -55,17 +35,9 @@ def apart(areas):
     return not any(a[0] <= b[2] and b[0] <= a[2] and a[1] <= b[3] and b[1] <= a[3] for a, b in pairs)
 
 
-def compared(traces):
-    return Comparison([StateGraph(trace) for trace in traces])
-
-
 @cache
 def random_comparison(family, seed):
     return compared(random_traces(family, seed))
-
-
-def styled(shapes, kind, *styles):
-    return [shape for shape in shapes if isinstance(shape, kind) and shape.style in styles]
 
 
 def check_step(comparison, drawing, k):
@@ -187,10 +159,6 @@ def test_the_same_holds_for_what_matplotlib_draws(family):
     assert boxes and ax.lines
     insides = [box.padded(-0.1) for box in boxes]
     assert not any(line.get_path().intersects_bbox(inside, False) for line in ax.lines for inside in insides)
-
-
-def written(page):
-    return [unescape(text) for text in re.findall(r"<text [^>]*>(.*?)</text>", page)]
 
 
 def test_a_page_and_a_figure_have_the_same_words():

@@ -15,7 +15,7 @@ from crdtviz.types import FAMILIES
 from crdtviz.types.notation import Field
 from tests import says
 from tests.cases import slow_except
-from tests.runs.test_runs import at_random
+from tests.runs.random_schedules import at_random
 
 SHOPPING = "add ana milk 1\nadd ana eggs 1\nmerge ana ben\nrem ben milk 2\nrem ana eggs 3\nmerge ben ana"
 

@@ -10,10 +10,10 @@ from crdtviz.pictures.player.rules import Rules
 from crdtviz.runs.calls import RecordedTrace
 from crdtviz.types.or_set import OrSet
 from tests import says
-from tests.notebooks.test_graphs import player_of
-from tests.notebooks.test_lessons import LESSONS
-from tests.pictures.graphs.test_model import Union
-from tests.runs.test_runs import at_random
+from tests.notebooks.lessons import LESSONS
+from tests.notebooks.pictures import player_of
+from tests.pictures.graphs.examples import Union
+from tests.runs.random_schedules import at_random
 
 
 def rules_of(number):

@@ -1,0 +1,16 @@
+"""Write the worksheets for a test."""
+
+import os
+from unittest.mock import patch
+
+from tests.binder import run_tool
+from tests.notebooks.execute import NOTEBOOKS
+
+LESSONS = sorted(path.stem for path in NOTEBOOKS.glob("0[1-578]_*.ipynb"))
+TOOL = "binder.worksheets.build"
+
+
+def write_pages(folder):
+    """Write the pages, without PDFs: no browser has this name. Return what is printed."""
+    with patch.dict(os.environ, CHROMIUM="no-browser"):
+        return run_tool(TOOL, folder)

@@ -1,0 +1,25 @@
+"""Scripts that measure pictures and verdicts in a page."""
+
+# For each graph, the number of the box that is nearest to each token.
+PLACES = """all => all.map(svg => {
+  const boxes = [...svg.querySelectorAll('.state')].map(box => box.getBoundingClientRect());
+  return Object.fromEntries([...svg.querySelectorAll('.replica')].map(token => {
+    const {left, right, top, bottom} = token.getBoundingClientRect();
+    const gaps = boxes.map(box => Math.hypot(
+      Math.max(box.left - right, left - box.right, 0), Math.max(box.top - bottom, top - box.bottom, 0)
+    ));
+    return [token.textContent.split(' ')[0], gaps.indexOf(Math.min(...gaps))];
+  }));
+})"""
+# The size on the screen of the smallest text that can be seen.
+SMALLEST = """player => Math.min(...[...player.querySelectorAll('*')]
+  .filter(part => [...part.childNodes].some(node => node.nodeType == Node.TEXT_NODE && node.data.trim()))
+  .filter(part => part.checkVisibility({visibilityProperty: true}))
+  .map(part => parseFloat(getComputedStyle(part).fontSize) * (part.getScreenCTM?.().d ?? 1))
+)"""
+MOST = 620  # pixels; JupyterLab leaves 647 of a screen of 768
+HEIGHT = """output => {
+  const hint = [...output.querySelectorAll("summary")].find(fold => fold.textContent.startsWith("Hint"));
+  const last = hint ?? output.querySelector(".stage");
+  return last.getBoundingClientRect().bottom - output.querySelector(".crdtviz-verdict").getBoundingClientRect().top;
+}"""

@@ -1,0 +1,11 @@
+"""The releases, and the files that list their names."""
+
+from pathlib import Path
+
+HERE = Path(__file__).parent
+# Since the second release, new arguments are keyword-only.
+RELEASES = ["70c81d4", "c6a3b45", "09b4ad3", "5060066", "0.4.0", "0.5.0", "0.6.0", "0.7.0"]
+
+
+def lines(file):
+    return [line for line in (HERE / file).read_text(encoding="utf-8").splitlines() if line and line[0] != "#"]

@@ -1,0 +1,48 @@
+"""List the project's files, copy them into a new repository, and run make there."""
+
+import os
+import shutil
+import subprocess
+from pathlib import Path
+
+import pytest
+
+from tests import REPOSITORY
+
+
+def files() -> list[str]:
+    """The project's files: what git ignores, such as environments and caches, is no part of it."""
+    if not (REPOSITORY / ".git").exists() or not shutil.which("git"):
+        pytest.skip("this is not a clone, or git is missing, so the project's files are not known")
+    listed = ["git", "ls-files", "--cached", "--others", "--exclude-standard"]
+    names = subprocess.run(listed, cwd=REPOSITORY, capture_output=True, text=True, check=True).stdout.splitlines()
+    return [name for name in names if (REPOSITORY / name).exists()]
+
+
+def make(*arguments: str, folder: Path = REPOSITORY) -> str:
+    # Under `make test`, the outer make's flags and arguments would reach this one.
+    clean = {k: v for k, v in os.environ.items() if not k.startswith("MAKE") and k not in ("MFLAGS", "ARGS")}
+    done = subprocess.run(["make", *arguments], cwd=folder, env=clean, capture_output=True, text=True)
+    assert done.returncode == 0, done.stdout + done.stderr
+    return done.stdout
+
+
+def has_a_file(module):
+    path = REPOSITORY.joinpath(*module.split("."))
+    return path.with_suffix(".py").exists() or (path / "__init__.py").exists()
+
+
+def git(folder, *arguments):
+    author = "-c", "user.name=Ana", "-c", "user.email=ana@example.edu", "-c", "commit.gpgsign=false"
+    subprocess.run(["git", *author, *arguments], cwd=folder, check=True, capture_output=True)
+
+
+def committed(folder):
+    """Make a folder a repository with the project's files, as they are now, and return it."""
+    for name in files():
+        (folder / name).parent.mkdir(parents=True, exist_ok=True)
+        shutil.copy(REPOSITORY / name, folder / name)
+    git(folder, "init")
+    git(folder, "add", "--force", ".")
+    git(folder, "commit", "--message", "Copy the project")
+    return folder
