@@ -12,6 +12,7 @@ from contextlib import redirect_stdout
 from functools import cache
 from io import StringIO
 from itertools import takewhile
+from pathlib import Path
 from typing import Any, NamedTuple
 
 import nbformat
@@ -22,6 +23,7 @@ from crdtviz import Player, Walkthrough
 from crdtviz.base.words import capitalized
 from crdtviz.pictures.player.pages import says_correct
 from crdtviz.pictures.player.quiz import questions
+from crdtviz.widgets.panel import WIDGET_VIEW
 
 from .links import ROOT
 
@@ -175,10 +177,25 @@ def _split_at_headings(text: str) -> list[str]:
     return parts
 
 
+def read_notebook(path: Path) -> nbformat.NotebookNode:
+    """Return a lesson without the outputs of exercises and widgets, which it has if somebody has run and saved it."""
+    notebook: nbformat.NotebookNode = nbformat.read(path, as_version=4)
+    notebook.metadata.pop("widgets", None)
+    for cell in notebook.cells:
+        if cell.cell_type != "code":
+            continue
+        if EXERCISES in cell.metadata.get("tags", []):
+            cell.outputs = []
+            cell.execution_count = None
+        else:
+            cell.outputs = [output for output in cell.outputs if WIDGET_VIEW not in output.get("data", {})]
+    return notebook
+
+
 @cache
 def lesson(name: str) -> Lesson:
     """Return a lesson by its name, such as `01_lww_element_set`."""
-    notebook = nbformat.read(ROOT / "notebooks" / f"{name}.ipynb", as_version=4)
+    notebook = read_notebook(ROOT / "notebooks" / f"{name}.ipynb")
     title, sections = "", [Section("", [])]
     for cell in notebook.cells:
         if cell.cell_type == "code":

@@ -22,7 +22,7 @@ from crdtviz.pictures.colours import REPLICAS
 from crdtviz.pictures.player.pages import environment, read_sheet
 
 from ..shared import PAGE_STYLE
-from ..shared.lessons import lesson
+from ..shared.lessons import lesson, read_notebook
 from ..shared.links import LESSONS, ROOT, remote
 from . import handouts
 from .browser_python import TOOLS
@@ -87,7 +87,7 @@ def write_start_page(folder: Path) -> None:
     first: list[dict[str, Any]] = []
     second: list[dict[str, Any]] = []
     for name in LESSONS:
-        notebook = nbformat.read(ROOT / "notebooks" / f"{name}.ipynb", as_version=4)
+        notebook = read_notebook(ROOT / "notebooks" / f"{name}.ipynb")
         card = {
             "name": name,
             "title": handouts.title_of(notebook),

@@ -16,7 +16,7 @@ from nbformat.v4 import new_markdown_cell, new_notebook
 from crdtviz.pictures.player.pages import Unindent, read_sheet
 
 from ..shared import PAGE_STYLE
-from ..shared.lessons import read_code
+from ..shared.lessons import read_code, read_notebook
 from ..shared.links import LESSONS, ROOT, on_binder, remote
 
 INDEX = """# Why replicated data goes wrong
@@ -34,7 +34,7 @@ def title_of(notebook: nbformat.NotebookNode) -> str:
 
 def list_of_lessons() -> str:
     """Return the section "The lessons" of lesson 00 as Markdown, or "" if a teacher has removed it."""
-    for cell in nbformat.read(ROOT / "notebooks" / "00_start_here.ipynb", as_version=4).cells:
+    for cell in read_notebook(ROOT / "notebooks" / "00_start_here.ipynb").cells:
         _, heading, rest = cell.source.partition("## The lessons\n")
         if heading:
             return re.split(r"^## ", rest, flags=re.M)[0]
@@ -85,7 +85,7 @@ def main(folder: Path, live: bool = False) -> None:
     folder.mkdir(parents=True, exist_ok=True)
     exporter = HTMLExporter(template_file=str(Path(__file__).with_name("handout.html.j2")), filters=FILTERS)
     exporter.environment.add_extension(Unindent)
-    pages = {name: nbformat.read(ROOT / "notebooks" / f"{name}.ipynb", as_version=4) for name in LESSONS}
+    pages = {name: read_notebook(ROOT / "notebooks" / f"{name}.ipynb") for name in LESSONS}
     lessons = list_of_lessons()
     for name in LESSONS[1:]:
         if f"({name}.ipynb)" not in lessons:  # lesson 00 need not list a new one

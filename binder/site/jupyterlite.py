@@ -11,10 +11,9 @@ import sys
 from hashlib import sha256
 from pathlib import Path
 
-import nbformat
-
 from crdtviz.pictures.player.pages import read_sheet
 
+from ..shared.lessons import read_notebook
 from ..shared.links import LESSONS, ROOT
 from .browser_python import START, TOOLS, add_python, run
 from .handouts import for_touch
@@ -57,7 +56,7 @@ def add_lessons(folder: Path) -> dict[str, str]:
     editions = {}
     for name in LESSONS:
         # nbformat joins lines of text, which JupyterLite would show with commas between them
-        notebook = nbformat.read(ROOT / "notebooks" / f"{name}.ipynb", as_version=4)
+        notebook = read_notebook(ROOT / "notebooks" / f"{name}.ipynb")
         texts = []
         for cell in notebook.cells:
             cell.source = for_touch(cell.source)

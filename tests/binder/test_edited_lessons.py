@@ -1,13 +1,15 @@
 """A teacher may add a banner and sections to the lessons, and remove some. The pages of the web site still fit."""
 
+import shutil
+
 import nbformat
 import pytest
 from nbformat.v4 import new_markdown_cell
 
 from binder.shared.lessons import lesson
-from binder.site import build, handouts
+from binder.site import build, handouts, jupyterlite
 from tests import says
-from tests.notebooks.execute import CORE
+from tests.notebooks.execute import CORE, client
 
 BANNER = "# CS 451\n\nQuestions? [Write to me](mailto:teacher@example.edu)."
 SECTION = "## For next week\n\nRead chapter 5."
@@ -26,7 +28,7 @@ def fork(tmp_path, monkeypatch):
             cells.append(cell)
         notebook.cells = [*cells, new_markdown_cell(SECTION)]
         nbformat.write(notebook, tmp_path / "notebooks" / path.name)
-    for module in ("binder.site.build", "binder.site.handouts"):
+    for module in ("binder.site.build", "binder.site.handouts", "binder.site.jupyterlite"):
         monkeypatch.setattr(f"{module}.ROOT", tmp_path)
         monkeypatch.setattr(f"{module}.LESSONS", [path.stem for path in CORE[:2]])
     return tmp_path
@@ -40,3 +42,24 @@ def test_the_pages_have_the_additions_and_keep_their_titles(fork):
     assert says(page, f"<title>{title}</title> … CS 451 … mailto:teacher@example.edu … Read chapter 5.")
     start = (fork / "index.html").read_text(encoding="utf-8")
     assert says(start, "an add and a remove … minutes") and "CS 451" not in start
+
+
+def published(fork, name):
+    """Lesson 01 as a page and as a live notebook."""
+    handouts.main(fork / name, live=True)
+    jupyterlite.add_lessons(fork / name / "live")
+    return [path.read_text(encoding="utf-8") for path in sorted((fork / name).rglob("01_*"))]
+
+
+@pytest.mark.slow
+@pytest.mark.filterwarnings("error::UserWarning")  # nbconvert warns of an output that it cannot show
+def test_a_lesson_that_was_run_and_saved_is_published_without_results_and_widgets(fork):
+    path = fork / "notebooks" / CORE[1].name
+    shutil.copy(CORE[1], path)  # with its game, which is under Going further
+    before = published(fork, "before")
+    nbformat.write(client(nbformat.read(path, as_version=4), fork).execute(), path)
+    after = published(fork, "after")
+    assert len(after) == 2
+    for part in ("only in a running notebook", "jupyter.widget-view", "crdtviz-verdict", "crdtviz-walkthrough"):
+        assert part in path.read_text(encoding="utf-8")
+        assert [text.count(part) for text in after] == [text.count(part) for text in before], part
