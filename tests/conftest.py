@@ -36,6 +36,17 @@ if find_spec("hypothesis"):  # `make nbval` does not install it
     set_up_hypothesis()
 
 
+@pytest.hookimpl(tryfirst=True)
+def pytest_collectreport(report):
+    """Without the tools of `make test`, stop at the first file that needs one, instead of listing all their errors."""
+    has_tools = find_spec("hypothesis") and find_spec("playwright")
+    if "ModuleNotFoundError" in report.longreprtext and not has_tools:
+        raise pytest.UsageError(
+            "The tests need more packages: run `make test`, which installs them, "
+            "or replay only the lessons with `pytest --nbval notebooks`."
+        )
+
+
 def pytest_collection_finish():
     """Searches create millions of small objects. Do not let the collector go through all loaded modules each time."""
     gc.freeze()

@@ -8,6 +8,7 @@ from __future__ import annotations
 import re
 from collections.abc import Generator
 from difflib import unified_diff
+from importlib.util import find_spec
 from pathlib import Path
 from typing import Any
 from unittest.mock import patch
@@ -16,6 +17,7 @@ import pytest
 
 REPLACEMENTS = Path(__file__).with_name("nbval.cfg")
 NOTEBOOKS = ("tests/notebooks/exercises.ipynb", "notebooks")  # the exercises take longest, so they come first
+OPTIONAL_IMPORT = "try:\n    from pycrdt import"
 MOST_LINES = 16  # of the difference in one cell
 REMEDY = "If this change is intended, run `make notebooks` to store it."
 REMEDY_IF_STRIPPED = "Run `make notebooks` to store it, and do not let a tool such as nbstripout remove it."
@@ -36,6 +38,12 @@ def pytest_itemcollected(item: Any) -> None:
     """Give every cell an execution count. nbval compares nothing in a cell without one, and nbstripout removes it."""
     if hasattr(item, "cell") and item.cell.execution_count is None:
         item.cell.execution_count = 0
+
+
+def pytest_runtest_setup(item: Any) -> None:
+    """Skip an optional cell if its library is missing. It would print advice instead of its stored output."""
+    if hasattr(item, "cell") and OPTIONAL_IMPORT in item.cell.source and not find_spec("pycrdt"):
+        pytest.skip("Some optional cells need pycrdt. To replay them too, run: pip install pycrdt")
 
 
 @pytest.hookimpl(wrapper=True)
