@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import pytest
 
-from crdtviz import FAMILIES, Player, ScheduleError, Trace, read_schedule, show_schedule, shrink
+from crdtviz import FAMILIES, Player, ScheduleError, ScheduleWarning, Trace, read_schedule, show_schedule, shrink
 from crdtviz.runs.verdicts import verdict
 from tests import says
 from tests.cases import slow_except
@@ -49,7 +49,8 @@ def test_an_impossible_or_unclear_delivery_is_named(line):
 
 
 def test_send_and_receive_still_mean_a_merge():
-    assert Trace("or_set", "fixed", "send a b\nb receives a", NAMES).schedule == [("merge", "a", "b")] * 2
+    with pytest.warns(ScheduleWarning, match="send a b"):
+        assert Trace("or_set", "fixed", "send a b\nb receives a", NAMES).schedule == [("merge", "a", "b")] * 2
 
 
 def test_a_mistake_in_the_merge_of_a_late_state_is_explained():

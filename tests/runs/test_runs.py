@@ -432,6 +432,7 @@ def test_a_time_limit_has_to_be_a_positive_number(seconds):
             function("or_set", "broken", "add a x", seconds=seconds)
 
 
+@pytest.mark.filterwarnings("ignore:.*occurs nowhere else:crdtviz.ScheduleWarning")
 @pytest.mark.parametrize("schedule", ["add ana x; delta ben cleo 1", "add ana x; ana -> ben; delta ben ana 3"])
 def test_a_replica_without_changes_is_not_asked_for_an_earlier_one(schedule):
     with pytest.raises(ScheduleError) as refused:
