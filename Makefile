@@ -8,13 +8,13 @@ export PIP_RETRIES ?= 10
 unexport PYTHONDONTWRITEBYTECODE
 # Arguments for JupyterLab, pytest or the check: make lab ARGS=--no-browser
 ARGS ?=
+# The versions to install. For the newest ones: make clean, and then make nbval CONSTRAINTS=/dev/null
+CONSTRAINTS := binder/constraints.txt
 
-# The pip that comes with Python 3.11 takes much longer to choose versions.
-PIP := pip==26.3.1
 VENV := .venv
 BIN := $(VENV)/bin/python
-# Where the newest version of an indirect dependency has no wheel, as on Intel Macs, take an older one that has.
-INSTALL := $(BIN) -m pip install --quiet --disable-pip-version-check --prefer-binary
+# The environment has its own copy of the constraints, from which this command removes what pip cannot get.
+INSTALL := $(BIN) -m binder.install $(VENV)/constraints.txt
 # The environment is set up in four stages, each of which adds to the one before and leaves a stamp file.
 LESSONS := $(VENV)/.installed
 NBVAL := $(VENV)/.installed-nbval
@@ -39,11 +39,11 @@ install it (on Debian and Ubuntu: sudo apt install python3-venv) and run make ag
 endef
 
 .DEFAULT_GOAL := help
-.PHONY: help lab test test-all eslint nbval fuzz site handouts slides worksheets links notebooks pictures bench mutants check clean stale
+.PHONY: help lab test test-all eslint nbval fuzz site handouts slides worksheets links notebooks pictures bench mutants check lock clean stale
 
 # `make lab -- --no-browser` works too: make treats words after `--` as goals, and words with a `=` as
 # variables. Both are passed on, and these goals do nothing.
-TAKES_ARGS := lab test test-all nbval fuzz check links notebooks bench mutants
+TAKES_ARGS := lab test test-all nbval fuzz check links notebooks bench mutants lock
 ifneq (,$(filter $(TAKES_ARGS),$(firstword $(MAKECMDGOALS))))
 GOALS_AFTER := $(filter-out $(TAKES_ARGS) clean help,$(MAKECMDGOALS))
 ARGS_ALL := $(or $(ARGS),$(GOALS_AFTER) $(filter --%,$(MAKEOVERRIDES)))
@@ -113,6 +113,12 @@ mutants: $(TESTS) ## Mutation testing: print small faults that no test notices
 check: $(LESSONS) ## Check every version against the published cases
 	@$(BIN) -m crdtviz check $(ARGS_ALL)
 
+# Needs only uv, so that it also works while pyproject.toml contradicts the former versions.
+lock: ## Renew the versions in binder/constraints.txt; ARGS='--upgrade-package ipython' renews only one
+	@[ -e $(VENV)/bin/uv ] || $(MAKE) --no-print-directory $(TESTS)
+	@$(BIN) -m uv pip compile pyproject.toml --all-extras --universal --python-version 3.11 --quiet \
+		--no-annotate --custom-compile-command 'make lock' --output-file $(CONSTRAINTS) $(or $(strip $(ARGS_ALL)),--upgrade)
+
 clean: ## Remove the environment and all caches
 	rm -rf $(VENV) build dist test-results .pytest_cache .ruff_cache .mypy_cache .hypothesis notebooks/.ipynb_checkpoints
 	find . -name __pycache__ -type d -not -path './$(VENV)/*' -prune -exec rm -rf {} +
@@ -126,23 +132,26 @@ stale:
 endif
 
 # __init__.py has the version number, which pip records.
-$(LESSONS): pyproject.toml crdtviz/__init__.py
+# pip is upgraded first: an older one is much slower, and cannot fix the versions of the tools that build a package.
+$(LESSONS): pyproject.toml crdtviz/__init__.py $(CONSTRAINTS)
 	@$(CHECK_PYTHON)
 	@echo "Setting up $(VENV) with the packages for the lessons (once; about a minute) ..."
 	@[ -e $(BIN) ] || $(PYTHON) -m venv $(VENV)
-	@$(INSTALL) $(PIP)
-	@$(INSTALL) -e '.[pinned]'
+	@cat $(CONSTRAINTS) > $(VENV)/constraints.txt
+	@$(INSTALL) --upgrade pip
+	@$(INSTALL) -e '.[lessons]'
 	@pwd > $@
 
 $(NBVAL): $(LESSONS)
 	@echo "Adding nbval to $(VENV) (once) ..."
-	@$(INSTALL) -e '.[pinned,nbval]'
+	@$(INSTALL) -e '.[lessons,nbval]'
 	@touch $@
 
 $(TESTS): $(NBVAL)
 	@echo "Adding the tools for tests and teaching material to $(VENV) (once) ..."
-	@$(INSTALL) -e '.[pinned,test]'
-	@$(INSTALL) --no-deps --upgrade --target $(VENV)/published \
+	@$(INSTALL) -e '.[lessons,test]'
+	@rm -rf $(VENV)/published
+	@$(INSTALL) --no-deps --target $(VENV)/published \
 		$$(sed -n '/^published/,/^]/s/ *"\(.*\)",/\1/p' pyproject.toml)
 	@touch $@
 

@@ -1,4 +1,5 @@
-# For maintainers: run .ci/run on every push, and all tests once a week. The web site does not wait for this.
+# For maintainers: run .ci/run on every push. Once a week, run all tests, and replay the lessons with the newest
+# versions of Python and of all packages. The web site does not wait for this.
 name: tests
 on:
   push:
@@ -32,3 +33,14 @@ jobs:
         run: .ci/run
       - if: github.event_name == 'schedule'
         run: .ci/run all
+  newest:
+    # Users of pip and hubs get versions that binder/constraints.txt does not list yet.
+    if: github.event_name == 'workflow_dispatch' || (github.event_name == 'schedule' && !github.event.repository.fork)
+    runs-on: ubuntu-latest
+    container: python:3
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - run: make nbval CONSTRAINTS=/dev/null

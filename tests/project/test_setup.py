@@ -1,4 +1,4 @@
-"""The set-up: versions pinned once, nothing imported that is not pinned, and a tidy top level."""
+"""The set-up: make's commands, nothing imported that is not asked for, and a tidy top level."""
 
 from __future__ import annotations
 
@@ -18,15 +18,11 @@ from hypothesis import given, strategies
 
 import crdtviz
 from binder.shared.links import on_pages, remote
-from tests import FIGURES, GROUPS, PROJECT, REPOSITORY, mark
-from tests.cases import needs
+from tests import FIGURES, PROJECT, REPOSITORY, mark
 from tests.project.repository import files, make
-from tests.project.requirements import TEST, conda, distribution
+from tests.project.requirements import DEPENDENCIES, RUNTIME, TEST, conda, distribution
 from tests.tools import benchmark, faults, visits
 
-RUNTIME, SITE = GROUPS["pinned"], GROUPS["site"]
-# Lessons use pycrdt where it is installed, and a hub keeps its own kernel. The package imports neither.
-OPTIONAL = {"ipykernel", "pycrdt"}
 PUBLISHED = {"nexus", "xotl"}  # the tests find them, where make has put them
 BROWSER = {"pyodide", "pyodide_js"}  # Python in a browser has them
 JUPYTER = {"IPython", "jupyter_core", "traitlets", "zmq"}  # JupyterLab chooses their versions
@@ -34,11 +30,6 @@ TOP_LEVEL = {
     "notebooks", "crdtviz", "tests", "binder", "environment.yml", "pyproject.toml", "Makefile",
     "README.md", "CONTRIBUTING.md", "LICENSE", "CHANGELOG.md", ".ci",
 }  # fmt: skip
-
-
-def pin(requirement: str) -> str:
-    """A requirement without its condition on the version of Python."""
-    return requirement.partition(";")[0]
 
 
 def imported(folder: str) -> dict[str, Path]:
@@ -56,34 +47,9 @@ def imported(folder: str) -> dict[str, Path]:
     return found
 
 
-@pytest.mark.parametrize("requirement", [pytest.param(one, marks=needs(distribution(one))) for one in RUNTIME + TEST])
-def test_each_dependency_has_one_version(requirement):
-    assert re.fullmatch(r"[A-Za-z0-9._-]+==[0-9][0-9a-z.]*", pin(requirement))
-    name, version = pin(requirement).split("==")
-    assert importlib.metadata.version(name) == version, "another version is installed: run make again"
-
-
-def test_the_tools_of_the_web_site_are_pinned_and_are_not_in_the_way_of_jupyterlab():
-    assert all(re.fullmatch(r"[a-z-]+==[0-9.]+", requirement) for requirement in SITE)
+def test_the_tools_of_the_web_site_are_not_in_the_way_of_jupyterlab():
     extensions = Path(sys.prefix, "share", "jupyter", "labextensions")
     assert not (extensions / "@jupyterlite").exists()
-
-
-def test_a_wheel_asks_for_what_is_pinned_and_not_optional():
-    # that each pin lies in its range, pip has seen to
-    pinned = [*map(distribution, RUNTIME)]
-    assert OPTIONAL <= {*pinned}
-    assert [*map(distribution, PROJECT["dependencies"])] == [name for name in pinned if name not in OPTIONAL]
-
-
-def test_conda_installs_the_package_and_the_same_versions():
-    assert sorted(conda("environment.yml")[1]) == sorted(["-e .", *RUNTIME, *GROUPS["nbval"]])
-
-
-def test_binder_installs_the_same_versions():
-    # A learner on Binder runs notebooks, not tests. Binder's own Notebook has to match our JupyterLab.
-    notebook = [requirement for requirement in TEST if distribution(requirement) == "notebook"]
-    assert sorted(conda("binder/environment.yml")[1]) == sorted(RUNTIME + notebook)
 
 
 @pytest.mark.parametrize("path", ["environment.yml", "binder/environment.yml"])
@@ -91,7 +57,7 @@ def test_both_ask_for_python_3_12(path):
     assert conda(path)[0] == ["python=3.12", "pip"]
 
 
-@pytest.mark.parametrize(("folder", "allowed"), [("crdtviz", PROJECT["dependencies"]), ("tests", RUNTIME + TEST)])
+@pytest.mark.parametrize(("folder", "allowed"), [("crdtviz", DEPENDENCIES), ("tests", RUNTIME + TEST)])
 def test_every_import_is_a_direct_dependency(folder, allowed):
     known = {distribution(requirement) for requirement in allowed}
     providers = importlib.metadata.packages_distributions()
@@ -102,7 +68,7 @@ def test_every_import_is_a_direct_dependency(folder, allowed):
         and (folder, name) != ("tests", "numpy")  # students use it, because it comes with matplotlib
         and not known & {distribution(provider) for provider in providers.get(name, [name])}
     }
-    assert missing == {}, f"{folder} imports what pyproject.toml does not pin"
+    assert missing == {}, f"{folder} imports what pyproject.toml does not ask for"
 
 
 def test_the_top_level_holds_nothing_else():
@@ -151,7 +117,7 @@ def test_one_version_number():
 def test_help_lists_every_target():
     listed = re.findall(r"^  make ([\w-]+) +\S", make("help"), re.MULTILINE)
     pages = "site handouts slides worksheets links notebooks pictures"
-    assert listed == f"help lab test test-all eslint nbval fuzz {pages} bench mutants check clean".split()
+    assert listed == f"help lab test test-all eslint nbval fuzz {pages} bench mutants check lock clean".split()
     assert make() == make("help")
 
 

@@ -28,7 +28,10 @@ def test_the_site_waits_only_for_the_replay_of_the_lessons():
 
 
 def test_the_maintainers_run_all_tests_on_a_schedule():
-    assert commands(MAINTAINERS) == [".ci/run", ".ci/run all"]
+    *tests, newest = commands(MAINTAINERS)
+    assert tests == [".ci/run", ".ci/run all"]
+    replay = make("--dry-run", "--always-make", *newest.split()[1:])
+    assert "--nbval" in replay and "binder/constraints.txt" not in replay
     assert "schedule" in workflow(MAINTAINERS)[True]  # YAML reads the key `on` as True
 
 

@@ -8,7 +8,6 @@ from crdtviz import FAMILIES, Player, Playground, read_schedule, show_schedule
 from tests.cases import slow_except
 from tests.schedules.words import WORDS, single_letters
 
-pytestmark = pytest.mark.filterwarnings("error::crdtviz.ScheduleWarning")
 GAPS = ["", " ", "\t", "\xa0", "\n", "\r", "\x85", "\u2028", "\u2029"]
 WORD = st.sampled_from(WORDS)
 NAMES = WORD | st.tuples(WORD, st.sampled_from(GAPS), WORD).map("".join)

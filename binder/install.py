@@ -1,0 +1,74 @@
+"""Run `pip install` with fixed versions, and do without those that pip cannot get.
+
+python -m binder.install .venv/constraints.txt -e .
+
+Afterwards, the file has only the constraints that were kept. This runs before any package is installed, so it imports
+only the standard library.
+"""
+
+from __future__ import annotations
+
+import os
+import re
+import subprocess
+import sys
+from pathlib import Path
+from tempfile import TemporaryDirectory
+
+# How pip names a constraint that it cannot meet
+UNMET = re.compile(r"The user requested \(constraint\) ([\w.-]+==[\w.!+]+)")
+
+
+def _pip_install(constraints: list[str], arguments: list[str]) -> tuple[int, str]:
+    """Run pip, and return its exit status and its output. A fixed version has to have a wheel."""
+    names = [line.partition("==")[0] for line in constraints]
+    command = [sys.executable, "-m", "pip", "install", "--disable-pip-version-check", "--prefer-binary"]
+    command += [f"--only-binary={name}" for name in names]
+    with TemporaryDirectory() as folder:
+        file = Path(folder, "constraints.txt")
+        file.write_text("\n".join(constraints), encoding="utf-8")
+        environment = os.environ | {
+            "PIP_BUILD_CONSTRAINT": file.as_uri(),  # an old pip ignores this, but would reject it as an option
+            "PIP_QUIET": "0",  # a quiet pip does not name the constraint
+        }
+        return _run([*command, "--constraint", str(file), *arguments], environment)
+
+
+def _run(command: list[str], environment: dict[str, str]) -> tuple[int, str]:
+    """Return the exit status and the output of a command. Show its warnings at once, because they explain a wait."""
+    output = ""
+    with subprocess.Popen(command, env=environment, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True) as pip:
+        assert pip.stdout
+        for line in pip.stdout:
+            if line.lstrip().startswith("WARNING"):
+                print(line, end="", file=sys.stderr)
+            else:
+                output += line
+    return pip.returncode, output
+
+
+def _pin(constraint: str) -> str:
+    """Return a constraint without its condition, such as `numpy==2.4.0`."""
+    return constraint.partition(";")[0].strip()
+
+
+def main(file: Path, arguments: list[str]) -> int:
+    """Install, and return pip's exit status. If the installation fails, the file stays as it is."""
+    lines = file.read_text(encoding="utf-8").splitlines()
+    constraints = [line for line in lines if line and not line.startswith("#")]
+    while True:
+        status, output = _pip_install(constraints, arguments)
+        if status == 0:
+            file.write_text("\n".join(constraints), encoding="utf-8")
+            return 0
+        unmet = [line for line in constraints if _pin(line) in UNMET.findall(output)]
+        if not unmet:
+            print(output, end="", file=sys.stderr)
+            return status
+        for line in unmet:
+            print(f"pip cannot install {_pin(line)} here. Trying the versions that are available ...", file=sys.stderr)
+            constraints.remove(line)
+
+
+if __name__ == "__main__":
+    sys.exit(main(Path(sys.argv[1]), sys.argv[2:]))

@@ -1,0 +1,113 @@
+"""One file fixes the versions for make, conda and Binder, and make goes on if one of them is not available."""
+
+import os
+import re
+import sys
+from importlib.metadata import distributions
+from pathlib import Path
+from zipfile import ZipFile
+
+import pytest
+from packaging.requirements import Requirement
+
+from binder import install
+from tests import GROUPS, REPOSITORY
+from tests.cases import slow
+from tests.project.requirements import (
+    CONSTRAINTS,
+    DEPENDENCIES,
+    RUNTIME,
+    conda,
+    constraints_in,
+    distribution,
+    fixed_versions,
+    installed_in,
+    requirements_of,
+)
+
+
+def test_the_file_has_only_exact_versions():
+    assert not re.search("://|--", CONSTRAINTS.read_text(encoding="utf-8"))
+    for constraint in constraints_in(CONSTRAINTS):
+        assert re.fullmatch(r"==[\w.]+", str(constraint.specifier))
+
+
+def test_every_requirement_has_a_fixed_version():
+    listed = {constraint.name for constraint in constraints_in(CONSTRAINTS)}
+    assert {*map(distribution, requirements_of(GROUPS))} <= listed, "run: make lock ARGS=--no-upgrade"
+
+
+def test_make_has_installed_the_fixed_versions_that_were_available():
+    kept = Path(sys.prefix, "constraints.txt")
+    if not kept.exists():
+        pytest.skip("make did not create this environment")
+    fixed = fixed_versions(kept)
+    for name, version in installed_in(kept.parent).items():
+        assert version == fixed.get(name, version), f"another version of {name} is installed: run make clean"
+
+
+def test_a_wheel_asks_for_ranges_and_not_for_what_is_optional():
+    for requirement in map(Requirement, DEPENDENCIES):
+        assert "==" not in str(requirement.specifier)
+        # Lessons use pycrdt where it is installed, and a hub keeps its own kernel.
+        assert requirement.name not in ("ipykernel", "pycrdt")
+
+
+@pytest.mark.parametrize("path", ["environment.yml", "binder/environment.yml"])
+def test_conda_and_binder_take_their_versions_from_that_file(path):
+    option, *packages = conda(path)[1]
+    assert (REPOSITORY / path).parent / option.removeprefix("-c ") == CONSTRAINTS
+    assert not [package for package in packages if "=" in package]
+
+
+def test_conda_installs_what_make_nbval_installs():
+    assert "-e .[lessons,nbval]" in conda("environment.yml")[1]
+
+
+def test_binder_installs_what_the_lessons_need():
+    _, *packages = conda("binder/environment.yml")[1]
+    assert {*map(distribution, packages)} == {*map(distribution, RUNTIME), "notebook", "pip"}
+
+
+def write_wheel(folder, name, version, *needs):
+    metadata = ["Metadata-Version: 2.1", f"Name: {name}", f"Version: {version}"]
+    metadata += [f"Requires-Dist: {need}" for need in needs]
+    files = {"METADATA": "\n".join(metadata), "WHEEL": "Wheel-Version: 1.0\nRoot-Is-Purelib: true", "RECORD": ""}
+    with ZipFile(folder / f"{name}-{version}-py3-none-any.whl", "w") as wheel:
+        for file, text in files.items():
+            wheel.writestr(f"{name}-{version}.dist-info/{file}", text)
+
+
+@pytest.fixture
+def mirror(tmp_path, monkeypatch):
+    """pip's arguments for a folder with versions 1 and 2 of tea, and of the oat milk that it needs."""
+    monkeypatch.setenv("PIP_CONFIG_FILE", os.devnull)
+    monkeypatch.setenv("PIP_QUIET", "1")
+    for version in (1, 2):
+        write_wheel(tmp_path, "tea", version, "Oat.Milk")
+        write_wheel(tmp_path, "oat_milk", version)
+    (tmp_path / "oat_milk-3.tar.gz").touch()  # it has no wheel, and cannot be built
+    return ["--no-index", "--find-links", str(tmp_path), "--target", str(tmp_path / "installed")]
+
+
+@pytest.mark.parametrize(("tea", "milk"), [slow("1", "1"), ("1", "3"), slow("1", "9"), slow("9", "1"), slow("9", "9")])
+def test_only_a_version_that_is_not_available_is_replaced_and_named(mirror, tmp_path, capsys, tea, milk):
+    file = tmp_path / "constraints.txt"
+    file.write_text(f"# a comment\noat-milk=={milk} ; python_version >= '3'\ntea=={tea}\n")
+    assert install.main(file, [*mirror, "tea"]) == 0
+    installed = {distribution(one.name): one.version for one in distributions(path=[mirror[-1]])}
+    messages = capsys.readouterr().err
+    for name, version in (("tea", tea), ("oat-milk", milk)):
+        is_available = version == "1"
+        assert installed[name] == ("1" if is_available else "2")
+        assert (name in fixed_versions(file)) == is_available
+        assert (f"{name}=={version}" in messages) != is_available
+
+
+@pytest.mark.slow
+def test_if_no_version_is_available_pip_says_so_and_the_constraints_stay(mirror, tmp_path, capsys):
+    file = tmp_path / "constraints.txt"
+    file.write_text("jam==1\n")
+    assert install.main(file, [*mirror, "jam"]) != 0
+    assert "No matching distribution found for jam" in capsys.readouterr().err
+    assert fixed_versions(file) == {"jam": "1"}
