@@ -147,10 +147,11 @@ $(NBVAL): $(LESSONS)
 	@$(INSTALL) -e '.[lessons,nbval]'
 	@touch $@
 
+# The two folders may hold former versions, which pip would not remove.
 $(TESTS): $(NBVAL)
 	@echo "Adding the tools for tests and teaching material to $(VENV) (once) ..."
 	@$(INSTALL) -e '.[lessons,test]'
-	@rm -rf $(VENV)/published
+	@rm -rf $(VENV)/published $(VENV)/site
 	@$(INSTALL) --no-deps --target $(VENV)/published \
 		$$(sed -n '/^published/,/^]/s/ *"\(.*\)",/\1/p' pyproject.toml)
 	@touch $@

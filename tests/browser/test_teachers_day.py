@@ -60,6 +60,7 @@ def win_the_game(page):
 def add_your_rule(page):
     page.raw.evaluate(EXECUTE, cell_of(LESSONS[2], "Workshop").partition("\nWorkshop(")[0])
     comparison(page).get_by_role("checkbox", name="yours").check()
+    expect(comparison(page).locator(".graph:visible")).to_have_count(4)
 
 
 def choose_the_published_example(area):
@@ -108,7 +109,6 @@ def test_steps_can_be_typed_pasted_and_chosen(page):
     shows_its_steps(page, original)
     is_refused(page, "write mia Park; noah sings")
 
-    # a rehearsal, with the phones
     area.get_by_role("radio", name="Phones").check()
     edit(page, "write mia Zoo; mia -> pia", "Control+Enter")
     edit(page, original, "Control+Enter")
