@@ -17,6 +17,8 @@ from tempfile import TemporaryDirectory
 
 # How pip names a constraint that it cannot meet
 UNMET = re.compile(r"The user requested \(constraint\) ([\w.-]+==[\w.!+]+)")
+# pip names only one or two in a run, and a mirror that lags can lack dozens. After so many runs, all are given up.
+MOST_RUNS = 3
 
 
 def _pip_install(constraints: list[str], arguments: list[str]) -> tuple[int, str]:
@@ -56,8 +58,10 @@ def main(file: Path, arguments: list[str]) -> int:
     """Install, and return pip's exit status. If the installation fails, the file stays as it is."""
     lines = file.read_text(encoding="utf-8").splitlines()
     constraints = [line for line in lines if line and not line.startswith("#")]
+    runs = 0
     while True:
         status, output = _pip_install(constraints, arguments)
+        runs += 1
         if status == 0:
             file.write_text("\n".join(constraints), encoding="utf-8")
             return 0
@@ -68,6 +72,9 @@ def main(file: Path, arguments: list[str]) -> int:
         for line in unmet:
             print(f"pip cannot install {_pin(line)} here. Trying the versions that are available ...", file=sys.stderr)
             constraints.remove(line)
+        if runs == MOST_RUNS:
+            print("Several fixed versions are not available, so pip now chooses all versions.", file=sys.stderr)
+            constraints = []
 
 
 if __name__ == "__main__":

@@ -105,6 +105,18 @@ def test_only_a_version_that_is_not_available_is_replaced_and_named(mirror, tmp_
 
 
 @pytest.mark.slow
+def test_a_mirror_that_lacks_many_versions_does_not_take_a_run_of_pip_for_each(mirror, tmp_path, capsys):
+    names = [f"jam{number}" for number in range(10)]
+    for name in names:
+        write_wheel(tmp_path, name, 1)
+    file = tmp_path / "constraints.txt"
+    file.write_text("".join(f"{name}==9\n" for name in names))
+    assert install.main(file, [*mirror, *names]) == 0
+    assert capsys.readouterr().err.count("==9") == install.MOST_RUNS
+    assert len([*distributions(path=[mirror[-1]])]) == len(names)
+
+
+@pytest.mark.slow
 def test_if_no_version_is_available_pip_says_so_and_the_constraints_stay(mirror, tmp_path, capsys):
     file = tmp_path / "constraints.txt"
     file.write_text("jam==1\n")
