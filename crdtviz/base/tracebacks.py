@@ -20,7 +20,10 @@ PYTHON = str(Path(os.__file__).parent) + os.sep  # and that of the standard libr
 
 def describe(error: BaseException) -> str:
     """Describe an error on one line, with the line of the user's code that caused it, if there is one."""
-    text = str(TracebackException.from_exception(error))  # works even if str(error) fails
+    try:
+        text = str(TracebackException.from_exception(error))  # works even if str(error) fails
+    except Exception:  # Python 3.15 lists the files beside a missing module, and fails if it cannot find its package
+        text = str(error)
     said = " ".join(f"{type(error).__name__}: {text}".removesuffix(": ").split())
     said = said.replace(f"'{YOURS}' object", "a replica")  # learners write no class
     said = re.sub(rf"{THEIRS} \d+\.?", ".", said)

@@ -99,7 +99,7 @@ def test_a_fresh_clone_works_on_the_newest_python_and_each_command_adds_only_wha
     report = make("test", "ARGS=tests/search/test_libraries.py", folder=clone)
     assert "passed" in report
     # hints depend on Python's messages, which change
-    hints = "tests/widgets/test_hints.py tests/widgets/test_true_hints.py"
+    hints = "tests/widgets/test_hints.py tests/widgets/test_true_hints.py tests/cli/test_packages.py"
     make("test", f"ARGS=-m 'slow or not slow' {hints}", folder=clone)
     missing = {*map(distribution, TEST)} - set(installed_in(environment))
     assert missing == left_out(python_version=PYTHONS[-1])
