@@ -113,7 +113,7 @@ mutants: $(TESTS) ## Mutation testing: print small faults that no test notices
 check: $(LESSONS) ## Check every version against the published cases
 	@$(BIN) -m crdtviz check $(ARGS_ALL)
 
-# Needs only uv, so that it also works while pyproject.toml contradicts the former versions.
+# Needs only uv, so that it also works when pyproject.toml no longer allows the pinned versions.
 lock: ## Renew the versions in binder/constraints.txt; ARGS='--upgrade-package ipython' renews only one
 	@[ -e $(VENV)/bin/uv ] || $(MAKE) --no-print-directory $(TESTS)
 	@$(BIN) -m uv pip compile pyproject.toml --all-extras --universal --python-version 3.11 --quiet \
@@ -132,7 +132,7 @@ stale:
 endif
 
 # __init__.py has the version number, which pip records.
-# pip is upgraded first: an older one is much slower, and cannot fix the versions of the tools that build a package.
+# pip is upgraded first: an older one is much slower, and cannot pin the versions of the tools that build a package.
 $(LESSONS): pyproject.toml crdtviz/__init__.py $(CONSTRAINTS)
 	@$(CHECK_PYTHON)
 	@echo "Setting up $(VENV) with the packages for the lessons (once; about a minute) ..."
@@ -147,7 +147,7 @@ $(NBVAL): $(LESSONS)
 	@$(INSTALL) -e '.[lessons,nbval]'
 	@touch $@
 
-# The two folders may hold former versions, which pip would not remove.
+# The two folders may hold old versions, which pip would not remove.
 $(TESTS): $(NBVAL)
 	@echo "Adding the tools for tests and teaching material to $(VENV) (once) ..."
 	@$(INSTALL) -e '.[lessons,test]'

@@ -1,4 +1,4 @@
-"""Run `pip install` with fixed versions, and do without those that pip cannot get.
+"""Run `pip install` with pinned versions, and take other versions where pip cannot get them.
 
 python -m binder.install .venv/constraints.txt -e .
 
@@ -17,12 +17,13 @@ from tempfile import TemporaryDirectory
 
 # How pip names a constraint that it cannot meet
 UNMET = re.compile(r"The user requested \(constraint\) ([\w.-]+==[\w.!+]+)")
-# pip names only one or two in a run, and a mirror that lags can lack dozens. After so many runs, all are given up.
-MOST_RUNS = 3
+# pip reports only one or two missing versions at a time, but an outdated mirror can lack dozens.
+# After this many failures, all constraints are dropped.
+MOST_FAILURES = 3
 
 
 def _pip_install(constraints: list[str], arguments: list[str]) -> tuple[int, str]:
-    """Run pip, and return its exit status and its output. A fixed version has to have a wheel."""
+    """Run pip, and return its exit status and its output. A pinned version has to have a wheel."""
     names = [line.partition("==")[0] for line in constraints]
     command = [sys.executable, "-m", "pip", "install", "--disable-pip-version-check", "--prefer-binary"]
     command += [f"--only-binary={name}" for name in names]
@@ -58,10 +59,9 @@ def main(file: Path, arguments: list[str]) -> int:
     """Install, and return pip's exit status. If the installation fails, the file stays as it is."""
     lines = file.read_text(encoding="utf-8").splitlines()
     constraints = [line for line in lines if line and not line.startswith("#")]
-    runs = 0
+    failures = 0
     while True:
         status, output = _pip_install(constraints, arguments)
-        runs += 1
         if status == 0:
             file.write_text("\n".join(constraints), encoding="utf-8")
             return 0
@@ -72,8 +72,9 @@ def main(file: Path, arguments: list[str]) -> int:
         for line in unmet:
             print(f"pip cannot install {_pin(line)} here. Trying the versions that are available ...", file=sys.stderr)
             constraints.remove(line)
-        if runs == MOST_RUNS:
-            print("Several fixed versions are not available, so pip now chooses all versions.", file=sys.stderr)
+        failures += 1
+        if failures == MOST_FAILURES:
+            print("Several pinned versions are not available, so pip now chooses all versions.", file=sys.stderr)
             constraints = []
 
 

@@ -178,7 +178,7 @@ def _split_at_headings(text: str) -> list[str]:
 
 
 def read_notebook(path: Path) -> nbformat.NotebookNode:
-    """Return a lesson without the outputs of exercises and widgets, which it has if somebody has run and saved it."""
+    """Read a lesson, and drop any outputs of exercises and widgets that were saved with it."""
     notebook: nbformat.NotebookNode = nbformat.read(path, as_version=4)
     notebook.metadata.pop("widgets", None)
     for cell in notebook.cells:

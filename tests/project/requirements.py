@@ -38,7 +38,7 @@ def constraints_in(file: Path) -> list[Requirement]:
     return [Requirement(line) for line in lines if not line.startswith("#")]
 
 
-def fixed_versions(file: Path = CONSTRAINTS, **environment: str) -> dict[str, str]:
+def pinned_versions(file: Path = CONSTRAINTS, **environment: str) -> dict[str, str]:
     """The version of each package in a file of constraints, here or with another `python_full_version`."""
     versions = {}
     for constraint in constraints_in(file):
@@ -55,6 +55,6 @@ def installed_in(environment: Path) -> dict[str, str]:
 
 def not_as_listed(environment: Path, **markers: str) -> set[str]:
     """The packages of an environment whose versions are not those of binder/constraints.txt."""
-    fixed = fixed_versions(**markers)
-    others = {name for name, version in installed_in(environment).items() if fixed.get(name) != version}
-    return others - {"crdtviz", "setuptools"}  # Python 3.11 puts setuptools into every environment
+    pinned = pinned_versions(**markers)
+    others = {name for name, version in installed_in(environment).items() if pinned.get(name) != version}
+    return others - {"crdtviz"}

@@ -1,4 +1,4 @@
-"""One file fixes the versions for make, conda and Binder, and make goes on if one of them is not available."""
+"""One file pins the versions for make, conda and Binder, and make goes on if one of them is not available."""
 
 import os
 import re
@@ -20,8 +20,8 @@ from tests.project.requirements import (
     conda,
     constraints_in,
     distribution,
-    fixed_versions,
     installed_in,
+    pinned_versions,
     requirements_of,
 )
 
@@ -32,18 +32,18 @@ def test_the_file_has_only_exact_versions():
         assert re.fullmatch(r"==[\w.]+", str(constraint.specifier))
 
 
-def test_every_requirement_has_a_fixed_version():
+def test_every_requirement_has_a_pinned_version():
     listed = {constraint.name for constraint in constraints_in(CONSTRAINTS)}
     assert {*map(distribution, requirements_of(GROUPS))} <= listed, "run: make lock ARGS=--no-upgrade"
 
 
-def test_make_has_installed_the_fixed_versions_that_were_available():
+def test_make_has_installed_the_pinned_versions_that_were_available():
     kept = Path(sys.prefix, "constraints.txt")
     if not kept.exists():
         pytest.skip("make did not create this environment")
-    fixed = fixed_versions(kept)
+    pinned = pinned_versions(kept)
     for name, version in installed_in(kept.parent).items():
-        assert version == fixed.get(name, version), f"another version of {name} is installed: run make clean"
+        assert version == pinned.get(name, version), f"another version of {name} is installed: run make clean"
 
 
 def test_a_wheel_asks_for_ranges_and_not_for_what_is_optional():
@@ -100,7 +100,7 @@ def test_only_a_version_that_is_not_available_is_replaced_and_named(mirror, tmp_
     for name, version in (("tea", tea), ("oat-milk", milk)):
         is_available = version == "1"
         assert installed[name] == ("1" if is_available else "2")
-        assert (name in fixed_versions(file)) == is_available
+        assert (name in pinned_versions(file)) == is_available
         assert (f"{name}=={version}" in messages) != is_available
 
 
@@ -112,7 +112,7 @@ def test_a_mirror_that_lacks_many_versions_does_not_take_a_run_of_pip_for_each(m
     file = tmp_path / "constraints.txt"
     file.write_text("".join(f"{name}==9\n" for name in names))
     assert install.main(file, [*mirror, *names]) == 0
-    assert capsys.readouterr().err.count("==9") == install.MOST_RUNS
+    assert capsys.readouterr().err.count("==9") == install.MOST_FAILURES
     assert len([*distributions(path=[mirror[-1]])]) == len(names)
 
 
@@ -122,4 +122,4 @@ def test_if_no_version_is_available_pip_says_so_and_the_constraints_stay(mirror,
     file.write_text("jam==1\n")
     assert install.main(file, [*mirror, "jam"]) != 0
     assert "No matching distribution found for jam" in capsys.readouterr().err
-    assert fixed_versions(file) == {"jam": "1"}
+    assert pinned_versions(file) == {"jam": "1"}

@@ -26,7 +26,7 @@ def resolve(requirements, python, platform, *flags):
 
 
 def check_wheels(requirements, python, platform):
-    """Fail if make would need a package whose version is not fixed, or whose fixed version has no wheel."""
+    """Fail if make would need a package whose version is not pinned, or whose pinned version has no wheel."""
     flags = *ONLY_WHEELS, "--constraint", CONSTRAINTS
     done = None
     if python != PYTHONS[0]:  # the first Python updates uv's copy of the index, and the others use it
@@ -98,9 +98,9 @@ def test_a_fresh_clone_works_on_the_newest_python_and_each_command_adds_only_wha
 
     report = make("test", "ARGS=tests/search/test_libraries.py", folder=clone)
     assert "passed" in report
-    # hints depend on Python's messages, which change
-    hints = "tests/widgets/test_hints.py tests/widgets/test_true_hints.py tests/cli/test_packages.py"
-    make("test", f"ARGS=-m 'slow or not slow' {hints}", folder=clone)
+    # these tests depend on Python's messages, which change
+    paths = "tests/widgets/test_hints.py tests/widgets/test_true_hints.py tests/cli/test_packages.py"
+    make("test", f"ARGS=-m 'slow or not slow' {paths}", folder=clone)
     missing = {*map(distribution, TEST)} - set(installed_in(environment))
     assert missing == left_out(python_version=PYTHONS[-1])
     assert not_as_listed(environment, python_full_version=f"{PYTHONS[-1]}.0") == set()

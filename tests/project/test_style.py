@@ -7,7 +7,7 @@ from importlib.metadata import version
 import pytest
 
 from tests import REPOSITORY
-from tests.project.requirements import fixed_versions
+from tests.project.requirements import pinned_versions
 
 
 @pytest.mark.parametrize(
@@ -15,7 +15,7 @@ from tests.project.requirements import fixed_versions
 )
 def test_style(command):
     tool = command.split()[0].removesuffix("_lib")
-    if version(tool) != fixed_versions()[tool]:
+    if version(tool) != pinned_versions()[tool]:
         pytest.skip(f"{tool} does not have the version in binder/constraints.txt, so its rules may differ")
     done = subprocess.run([sys.executable, "-m", *command.split()], cwd=REPOSITORY, capture_output=True, text=True)
     assert done.returncode == 0, done.stdout + done.stderr
