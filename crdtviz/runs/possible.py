@@ -32,7 +32,8 @@ def following(
             continue
         if coloured := keyed(roles):
             new = {element: new_colour(element, shown) for element in elements}
-        for parts in product(*([None] if coloured and role == "value" else pools[role] for role in roles)):
+        choices: list[Sequence] = [[None] if coloured and role == "value" else pools[role] for role in roles]
+        for parts in product(*choices):
             if coloured:
                 parts = tuple(new[parts[roles.index("element")]] if part is None else part for part in parts)
             if kind == family.removal and not blind:

@@ -297,7 +297,7 @@ class Player(CellOutput):
     def verdicts(self, k: int) -> Iterator[tuple[str, str, str, str]]:
         """Yield a verdict for each group of neighbouring versions that fare alike: (versions, status, text, cause)."""
         for place, line, span in neighbours([self.verdict(trace, k) for trace in self.traces]):
-            yield self.called(place, span), *line
+            yield self.called(place, span), line.status, line.text, line.cause
 
     def called(self, place: int, span: int) -> str:
         """Return the names of `span` versions from `place` on, as in a sentence."""
