@@ -101,10 +101,10 @@ links: ## Print the links that open the lessons on Binder; with ARGS=https://…
 notebooks: $(TESTS) ## Execute every notebook again, in place
 	@$(IN_CLONE) $(BIN) -m tests.notebooks.execute $(ARGS_ALL)
 
-pictures: $(TESTS) ## Record the animation of the README again; needs Chromium
+pictures: $(TESTS) ## Make the animation and the timelines of the manual again; needs Chromium
 	@$(BIN) -m tests.tools.pictures
 
-bench: $(TESTS) ## Measure how long users wait, and write it into tests/README.md
+bench: $(TESTS) ## Measure how long users wait, and write it into docs/benchmarks.md
 	@$(BIN) -m tests.tools.benchmark $(ARGS_ALL)
 
 mutants: $(TESTS) ## Mutation testing: print small faults that no test notices

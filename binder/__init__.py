@@ -1,1 +1,1 @@
-"""Ways to publish the lessons: Binder, the web site, slides and worksheets. README.md lists the folders."""
+"""Ways to publish the lessons: Binder, the web site, slides and worksheets."""

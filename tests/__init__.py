@@ -5,7 +5,7 @@ import tomllib
 from pathlib import Path
 
 REPOSITORY = Path(__file__).resolve().parents[1]
-README, FIGURES = REPOSITORY / "README.md", REPOSITORY / "tests" / "README.md"
+README, FIGURES = REPOSITORY / "README.md", REPOSITORY / "docs" / "benchmarks.md"
 PROJECT = tomllib.loads((REPOSITORY / "pyproject.toml").read_text(encoding="utf-8"))["project"]
 GROUPS = PROJECT["optional-dependencies"]
 
@@ -21,6 +21,6 @@ def mark(command: str) -> str:
 
 
 def write_figures(command: str, text: str) -> None:
-    """Write figures into tests/README.md, in place of those that the command wrote there last."""
+    """Write figures into docs/benchmarks.md, in place of those that the command wrote there last."""
     before, _, after = FIGURES.read_text(encoding="utf-8").split(mark(command))
     FIGURES.write_text(mark(command).join([before, text, after]), encoding="utf-8")

@@ -65,7 +65,7 @@ def main(hub: str = "") -> str:
     lines += ["", "Its badge, for a page in Markdown:"]
     lines += [f"[![Binder](https://mybinder.org/badge_logo.svg)]({on_binder(address, LESSONS[0])})"]
     if site := on_pages(address):
-        lines += ["", "On the web site, once it is published (see binder/README.md):", site]
+        lines += ["", "On the web site, once it is published (see docs/web-site.md):", site]
         lines += [f"{site}live/notebooks/index.html?path={lesson}.ipynb" for lesson in LESSONS]
     if hub:
         lines += ["", f"On {hub}:", *(on_hub(address, lesson, hub) for lesson in LESSONS)]

@@ -38,7 +38,7 @@ def read_schedule(
     Raises ScheduleError for any other input, with a line of its message for each bad event. Issues a ScheduleWarning
     for each line that may have been misread.
 
-    The README in this folder describes the formats. In more detail:
+    The project's page docs/schedules.md describes the formats. In more detail:
 
     - Tense never changes the meaning, and text in quotes is always one name. In a set, "insert" and "delete" mean
       `add` and `rem`. Terminal colours are ignored. The commands also read files in UTF-16 and in the Western encoding

@@ -35,7 +35,7 @@ def seek(
     about an invariant or about how data is stored; its own `law` says which (see `Trace.fails`). To replay it, call
     `Trace(…).fails(found.law)`: a Player and the command `run` do not show violations of the laws about storage.
 
-    The README in this folder lists the stages. In more detail:
+    The project's page docs/search.md lists the stages. In more detail:
 
     - The short schedules have the timestamps that `hunt` describes. Those with three replicas or more steps stop
       earlier if a class has very many different states.

@@ -20,8 +20,7 @@ Workshop("or_set", lambda self, replica, element, counter: (replica, counter))""
 
 @pytest.mark.everyday
 def test_nbval_replays_the_lesson_of_the_manual_and_no_exercise_erases_output(page, lab):
-    section = read("crdtviz/README.md").split("### Write a lesson of your own")[1].split("\n#")[0]
-    cells = [code for _, code in BLOCK.findall(section)]
+    cells = [code for _, code in BLOCK.findall(read("docs/write-a-lesson.md"))]
     page.open(lab.add("own_lesson.ipynb", tiny(*cells, TWO_EXERCISES)))
     page.run_all()
     outputs = page.output(len(cells) + 1)

@@ -24,7 +24,7 @@ from pathlib import Path
 from types import FunctionType, ModuleType
 from typing import Any
 
-DOCS = ["README.md", "CONTRIBUTING.md", *Path("crdtviz").rglob("*.md"), *Path("binder").glob("*.md")]
+DOCS = ["README.md", "CONTRIBUTING.md", *Path("docs").glob("*.md")]
 METHODS = (FunctionType, classmethod, staticmethod, property, cached_property)
 
 

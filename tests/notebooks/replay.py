@@ -19,6 +19,6 @@ def nbval(*arguments: Path | str, folder: Path = NOTEBOOKS) -> subprocess.Comple
 
 def added_for_nbval() -> list[str]:
     """The packages that the manual tells users of pip to install before they run nbval."""
-    page = (REPOSITORY / "binder" / "README.md").read_text(encoding="utf-8")
+    page = (REPOSITORY / "docs" / "install.md").read_text(encoding="utf-8")
     (packages,) = re.findall(r"pip install .*?(nbval.*)", page)
     return packages.split()

@@ -1,4 +1,4 @@
-"""The answers in binder/EXAM.md, worked out by a program for each question.
+"""The answers in docs/exam.md, worked out by a program for each question.
 
 To check a question with other names or numbers, change its test, and run: make test ARGS='-k test_question'
 """

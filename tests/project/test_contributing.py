@@ -1,4 +1,4 @@
-"""The walk through CONTRIBUTING.md, as a newcomer would do it, in a copy of the project."""
+"""Add a data type and a lesson as the manual describes, in a copy of the project."""
 
 import re
 import subprocess
@@ -34,7 +34,7 @@ assert playground.good and playground.story.value == "vote ana milk\\nana -> ben
 assert Workshop("votes", lambda self, mine, theirs: max(mine, theirs)).solved
 assert not Workshop("votes", lambda self, mine, theirs: mine or theirs).solved
 """
-TEXT = (REPOSITORY / "CONTRIBUTING.md").read_text(encoding="utf-8")
+TEXT = (REPOSITORY / "docs/add-a-data-type.md").read_text(encoding="utf-8")
 MODEL, DESCRIPTION, PROGRAM, EVENTS, VIEW = re.findall("```python\n(.*?)```", TEXT, flags=re.S)
 FLAG_FILE = "\n".join(
     [
@@ -115,9 +115,8 @@ def test_data_types_become_a_part_of_the_package_in_the_order_of_the_page(copy):
 @pytest.mark.slow
 def test_a_new_lesson_needs_only_the_steps_of_the_page(copy):
     """One lesson is the bare minimum, and the other has the cells to which the page links, except the figure."""
-    manual = (REPOSITORY / "crdtviz/README.md").read_text(encoding="utf-8")
-    section = manual.split("### Write a lesson of your own")[1].split("\n### ")[0]
-    *recipe, _figure = re.findall("```python\n(.*?)\n```", section, flags=re.S)
+    manual = (REPOSITORY / "docs/write-a-lesson.md").read_text(encoding="utf-8")
+    *recipe, _figure = re.findall("```python\n(.*?)\n```", manual, flags=re.S)
     lessons = {"97_short": ["print(1 + 1)"], "98_tags": recipe}
     for name, sources in lessons.items():
         cells = [new_markdown_cell(f"# {name}\n\n## Try it"), *map(new_code_cell, sources)]

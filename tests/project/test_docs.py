@@ -20,6 +20,7 @@ from tests import README, REPOSITORY
 from tests.notebooks.execute import CORE, EVERY
 from tests.notebooks.pictures import player_of
 from tests.project.manual import BLOCK, read
+from tests.project.repository import files
 from tests.tools import pictures
 
 FENCED = re.compile(r"^ *```.*?^ *```$", re.DOTALL | re.MULTILINE)
@@ -27,17 +28,18 @@ MOST_WORDS = 3000
 
 
 def pages() -> list[str]:
-    """The Markdown files at the top of the repository, and in the folders with its code."""
-    files = [*REPOSITORY.glob("*.md")]
-    for folder in ("binder", "crdtviz", "notebooks", "tests"):
-        files += (REPOSITORY / folder).rglob("*.md")
-    names = [file.relative_to(REPOSITORY).as_posix() for file in files]
+    """The Markdown files at the top of the repository, in docs, and in the folders with its code."""
+    paths = [*REPOSITORY.glob("*.md")]
+    for folder in ("binder", "crdtviz", "docs", "notebooks", "tests"):
+        paths += (REPOSITORY / folder).rglob("*.md")
+    names = [path.relative_to(REPOSITORY).as_posix() for path in paths]
     return sorted(name for name in names if "/." not in name)  # not the copies in .ipynb_checkpoints
 
 
 PAGES = pages()
-# The examples of CONTRIBUTING.md change the package, so test_contributing.py runs them in a copy.
-WITH_EXAMPLES = [page for page in PAGES if BLOCK.search(read(page)) and page != "CONTRIBUTING.md"]
+FOLDER_READMES = [page for page in PAGES if page.endswith("/README.md")]
+# Adding a data type changes the package, so test_contributing.py runs those examples in a copy.
+WITH_EXAMPLES = [page for page in PAGES if BLOCK.search(read(page)) and page != "docs/add-a-data-type.md"]
 
 
 class Checker(doctest.OutputChecker):
@@ -101,9 +103,15 @@ def test_no_page_is_too_long(page):
     assert len(read(page).split()) <= MOST_WORDS
 
 
-@pytest.mark.parametrize("page", [page for page in PAGES if page != "README.md"])
+@pytest.mark.parametrize("page", [page for page in PAGES if not page.endswith("README.md")])
 def test_the_readme_links_to_every_page(page):
     assert f"]({page})" in read("README.md"), f"README.md has to link to every page, so also to {page}"
+
+
+@pytest.mark.parametrize("page", FOLDER_READMES)
+def test_the_readme_of_a_folder_only_points_to_the_manual(page):
+    assert "../docs/" in read(page)
+    assert "\n## " not in read(page), "put a topic into docs/"
 
 
 def test_the_readme_names_the_five_models_with_their_rules():
@@ -111,20 +119,42 @@ def test_the_readme_names_the_five_models_with_their_rules():
     assert rows == [(name, crdtviz.FAMILIES[name].rule) for name in RECORDS]
 
 
-@pytest.mark.parametrize(("version", "views"), [("LwwBroken", "(['milk'], [])"), ("LwwFixed", "([], [])")])
-def test_the_example_of_the_readme_needs_no_installed_package(version, views):
+@pytest.mark.parametrize(("version", "on_phone"), [("LwwBroken", ["milk"]), ("LwwFixed", [])])
+def test_the_example_of_the_readme_ends_as_its_text_says(version, on_phone):
     ((_, example),) = BLOCK.findall(read("README.md"))
-    lines = re.findall("^>>> (.*\n)", example, re.MULTILINE)
-    typed = "".join(lines).replace("LwwBroken", version)
+    names = {}
+    exec(example.replace("LwwBroken", version), names)
+    assert names["phone"].view() == on_phone
+    assert names["laptop"].view() == []
+
+
+def test_the_example_of_the_models_needs_no_installed_package():
+    section = read("docs/python-api.md").split("## Use the models alone")[1]
+    _, example = BLOCK.findall(section)[0]
+    typed = "".join(re.findall("^>>> (.*\n)", example, re.MULTILINE))
     command = [sys.executable, "-S", "-i"]
     done = subprocess.run(command, input=typed, cwd=REPOSITORY, capture_output=True, text=True)
-    assert done.stdout.strip() == views, done.stderr
+    assert done.stdout.strip() == example.splitlines()[-1], done.stderr
+
+
+def labels(figure: Path) -> list[str]:
+    """The texts in an SVG file from matplotlib. Its coordinates can differ between versions of that library."""
+    return re.findall("<!-- (.*) -->", figure.read_text(encoding="utf-8"))
+
+
+@pytest.mark.parametrize(("page", "name"), pictures.TIMELINES.items())
+def test_a_page_shows_the_timeline_that_its_example_draws(page, name, tmp_path):
+    assert f"pictures/{name})" in read(page)
+    pictures.save_timeline(page, tmp_path / name)
+    drawn = labels(tmp_path / name)
+    assert drawn
+    assert labels(pictures.FOLDER / name) == drawn, "run: make pictures"
 
 
 def test_the_picture_of_the_readme_shows_each_step_of_todays_comparison_and_an_edit():
-    assert f'<img src="{pictures.FILE.relative_to(REPOSITORY)}"' in README.read_text(encoding="utf-8")
+    assert f'<img src="{pictures.ANIMATION.relative_to(REPOSITORY)}"' in README.read_text(encoding="utf-8")
     player = player_of(pictures.LESSON)
-    with Image.open(pictures.FILE) as picture:
+    with Image.open(pictures.ANIMATION) as picture:
         assert picture.info["comment"] == pictures.fingerprint(player), "run: make pictures"
         what_if = 1 + len(pictures.WHAT_IF) + 1  # the click, the typing, and its result
         assert picture.n_frames == len(player.schedule) + len(pictures.OTHER_VIEWS) + what_if
@@ -153,6 +183,15 @@ def test_links_between_the_pages_lead_somewhere(page):
     assert broken == []
 
 
+def test_the_pages_that_code_and_lessons_name_exist():
+    named = set()
+    for file in files():
+        text = (REPOSITORY / file).read_text(encoding="utf-8", errors="ignore")
+        named.update(re.findall(r"(?<!/)docs/[\w-]+\.md", text))
+    assert named
+    assert named - set(PAGES) == set()
+
+
 @pytest.mark.parametrize("page", ["README.md", "notebooks/00_start_here.ipynb"])
 def test_the_tables_of_lessons_have_every_core_lesson_and_are_in_order(page):
     rows = re.findall(r'^[ "]*\| [^|]*\b(0[1-9]_\w+)', read(page), re.MULTILINE)
@@ -161,10 +200,17 @@ def test_the_tables_of_lessons_have_every_core_lesson_and_are_in_order(page):
 
 def test_the_code_layout_has_every_folder_in_the_order_of_the_contract():
     package = REPOSITORY / "crdtviz"
-    layout = (package / "README.md").read_text(encoding="utf-8").split("## Code layout")[1].split("\n## ")[0]
+    layout = read("docs/architecture.md").split("## Code layout")[1].split("\n## ")[0]
     (contract,) = tomllib.loads((REPOSITORY / "pyproject.toml").read_text())["tool"]["importlinter"]["contracts"]
     folders = [name for layer in reversed(contract["layers"][1:]) for name in layer.split(" | ")]
     assert re.findall(r"^\| `(\w+)/`", layout, re.MULTILINE) == folders
     assert all(import_module(f"crdtviz.{name}").__doc__ and (REPOSITORY / "tests" / name).is_dir() for name in folders)
-    assert all((package / file).exists() for file in re.findall(r"`([\w/]+\.(?:py|html))`", layout))
     assert len([*package.glob("*.py")]) <= 5
+
+
+def test_the_files_and_constants_on_the_page_of_the_architecture_exist():
+    places = re.findall(r"(?:`(\w+)` in )?`(\w+/[\w/]+\.\w+)`", read("docs/architecture.md"))
+    assert places
+    for constant, file in places:
+        folder = REPOSITORY if file.startswith(("binder/", "tests/")) else REPOSITORY / "crdtviz"
+        assert constant in (folder / file).read_text(encoding="utf-8"), file

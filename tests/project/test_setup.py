@@ -27,7 +27,7 @@ PUBLISHED = {"nexus", "xotl"}  # the tests find them, where make has put them
 BROWSER = {"pyodide", "pyodide_js"}  # Python in a browser has them
 JUPYTER = {"IPython", "jupyter_core", "traitlets", "zmq"}  # JupyterLab chooses their versions
 TOP_LEVEL = {
-    "notebooks", "crdtviz", "tests", "binder", "environment.yml", "pyproject.toml", "Makefile",
+    "notebooks", "crdtviz", "tests", "binder", "docs", "environment.yml", "pyproject.toml", "Makefile",
     "README.md", "CONTRIBUTING.md", "LICENSE", "CHANGELOG.md", ".ci",
 }  # fmt: skip
 
@@ -74,7 +74,7 @@ def test_every_import_is_a_direct_dependency(folder, allowed):
 def test_the_top_level_holds_nothing_else():
     top = {Path(name).parts[0] for name in files()}
     others = {name for name in top if not name.startswith(".")} - TOP_LEVEL
-    assert not others, "the top level holds only what TOP_LEVEL lists; put a page for a course into binder/"
+    assert not others, "the top level holds only what TOP_LEVEL lists; put a page for a course into docs/"
     assert {"Makefile", "pyproject.toml", "environment.yml", "LICENSE", "README.md", ".ci"} <= top
 
 
@@ -100,7 +100,7 @@ def test_figures_stand_where_they_are_written(command, text):
 
 def test_the_changelog_begins_with_this_version_and_dates_each():
     headings = re.findall(r"^## (.*)", (REPOSITORY / "CHANGELOG.md").read_text(encoding="utf-8"), re.MULTILINE)
-    released = [heading for heading in headings if heading not in ("Unreleased", "When you upgrade", "Former names")]
+    released = [heading for heading in headings if heading != "Unreleased"]
     assert released[0].startswith(f"{crdtviz.__version__} ")
     assert all(re.search(r"\d{4}-\d\d-\d\d", heading) for heading in released)
 

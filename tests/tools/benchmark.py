@@ -1,6 +1,6 @@
 """How long users wait, and what a class costs its server.
 
-python -m tests.tools.benchmark         # a step, an edit and a verdict; writes them into tests/README.md
+python -m tests.tools.benchmark         # a step, an edit and a verdict; writes them into docs/benchmarks.md
 python -m tests.tools.benchmark class   # what a class of ten costs the machine that serves it
 python -m tests.tools.benchmark faults  # how many wrong classes each search finds
 python -m tests.tools.benchmark input   # whether the time to read a line grows in proportion to its length
@@ -123,7 +123,7 @@ def verdict_time(version: str) -> float:
 
 
 def main() -> None:
-    """Write the table into tests/README.md, and print it."""
+    """Write the table into docs/benchmarks.md, and print it."""
     with opened() as page:
         page.switch("03_mv_register", width=1366, height=768)
         page.wait_idle()

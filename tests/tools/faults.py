@@ -1,4 +1,4 @@
-"""How many wrong classes each search finds, and how fast. `make bench ARGS=faults` writes it into tests/README.md."""
+"""How many wrong classes each search finds, and how fast. `make bench ARGS=faults` writes it into the manual."""
 
 from __future__ import annotations
 
@@ -96,7 +96,7 @@ def successes(search: Callable, examples: list[Example]) -> list[float]:
 
 
 def main() -> None:
-    """Write the table into tests/README.md, and print it."""
+    """Write the table into docs/benchmarks.md, and print it."""
     figures = []
     for search in (verify, hunted, stateful):
         for examples in (WRONG, RIGHT):

@@ -1,4 +1,4 @@
-"""Print the sources, settings and text outputs of a notebook, for git to compare. CONTRIBUTING.md says how.
+"""Print the sources, settings and text outputs of a notebook, for git to compare. See docs/edit-the-lessons.md.
 
 This needs only the standard library. nbdime is not used, because it also compares the HTML of pictures line by line.
 """

@@ -1,13 +1,14 @@
-"""Record the animation of the README in JupyterLab: the comparison in lesson 01, and its "what if".
+"""Make the pictures of the manual: the timelines of its examples, and an animation of the comparison in lesson 01.
 
 python -m tests.tools.pictures
 
-The file has a fingerprint of the walkthrough and its styles, so that a test can tell when it is out of date.
+The animation has a fingerprint of the walkthrough and its styles, so that a test can tell when it is out of date.
 """
 
 from __future__ import annotations
 
 from collections.abc import Iterator
+from contextlib import chdir
 from hashlib import sha256
 from io import BytesIO
 from pathlib import Path
@@ -16,16 +17,20 @@ from tempfile import TemporaryDirectory
 from PIL import Image
 from playwright.sync_api import Locator, expect, sync_playwright
 
-from crdtviz import Player
+from crdtviz import Player, save, timeline
 from crdtviz.widgets.walkthrough import _page
+from tests import REPOSITORY
 from tests.browser.conftest import CHROMIUM, FLAGS
 from tests.browser.lab import Lab, LabPage
 from tests.browser.screens import choose
 from tests.browser.walkthrough import comparison, run_it
 from tests.notebooks.execute import NOTEBOOKS
 from tests.notebooks.pictures import player_of
+from tests.project.manual import BLOCK, read
 
-FILE = NOTEBOOKS / "pictures" / "comparison.gif"
+FOLDER = REPOSITORY / "docs" / "pictures"
+TIMELINES = {"README.md": "milk.svg", "docs/python-api.md": "pills.svg"}
+ANIMATION = FOLDER / "comparison.gif"
 LESSON = NOTEBOOKS / "01_lww_element_set.ipynb"
 WHAT_IF = ["; ana", " ->", " ben"]  # typed at the end of the steps, with a frame for each part
 OTHER_VIEWS = ["Phones", "Code"]  # a frame for each, at the last step
@@ -79,15 +84,30 @@ def record() -> list[tuple[Image.Image, int]]:
         return list(frames(page))
 
 
-def main() -> None:
+def save_animation() -> None:
     player = player_of(LESSON)
     recorded = record()
     # The lesson's last step comes first, because a viewer that does not play animations shows only the first frame.
     start = len(player.schedule) - 1
     pictures, durations = zip(*recorded[start:], *recorded[:start])
     first, *rest = pictures
-    first.save(FILE, save_all=True, append_images=rest, duration=durations, loop=0, comment=fingerprint(player))
-    print(f"{FILE.name}: saved")
+    first.save(ANIMATION, save_all=True, append_images=rest, duration=durations, loop=0, comment=fingerprint(player))
+
+
+def save_timeline(page: str, file: Path) -> None:
+    """Run the first example of a page, and save the timeline of its recording, which is called `story`."""
+    _, example = BLOCK.findall(read(page))[0]
+    names: dict = {}
+    with TemporaryDirectory() as folder, chdir(folder):  # the example may write files
+        exec(example, names)
+    save(timeline(names["story"]), file)
+
+
+def main() -> None:
+    for page, name in TIMELINES.items():
+        save_timeline(page, FOLDER / name)
+    save_animation()
+    print(f"Saved the pictures in {FOLDER.relative_to(REPOSITORY)}")
 
 
 if __name__ == "__main__":

@@ -1,4 +1,4 @@
-"""After the command in CONTRIBUTING.md, git shows the changes of a lesson in a few lines."""
+"""After the command in the manual, git shows the changes of a lesson in a few lines."""
 
 import re
 import shlex
@@ -31,7 +31,7 @@ def clone(tmp_path_factory):
     (folder / "notebooks/lesson.ipynb").write_text(LESSON, encoding="utf-8")
     git(folder, "init")
     git(folder, "add", "notebooks")
-    (command,) = re.findall(r"^git (config .*)", read("CONTRIBUTING.md"), re.MULTILINE)
+    (command,) = re.findall(r"^git (config .*)", read("docs/edit-the-lessons.md"), re.MULTILINE)
     git(folder, *shlex.split(command))
     return folder
 

@@ -1,4 +1,4 @@
-"""What a visit of the web site costs: `make bench ARGS=site` writes it into tests/README.md."""
+"""What a visit of the web site costs: `make bench ARGS=site` writes it into docs/benchmarks.md."""
 
 from __future__ import annotations
 
@@ -58,7 +58,7 @@ def visit(window: Chromium, address: str) -> list[float]:
 
 
 def main() -> None:
-    """Write the table into tests/README.md, and print it."""
+    """Write the table into docs/benchmarks.md, and print it."""
     with TemporaryDirectory() as folder, sync_playwright() as playwright:
         window = Chromium(playwright.chromium.launch(executable_path=CHROMIUM, args=FLAGS))
         with python_server(build(Path(folder, "site")), Counting) as address:
