@@ -16,7 +16,7 @@ from tests.project.repository import has_a_file
 
 PRESENT = [f"crdtviz.{path}" for path in FORMER if has_a_file(f"crdtviz.{path}")]
 # public methods that no release has yet
-NEW_FOR_USERS: set[str] = {"Acknowledgements.html", "Recording.replay", "Recording.schedule"}
+NEW_FOR_USERS: set[str] = set()
 
 
 @pytest.mark.parametrize("made", [Family, Playground, Trace])
