@@ -297,6 +297,16 @@ def test_another_law_belongs_to_a_hunt():
         Playground(Forgetful, "or_set", law="agrees")
 
 
+@pytest.mark.parametrize(
+    ("method", "advice"), [("increment", "counter … decrement"), ("insert", "text … delete"), ("set", "lww_map … rem")]
+)
+def test_a_class_that_lacks_one_method_is_told_about_its_own_data_type(method, advice):
+    methods = dict.fromkeys(["__init__", "merge", "view", method], lambda self, *arguments: None)
+    with pytest.raises(ScheduleError) as error:
+        Playground(type("Unfinished", (), methods))
+    assert says(str(error.value), advice)
+
+
 def test_which_data_types_fit_a_schedule(ground):
     press(ground, "Which data types fit?")
     said = re.split("<br>|</p>", html.unescape(ground.says.value))

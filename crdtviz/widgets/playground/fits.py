@@ -25,7 +25,9 @@ def data_type_of(version: Callable) -> str:
     most = [name for name in sizes if sizes[name] == max(sizes.values())]
     if not most:
         what = f"{version.__name__} does not fit any data type"
-        near = min(missing, key=lambda name: len(missing[name]))
+        # Of two types that lack equally many methods, the larger one has more in common with the class.
+        largest_first = sorted(FAMILIES, key=lambda name: -len(FAMILIES[name].events))
+        near = min(largest_first, key=lambda name: len(missing[name]))
         if all(len(lacks) == len(calls(FAMILIES[name])) for name, lacks in missing.items()):
             needs = [f"{name} needs {', '.join(calls(FAMILIES[name]).values())}" for name in ("or_set", "mv_register")]
             raise ScheduleError(f"{what}: {'; '.join(needs)}. Give its methods these names, or add them in a subclass.")
