@@ -5,6 +5,6 @@ which arrows and which fault a version shows after each step, and `boxes` what i
 versions on one `grid`, whose `layout` they share. `drawing` turns each into `shapes`, step by step, and
 `labels` adds words where there is `space`. `sheet` puts the finished graphs on one page, or only the step in `focus`.
 `svg` and `painter` (matplotlib) draw the same shapes, and `export` returns a networkx graph. Only the last two need a
-library.
+library. `legend` explains the symbols.
 Colours and line widths are set in `painter` and, for the SVG, in player/templates/graph.css.
 """
