@@ -30,10 +30,12 @@ def following(
         if kind in family.edits:
             yield from edits(world, kind, roles)
             continue
-        choices = [pools[role] for role in roles]
+        choices: list[Sequence]
         if coloured := keyed(roles):
             new = {element: new_colour(element, shown) for element in elements}
             choices = [[None] if role == "value" else pools[role] for role in roles]
+        else:
+            choices = [pools[role] for role in roles]
         for parts in product(*choices):
             if coloured:
                 parts = tuple(new[parts[roles.index("element")]] if part is None else part for part in parts)

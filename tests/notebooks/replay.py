@@ -6,8 +6,8 @@ import subprocess
 import sys
 from pathlib import Path
 
-from tests import REPOSITORY
 from tests.notebooks.execute import NOTEBOOKS
+from tests.project.manual import read
 
 
 def nbval(*arguments: Path | str, folder: Path = NOTEBOOKS) -> subprocess.CompletedProcess[str]:
@@ -19,6 +19,6 @@ def nbval(*arguments: Path | str, folder: Path = NOTEBOOKS) -> subprocess.Comple
 
 def added_for_nbval() -> list[str]:
     """The packages that the manual tells users of pip to install before they run nbval."""
-    page = (REPOSITORY / "docs" / "install.md").read_text(encoding="utf-8")
+    page = read("docs/install.md")
     (packages,) = re.findall(r"pip install .*?(nbval.*)", page)
     return packages.split()

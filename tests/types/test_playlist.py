@@ -16,7 +16,8 @@ from crdtviz.search.random_runs import random_schedules, until_wrong
 from crdtviz.types import KNOWN, find
 from crdtviz.types.or_set import OrFixed
 from crdtviz.types.playlist import RULES, task
-from tests import REPOSITORY, says
+from tests import says
+from tests.project.manual import read
 
 NAMES = ["ana", "ben", "cleo"]
 NUMBERS = range(1, len(RULES) + 1)
@@ -103,12 +104,12 @@ def test_the_starter_file_has_the_rule_of_the_year_and_runs(number):
 
 @pytest.mark.slow
 def test_the_docs_list_the_rules_and_what_each_part_is_worth(exams):
-    guide = (REPOSITORY / "docs" / "homework.md").read_text(encoding="utf-8")
+    guide = read("docs/homework.md")
     for number, rule in enumerate(RULES, 1):
         needed = {1: "somebody wants it", 2: "at least two guests want it"}[rule.needed]
         first = rule.__doc__.split(".")[0].removeprefix("A removal ")
         assert f"| `playlist:{number}` | {needed} | {first} |" in guide
-    marking = (REPOSITORY / "docs" / "marking.md").read_text(encoding="utf-8")
+    marking = read("docs/marking.md")
     columns = [shares(exams(name)) for name in ("or_set", "playlist:1", "playlist:2")]
     for part in PARTS:
         (row,) = re.findall(rf"^\| `{part}`: .*?((?:\| [\d–]+ )+)\|$", marking, flags=re.MULTILINE)

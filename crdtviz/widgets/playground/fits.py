@@ -25,7 +25,7 @@ def data_type_of(version: Callable) -> str:
     most = [name for name in sizes if sizes[name] == max(sizes.values())]
     if not most:
         what = f"{version.__name__} does not fit any data type"
-        # Of two types that lack equally many methods, the larger one has more in common with the class.
+        # If the class lacks equally many methods of two types, it has more in common with the larger type.
         largest_first = sorted(FAMILIES, key=lambda name: -len(FAMILIES[name].events))
         near = min(largest_first, key=lambda name: len(missing[name]))
         if all(len(lacks) == len(calls(FAMILIES[name])) for name, lacks in missing.items()):
