@@ -33,7 +33,8 @@ def canvas(ax: Axes | None, right: float, bottom: float, per_inch: int) -> tuple
     if ax is not None and not isinstance(ax, Axes):
         raise ScheduleError(f"ax must be one matplotlib Axes, not {short(ax)}; put several traces into one list")
     if not ax:
-        figure = Figure((right / per_inch, bottom / per_inch), facecolor="white")
+        no_layout: Any = "none"  # matplotlib's type hints lack this value
+        figure = Figure((right / per_inch, bottom / per_inch), facecolor="white", layout=no_layout)
         ax = figure.add_axes((0, 0, 1, 1))
         ax.title.set_color("black")  # the figure is white, also with a dark style
         # so a notebook displays both without pyplot, at the notebook's text size
@@ -64,6 +65,8 @@ def text_width(text: str, font: FontProperties) -> float:
 def image(figure: Figure, ending: str = ".png", *, dpi: int = 200) -> bytes:
     """Return a figure as the content of an image file; equal figures give equal bytes."""
     settings: Any = {"svg.hashsalt": "crdtviz", "svg.fonttype": "path", "pdf.fonttype": 42}
+    # with either of these, saving would give a layout engine to a figure that has none
+    settings |= {"figure.autolayout": False, "figure.constrained_layout.use": False}
     with rc_context(settings), warnings.catch_warnings(record=True) as caught:
         warnings.filterwarnings("always", NO_GLYPH)
         file = BytesIO()

@@ -40,7 +40,7 @@ def timeline(traces: Traces, ax: Axes | None = None) -> Axes:
     """
     checked = one_schedule(traces)
     axes = draw(checked, (), ax)
-    axes.set_label(alt_text(checked))
+    _set_alt_text(axes, alt_text(checked))
     if not ax:
         width = axes.bbox.width / axes.figure.dpi * SCREEN_DPI
         vars(axes)["_repr_mimebundle_"] = lambda **_: _cell_output(axes, width, dpi=200)
@@ -72,15 +72,22 @@ def draw_merge_graph(
         traces = one_schedule(trace)
         letters = states(traces[0]) if len(graphs) == 1 and graphs[0].exact else []
         ax = draw(traces, letters, ax, note=message)
-        ax.set_label(message)
+        _set_alt_text(ax, message)
         return ax
     sheet = Sheet(graphs, step=step)
     axes, scale = canvas(ax, sheet.width, sheet.height, PER_INCH)
     paint(axes, sheet.shapes, scale)
-    axes.set_label(sheet.alt)
+    _set_alt_text(axes, sheet.alt)
     if not ax:
         vars(axes)["_repr_mimebundle_"] = lambda **_: described(axes, sheet)
     return axes
+
+
+def _set_alt_text(ax: Axes, alt: str) -> None:
+    """Make a text the label of an Axes. It replaces that of an earlier picture, but not one that the caller has set."""
+    if ax.get_label() in ("", vars(ax).get("_alt_text")):
+        ax.set_label(alt)
+        vars(ax)["_alt_text"] = alt
 
 
 def described(ax: Axes, sheet: Sheet) -> tuple[dict, dict]:

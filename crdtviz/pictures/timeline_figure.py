@@ -132,7 +132,7 @@ def draw_message(ax: Axes, scale: float, step: dict[str, Any], start: Point, end
 def draw_loss(ax: Axes, scale: float, start: Point, way: str) -> None:
     """Draw a lost message: a dashed line from a point on a lane to a cross, and a word."""
     x, y = start[0] + 1.5 * GAP, start[1] + (LOSS + 6) * (1 if way == "down" else -1)
-    ax.plot([start[0], x], [start[1], y], color="black", lw=1.2 * scale, linestyle=(0, (2, 1.5)))
+    ax.plot([start[0], x], [start[1], y], color="black", lw=1.2 * scale, linestyle=(0, (2, 1.5)), marker="")
     ax.plot(x, y, "x", color="black", ms=6 * scale, mew=1.4 * scale)
     ax.text(x + GAP, y, "lost", color="black", size=SIZE * scale, va="center", bbox=backdrop("white"), usetex=False)
 

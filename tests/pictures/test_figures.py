@@ -7,7 +7,7 @@ from dataclasses import replace
 from itertools import combinations, cycle
 
 import pytest
-from matplotlib import rc_context, style
+from matplotlib import cycler, rc_context, style
 from matplotlib.figure import Figure
 from PIL import Image
 
@@ -147,3 +147,37 @@ def test_a_picture_is_on_white_even_in_a_dark_or_transparent_figure(draw, settin
             inside = left * pixels.width, (1 - top) * pixels.height, right * pixels.width, (1 - bottom) * pixels.height
             _, most_common = max(pixels.crop(inside).getcolors(2**24))
             assert most_common == (255, 255, 255, 255)
+
+
+each_figure = pytest.mark.parametrize("draw", [timeline, draw_merge_graph])
+
+
+@each_figure
+def test_a_label_of_the_caller_stays_and_that_of_an_earlier_picture_does_not(draw):
+    named = Figure().subplot_mosaic([["left"]])["left"]
+    assert draw(MILK, named).get_label() == "left"
+    reused = draw(MILK[0], Figure().subplots())
+    reused.clear()
+    assert draw(MILK[1], reused).get_label() == draw(MILK[1]).get_label()
+
+
+@each_figure
+@pytest.mark.parametrize("setting", ["figure.constrained_layout.use", "figure.autolayout"])
+def test_a_title_is_saved_whole_with_any_layout_setting(draw, setting, tmp_path):
+    files = set()
+    for is_on in (False, True):
+        with rc_context({setting: is_on}), warnings.catch_warnings(action="error"):
+            ax = draw(MILK[0])
+            ax.set_title("Milk")
+            for _ in range(2):
+                save(ax, tmp_path / "milk.png")
+                files.add((tmp_path / "milk.png").read_bytes())
+    assert len(files) == 1
+
+
+@each_figure
+def test_arrows_get_no_markers_from_the_users_settings(draw):
+    trace = Trace("causal_context", "broken", "add a x; add a y; delta a b 2")
+    with rc_context({"axes.prop_cycle": cycler(marker=["*"], color=["red"])}):
+        lines = draw(trace).lines
+    assert lines and "*" not in [line.get_marker() for line in lines]

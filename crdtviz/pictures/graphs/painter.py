@@ -97,5 +97,5 @@ def paint_arrow(ax: Axes, shape: Arrow, scale: float) -> None:
     colour = shape.colour or colour
     xs, ys = zip(*line)
     width *= scale
-    ax.plot(xs, ys, color=colour, lw=width, ls=dashes, zorder=1)
+    ax.plot(xs, ys, color=colour, lw=width, ls=dashes, marker="", zorder=1)
     ax.add_artist(Polygon(head, fc=colour, lw=0, zorder=1))
