@@ -13,6 +13,7 @@ from matplotlib.font_manager import FontProperties
 
 from ..base.words import isolate, shown
 from ..runs.trace import Trace
+from ..types.notation import Tombstone
 from .canvas import canvas, font_families, text_width
 from .colours import WRONG
 from .graphs.painter import dark
@@ -47,10 +48,20 @@ def width(lines: list[str]) -> float:
     return max((1.08 * text_width(line, font) for line in lines), default=0)
 
 
+def _box_text(trace: Trace, k: int, name: str) -> str:
+    """Return what a replica shows, and its tombstones in words, because a small dagger looks like the letter t."""
+    drawn = trace.drawn(k, name)
+    text = shown([one for one in drawn if not isinstance(one, Tombstone)])
+    if removed := [one.element for one in drawn if isinstance(one, Tombstone)]:
+        noun = "tombstone" if len(removed) == 1 else "tombstones"
+        text += f" ({noun} of {shown(removed)})"
+    return text
+
+
 def boxes_of(traces: list[Trace]) -> Iterator[Box]:
     """Yield what the replicas show in each version. Neighbouring versions and events with equal text share a box."""
     for name in traces[0].replicas:
-        views = ([(shown(one.drawn(k, name)), name in one.wrong(k)) for k in range(len(one) + 1)] for one in traces)
+        views = ([(_box_text(one, k, name), name in one.wrong(k)) for k in range(len(one) + 1)] for one in traces)
         columns = [[*neighbours(column)] for column in zip(*views)]
         for run in dict.fromkeys(chain(*columns)):
             top, (text, wrong), rows = run
@@ -58,7 +69,7 @@ def boxes_of(traces: list[Trace]) -> Iterator[Box]:
                 if here:
                     lines = wrapped(text)
                     if wrong:
-                        lines.append("✗ wrong")
+                        lines.insert(0, "✗ wrongly shows")
                     yield Box(name, start, start + events, top, top + rows, lines, wrong)
 
 

@@ -63,7 +63,18 @@ def test_a_lane_holds_the_words_and_marks_of_the_player():
 
 
 def test_wrong_is_a_word_and_not_only_a_colour():
-    assert [[text.get_text() for text in timeline(trace).texts].count("✗ wrong") for trace in MILK] == [1, 0]
+    assert [written(timeline(trace)).count("wrong") for trace in MILK] == [1, 0]
+
+
+def written(ax):
+    return " ".join(text.get_text() for text in ax.texts)
+
+
+def test_an_empty_wrong_view_and_a_tombstone_cannot_be_misread():
+    empty = written(timeline(Trace("or_set", "broken", "add a x; add b y; rem a x; a -> b")))
+    assert "shows nothing" in empty
+    removed = written(timeline(Trace("tombstone_gc", "fixed", "add a tom; rem a tom")))
+    assert says(removed, "tombstone … tom") and "†" not in removed
 
 
 @pytest.mark.parametrize(("family", "replicas"), [*zip(FAMILIES, cycle(["ab", "abcde", "abc", "abcde", "abcd"]))])
