@@ -25,7 +25,11 @@ Line = list[tuple[Position, Field]]  # fields, with their positions in the rows
 
 def shown_rows(graph: StateGraph, number: int) -> list[Row]:
     """Return what a state shows, without what it stores."""
-    shows = graph.states[number].shows
+    return view_rows(graph.states[number].shows)
+
+
+def view_rows(shows: list) -> list[Row]:
+    """Return the rows for a view."""
     if not shows:
         return [[detail("nothing")]]
     return [[item(shown(one)) for one in shows]]
@@ -46,10 +50,16 @@ def plain_rows(graph: StateGraph, number: int) -> list[Row]:
 def stored_rows(graph: StateGraph, number: int) -> list[Row]:
     """Return a state in the notation of its data type. Without one, return what it shows and its lines of text."""
     state = graph.states[number]
+    return replica_rows(graph, state.step, state.replica)
+
+
+def replica_rows(graph: StateGraph, k: int, name: str) -> list[Row]:
+    """Return the same for a replica after k steps. Replicas with equal states can have their rows in other orders."""
     if graph.notation:
-        rows = graph.notation.rows(graph.trace.worlds[state.step], state.replica)
+        rows = graph.notation.rows(graph.trace.worlds[k], name)
         return list(rows) or [[EMPTY]]
-    return shown_rows(graph, number) + [[detail(line)] for line in state.stores]
+    lines = [[detail(line)] for line in graph.stored(k, name)]
+    return view_rows(graph.trace.view(k, name)) + lines
 
 
 class Content:

@@ -35,17 +35,24 @@ class Caption(NamedTuple):
 
 def action(trace: Trace, move: Move) -> str:
     """Say in a few words what the replica of a move does."""
-    event = trace.schedule[move.step - 1]
-    kind = event[0]
+    kind, *_ = trace.schedule[move.step - 1]
     _, at = trace.parties(move.step)
     if move.replica != at:
         return f"moves {move.replica}"
-    if sends_operations(trace.version) and trace.is_merge(move.step):
+    if kind == "purge" and move.start != move.end:
+        return "purges"
+    return step_action(trace, move.step)
+
+
+def step_action(trace: Trace, k: int) -> str:
+    """Say in a few words what a replica does in step k, whatever the result is."""
+    event = trace.schedule[k - 1]
+    kind = event[0]
+    _, at = trace.parties(k)
+    if sends_operations(trace.version) and trace.is_merge(k):
         return f"receives from {event[1]}"
     if kind in ACTIONS:
         return ACTIONS[kind].format(*event[1:])
-    if kind == "purge" and move.start != move.end:
-        return "purges"
     if trace.family.is_late(event):
         return f"merges {event[1]} from step\xa0{event[3]}"
     if kind == "delta":

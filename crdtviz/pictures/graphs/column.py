@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
 from ...runs.diagnosis import blamed_steps
-from ...types.notation import ZONES, Position, detail, differing
+from ...types.notation import ZONES, Position, Rows, detail, differing
 from .boxes import FrozenRows, plain_rows, shown_rows, stored_rows
 from .captions import Caption, captions, step_caption
 from .focus import Focus
@@ -173,19 +173,19 @@ def find_fault(graph: StateGraph, fixed: StateGraph, step: int) -> Fault:
     for move in moves:
         right = Node(fixed, fixed.places[step][move.replica])
         if wrong_tag or not alike(Node(graph, move.end), right):
-            wrong = wrong_fields(graph, move, right)
+            wrong = wrong_fields(graph, move, right, stored_rows(graph, move.end))
             missing = [] if wrong else missing_fields(graph, move, right)
             return Fault(moves[-1], move, right, wrong, missing)
     return Fault(moves[-1])
 
 
-def wrong_fields(graph: StateGraph, move: Move, right: Node) -> list[Position]:
-    """Return the wrong fields of the state that a move reaches. If the fixed run has that state, there are none."""
+def wrong_fields(graph: StateGraph, move: Move, right: Node, rows: Rows) -> list[Position]:
+    """Return the wrong fields in the `rows` of the state that a move reaches: none, if the fixed run has that state."""
     if not graph.exact:
         return differing(shown_rows(graph, move.end), shown_rows(*right))
     if graph.contents[move.end] in right.graph.contents:
         return []
-    rows, right_rows = stored_rows(graph, move.end), stored_rows(*right)
+    right_rows = stored_rows(*right)
     if not comparable(graph):  # all its tags differ from the right ones, so only the new ones count
         return differing(rows, right_rows + stored_rows(graph, move.start))
     return differing(rows, right_rows, ZONES) or differing(rows, right_rows)

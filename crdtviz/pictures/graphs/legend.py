@@ -6,16 +6,18 @@ from collections.abc import Iterator, Sequence
 from math import ceil
 from typing import NamedTuple
 
-from ...types.notation import Field, initials
+from ...runs.trace import Trace
+from ...types.notation import Field, Notation, initials
 from .boxes import field_shapes, field_width, space_between
 from .drawing import Drawing
 from .labels import badge
 from .layout import DOT
-from .shapes import LEADING, Arrow, Rect, Shape, extent, shortened
+from .shapes import LEADING, Arrow, Rect, Shape, extent, moved, paragraph, shortened, text_width
 
 WIDTH = 24  # of a box or an arrow
 BOX = Rect(0, 0, WIDTH, LEADING, "", radius=4)
 LINE = (0, LEADING / 2), (WIDTH, LEADING / 2)
+SPACING = 20  # between the entries of a line
 LONGEST = 12  # characters of a field in a sample
 
 
@@ -35,6 +37,22 @@ class Symbol(NamedTuple):
 def legend(drawings: Sequence[Drawing], steps: Sequence[int]) -> list[Symbol]:
     """Return the symbols that some drawings have after any of these steps."""
     return [*_boxes_and_arrows(drawings, steps), *_marks(drawings, steps), *_notation(drawings)]
+
+
+def legend_shapes(symbols: Sequence[Symbol], room: float) -> list[Shape]:
+    """Return symbols with their meanings, as many in a line as fit. They begin at (0, 0)."""
+    shapes: list[Shape] = []
+    x, y = 0.0, 0.0
+    for symbol in symbols:
+        indent = symbol.width + 5
+        width = indent + text_width(symbol.meaning)
+        if x and x + width > room:
+            x, y = 0, extent(shapes).bottom + 4
+        shapes += moved(symbol.shapes, x, y)
+        meaning = paragraph(symbol.meaning, room - indent, "quiet")
+        shapes += moved(meaning, x + indent, y)
+        x += width + SPACING
+    return shapes
 
 
 def _boxes_and_arrows(drawings: Sequence[Drawing], steps: Sequence[int]) -> Iterator[Symbol]:
@@ -65,12 +83,15 @@ def _marks(drawings: Sequence[Drawing], steps: Sequence[int]) -> Iterator[Symbol
 
 
 def _notation(drawings: Sequence[Drawing]) -> Iterator[Symbol]:
-    """Yield what is in the boxes. Each sample is taken from the first box that has one."""
     columns = [drawing.column for drawing in drawings]
     rows = [row for column in columns for state in column.states for row in column.rows(state)]
     notations = [column.graph.notation for column in columns if column.explain and column.graph.notation]
+    return field_symbols(rows, notations, columns[0].graph.trace)
+
+
+def field_symbols(rows: Sequence[Sequence[Field]], notations: Sequence[Notation], trace: Trace) -> Iterator[Symbol]:
+    """Yield what is in the rows of some boxes. Each sample is taken from the first row that has one."""
     meanings = notations[0].legend if notations else {}
-    trace = columns[0].graph.trace
     name = trace.replicas[0]
     names = {"name": name, "initial": initials(trace.worlds[0])[name]}
     if isinstance(meanings, str):

@@ -13,6 +13,7 @@ from ...base.words import printable
 
 Point = tuple[float, float]
 FONT, LEADING = 12, 14
+PARAGRAPH_LEADING = LEADING + 1
 # Approximate widths in a sans-serif font, in hundredths of its size. Text is fitted to them, whatever the font is.
 CLASSES = {23: "ijl'|′", 28: " \xa0ftI.,:;!/[]", 34: "r(){}-", 50: "cksvxyzJ", 72: "w", 84: "mMW%@…✗✓"}
 WIDTHS = {character: width for width, characters in CLASSES.items() for character in characters}
@@ -149,3 +150,9 @@ def wrap(text: str, width: float) -> list[str]:
         else:
             lines.append(word)
     return [line.rstrip() for line in lines]
+
+
+def paragraph(text: str, width: float, style: str = "") -> list[Shape]:
+    """Return a text as lines of about `width` at most, which begin at (0, 0)."""
+    lines = wrap(text, width)
+    return [Text(0, number * PARAGRAPH_LEADING, line, style) for number, line in enumerate(lines)]

@@ -9,9 +9,9 @@ from ...schedules.writing import plot, sentence
 from .captions import limitation
 from .comparison import Comparison
 from .drawing import Drawing
-from .legend import legend
+from .legend import legend, legend_shapes
 from .model import StateGraph
-from .shapes import LEADING, Rect, Shape, Text, moved, text_width, wrap
+from .shapes import LEADING, PARAGRAPH_LEADING, Rect, Shape, Text, extent, moved, paragraph, text_width
 
 MARGIN, NARROWEST = 10, 260  # wide enough for the longest piece of a word
 ZOOM, STEP_ZOOM = 1.2, 1.4  # pixels for each unit, in a notebook: for whole graphs, and for one step
@@ -77,20 +77,13 @@ class Sheet:
     def _add_legend(self, top: int, room: int) -> int:
         """Add the symbols with their meanings, as many in a line as fit. Return the y below them."""
         drawings = self.comparison.drawings
-        x, y, bottom = 0, top, top
-        for symbol in legend(drawings, drawings[0].steps[-1:]):
-            indent = symbol.width + 5
-            width = indent + text_width(symbol.meaning)
-            if x and x + width > room:
-                x, y = 0, bottom + 3
-            self.shapes += moved(symbol.shapes, MARGIN + x, y)
-            bottom = self.write(symbol.meaning, MARGIN + x + indent, y, room - indent, "quiet")
-            x += width + 2 * MARGIN
-        return bottom
+        symbols = legend(drawings, drawings[0].steps[-1:])
+        shapes = moved(legend_shapes(symbols, room), MARGIN, top)
+        self.shapes += shapes
+        return int(extent(shapes).bottom) + 1
 
     def write(self, text: str, x: int, y: int, width: int, style: str = "") -> int:
         """Add a paragraph, and return the y below it."""
-        for line in wrap(text, width):
-            self.shapes.append(Text(x, y, line, style))
-            y += LEADING + 1
-        return y
+        lines = paragraph(text, width, style)
+        self.shapes += moved(lines, x, y)
+        return y + len(lines) * PARAGRAPH_LEADING
