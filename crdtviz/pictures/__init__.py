@@ -4,4 +4,7 @@
 `figures` draws both with matplotlib, using `timeline_figure` and `canvas`. All use the same `colours`, and ask
 `messages` when a message left and whether it got lost. `recording` turns the calls of real replicas into steps, and
 `replicas` lets a picture tell a recording from a replica.
+
+The timeline with states is made of the shapes of merge graphs. `timeline_states` decides what it shows, and
+`timeline_sheet` lays it out.
 """

@@ -10,10 +10,12 @@ from ..base.browser import loading
 from ..base.errors import ScheduleError
 from ..base.words import short
 from ..runs.states import states
+from ..types.family import Versions
 from .graphs.drawing import too_large
 from .graphs.focus import figure_graphs
 from .graphs.sheet import Sheet
-from .timeline import Traces, alt_text, one_schedule
+from .timeline import Traces, alt_text, figure_traces
+from .timeline_sheet import TimelineSheet
 
 with loading("matplotlib", "from crdtviz.figures import timeline"):
     from matplotlib.axes import Axes
@@ -26,7 +28,13 @@ with loading("matplotlib", "from crdtviz.figures import timeline"):
 PER_INCH = 80  # the units of a merge graph; its text then has about the size of a notebook's
 
 
-def timeline(traces: Traces, ax: Axes | None = None) -> Axes:
+def timeline(
+    traces: Traces,
+    ax: Axes | None = None,
+    *,
+    states: bool = False,
+    versions: Versions | None = None,
+) -> Axes:
     """Draw a timeline: a lane for each replica and, below it, what the replica shows in each version.
 
     >>> schedule = [("add", "ana", "milk"), ("merge", "ana", "ben")]
@@ -34,11 +42,22 @@ def timeline(traces: Traces, ax: Axes | None = None) -> Axes:
     >>> save(timeline(traces), "milk.svg")
 
     traces: one trace, or a list of traces of the same schedule, one for each version; or a Recording or a Player.
-    ax: the matplotlib Axes to draw on, with text scaled to fit. By default, a new figure, which a notebook displays.
+    ax: the matplotlib Axes to draw on, with text scaled to fit. By default, a new figure.
+    states: whether to show what a replica stores after each step, what a wrong view should be, and its cause.
+        The picture has only views, and says why, for more than 30 steps, for a class with its own storage, and for a
+        recording whose replay stores other data.
+    versions: the versions with which to run the steps instead, such as ["broken", "attempt", "fixed"]. A dictionary
+        gives each a label.
 
-    Returns the Axes; `get_label()` is its alt text. Raises ScheduleError for more than 100 events or 8 replicas.
+    A notebook shows a new figure only if the call is the last line of its cell. Anywhere else, as in a loop, write
+    `display(timeline(story))`. pyplot does not know that figure: for `plt.show` or `plt.savefig`, pass `ax=plt.gca()`.
+
+    Returns the Axes; `get_label()` is its alt text, unless you have given it a label. Raises ScheduleError for more
+    than 100 events or 8 replicas.
     """
-    checked = one_schedule(traces)
+    checked = figure_traces(traces, ax, versions)
+    if states:
+        return _draw_sheet(TimelineSheet(checked), ax)
     axes = draw(checked, (), ax)
     _set_alt_text(axes, alt_text(checked))
     if not ax:
@@ -52,6 +71,7 @@ def draw_merge_graph(
     ax: Axes | None = None,
     *,
     step: int | None = None,
+    versions: Versions | None = None,
 ) -> Axes:
     """Draw a merge graph: a box for each different state, above those that it includes, and arrows between them.
 
@@ -60,21 +80,24 @@ def draw_merge_graph(
 
     trace: the run of one version, or a list of runs of the same schedule, which are drawn side by side on one grid.
         You can also pass a Recording or a Player.
-    ax: the matplotlib Axes to draw on, as in `timeline`.
+    ax, versions: the matplotlib Axes to draw on, and the versions with which to run the steps, as in `timeline`.
     step: the number of the only step to draw, from 1. Each graph then has the states before and after it, the state
         that it merges, and the one to which it should have led. Raises ScheduleError if there is no such step.
 
     Returns the Axes; `get_label()` is its alt text. If a graph has more than 20 states or 30 steps, the picture says so
     and shows the timeline instead: for one version, with a letter for each state.
     """
-    graphs = figure_graphs(trace, step)
+    traces = figure_traces(trace, ax, versions)
+    graphs = figure_graphs(traces, step)
     if message := too_large(graphs):
-        traces = one_schedule(trace)
         letters = states(traces[0]) if len(graphs) == 1 and graphs[0].exact else []
         ax = draw(traces, letters, ax, note=message)
         _set_alt_text(ax, message)
         return ax
-    sheet = Sheet(graphs, step=step)
+    return _draw_sheet(Sheet(graphs, step=step), ax)
+
+
+def _draw_sheet(sheet: Sheet | TimelineSheet, ax: Axes | None) -> Axes:
     axes, scale = canvas(ax, sheet.width, sheet.height, PER_INCH)
     paint(axes, sheet.shapes, scale)
     _set_alt_text(axes, sheet.alt)
@@ -90,8 +113,8 @@ def _set_alt_text(ax: Axes, alt: str) -> None:
         vars(ax)["_alt_text"] = alt
 
 
-def described(ax: Axes, sheet: Sheet) -> tuple[dict, dict]:
-    """Return a merge graph as the output of a cell."""
+def described(ax: Axes, sheet: Sheet | TimelineSheet) -> tuple[dict, dict]:
+    """Return the figure of a sheet as the output of a cell."""
     return _cell_output(ax, sheet.width * sheet.zoom, dpi=144)
 
 

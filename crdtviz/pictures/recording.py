@@ -17,7 +17,7 @@ from ..base.copies import Freezer
 from ..base.errors import ScheduleError, bounded, located
 from ..base.limits import captured
 from ..base.words import series, short, shown, steps
-from ..runs.calls import RecordedTrace
+from ..models.common import fields_of
 from ..runs.run import Run
 from ..runs.trace import Trace
 from ..runs.world import call_parts, new_world, next_delta
@@ -28,7 +28,9 @@ from ..types import Family, find
 from ..types.family import Version
 from ..types.operations import Logged
 from ..types.roles import IMPLICIT, refusal
+from .graphs.drawing import MOST_STEPS
 from .player import Player
+from .replicas import Replay
 
 
 class Sent(NamedTuple):
@@ -66,6 +68,7 @@ class Recording:
     def __init__(self, family: str | Family, version: Version, replicas: Sequence[str]):
         self._family = find(family)
         self._version = self._family.version(version)
+        self._given_version = version
         self._label = getattr(version, "__name__", str(version))
         self._names = check_replicas(replicas)
         _check_version(self._family, self._version)
@@ -76,6 +79,7 @@ class Recording:
         self._sent: dict[int, Sent] = {}  # by the id of the message
         self._world = new_world(self._version, self._names)
         self._views = {0: self._present_views()}  # by step
+        self._data = {0: self._present_data()}
         self.replicas = list(self._world.values())
         recorded = self._recorded_class()
         for replica in self.replicas:
@@ -89,13 +93,16 @@ class Recording:
     def replay(self) -> Trace:
         """Run the steps again with new replicas, without printing, and return the Trace that pictures draw.
 
-        Raises ScheduleError if its timeline differs from what the replicas showed. Other stored data is not compared.
+        Raises ScheduleError if its views or tombstones differ from those of the replicas. If only other data differs,
+        such as random tags, a timeline leaves out the states.
         """
-        trace = RecordedTrace(self._family, self._quiet_version, self.schedule, self._names)
+        trace = Replay(self._family, self._quiet_version, self.schedule, self._names)
         trace.name = self._label
         for step, views in self._views.items():
             _compare(views, trace, step)
         _compare(self._present_views(), trace, len(trace))
+        trace.recorded_versions = self._given_version, self._version
+        trace.other_data = self._other_data(trace)
         return trace
 
     def __repr__(self) -> str:
@@ -173,6 +180,21 @@ class Recording:
                     views[name] += self._family.beside(state)
         return views
 
+    def _present_data(self) -> dict[str, str]:
+        """Return what each replica stores, or nothing if no timeline would draw that."""
+        if len(self.schedule) > MOST_STEPS or not self._family.knows(self._version):
+            return {}
+        return {name: _data_of(replica) for name, replica in self._world.items()}
+
+    def _other_data(self, trace: Trace) -> str:
+        """Say where a replay first stores something else than the replicas did, or return ""."""
+        present = len(trace), self._present_data()
+        for step, stored in [*self._data.items(), present]:
+            for name, data in stored.items():
+                if data != _data_of(trace.worlds[step][name]):
+                    return f"at {name} after step {step}"
+        return ""
+
     # Turning a call into a step
 
     def _call(self, me: str, kind: str, arguments: tuple, named: dict) -> Any:
@@ -200,6 +222,7 @@ class Recording:
             self._remember(sent.message, sent.kind, sent.sender, sent.number)
         self._model.play(event)
         self._views[step] = self._present_views()
+        self._data[step] = self._present_data()
         return result
 
     def _values_by_role(
@@ -278,6 +301,11 @@ def _check_version(family: Family, version: type) -> None:
     if not has_an_update or not hasattr(version, "view"):
         remedy = f"name the data type that it implements, or give it {series([*family.events, 'view'])}"
         raise ScheduleError(f"{name} lacks methods of this data type; {remedy}")
+
+
+def _data_of(replica: Any) -> str:
+    """Return the fields of a replica as text, because a user's values need not be equal to their copies."""
+    return shown(fields_of(replica))
 
 
 def _compare(views: dict[str, list], trace: Trace, step: int) -> None:

@@ -5,8 +5,17 @@ from __future__ import annotations
 from typing import Any, Protocol, runtime_checkable
 
 from ..base.errors import ScheduleError
+from ..runs.calls import RecordedTrace
 from ..runs.trace import Trace
 from ..types import FAMILIES
+from ..types.family import Version
+
+
+class Replay(RecordedTrace):
+    """The steps of a recording, run again with new replicas."""
+
+    recorded_versions: tuple[Version, ...] = ()  # the version as the recording was given it, and as a class
+    other_data = ""  # where it first stores something else than the recorded replicas did, as "at ana after step 2"
 
 
 @runtime_checkable

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from copy import copy
 from itertools import groupby
 from typing import Any, Protocol, runtime_checkable
@@ -16,10 +16,11 @@ from ..runs.run import LONG
 from ..runs.trace import Trace
 from ..schedules.events import Event
 from ..schedules.writing import sentence
+from ..types.family import Version, Versions, labelled_versions
 from ..types.operations import sends_operations
 from .colours import replica_colours
 from .messages import departure, lost_deltas
-from .replicas import Recorded, as_trace, refuse_replicas
+from .replicas import Recorded, Replay, as_trace, refuse_replicas
 
 STEPS, PEOPLE = LONG, 8  # most events and replicas in a picture: drawing time grows with the square
 LABEL = 14  # most characters that a page shows of an event's short form
@@ -73,6 +74,30 @@ def one_schedule(given: Traces) -> list[Trace]:
         raise ScheduleError("a picture shows one schedule: give one trace, or several of the same schedule")
     check_picture(traces[0].schedule, traces[0].replicas)
     return traces
+
+
+def figure_traces(given: Traces, ax: object, versions: Versions | None) -> list[Trace]:
+    """Check the arguments of a figure. Return the given traces or, with `versions`, their runs of the same steps."""
+    example = 'versions=["broken", "fixed"]'
+    if isinstance(ax, (list, tuple, str, Mapping)):
+        raise ScheduleError(f"ax must be one matplotlib Axes, not {short(ax)}; to choose versions, write {example}")
+    traces = one_schedule(given)
+    if versions is None:
+        return traces
+    is_choice = isinstance(versions, Iterable) or callable(versions)
+    chosen = labelled_versions(versions) if is_choice else []
+    if not chosen:
+        raise ScheduleError(f"versions: {short(versions)} names no version; write, for example, {example}")
+    return [_renamed(_run_by(version, traces[0]), label) for label, version in chosen]
+
+
+def _run_by(version: Version, trace: Trace) -> Trace:
+    """Run the steps of a trace with a version. A recorded version keeps its replay, which has been checked."""
+    if isinstance(trace, Replay):
+        recorded = trace.recorded_versions
+        if version in recorded or trace.family.version(version) in recorded:
+            return trace
+    return Trace(trace.family, version, *trace.case)
 
 
 def mistakes(trace: Trace, k: int, name: str) -> set:

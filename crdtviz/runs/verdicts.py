@@ -79,17 +79,20 @@ class WrongView(NamedTuple):
     def __str__(self) -> str:
         verb = "shows" if len(self.names) == 1 else "show"
         if self.must_agree:
-            return f"{series(self.names)} {verb} {self._conflict()}."
+            return f"{series(self.names)} {verb} {self.seen}, but {self.correction()}."
         return f"{series(self.names)} {verb} {self.seen}. Should be: {self.right}."
 
     def clause(self) -> str:
         """Return the same as a part of a sentence, for the first of the replicas."""
         if self.must_agree:
-            return f"{self.names[0]} shows {self._conflict()}"
-        return f"{self.names[0]} shows {self.seen} but should show {self.right}"
+            return f"{self.names[0]} shows {self.seen}, but {self.correction()}"
+        return f"{self.names[0]} shows {self.seen} but {self.correction()}"
 
-    def _conflict(self) -> str:
-        return f"{self.seen}, but {self.right}, and the two orders must agree"
+    def correction(self) -> str:
+        """Return the part of that sentence after "but"."""
+        if self.must_agree:
+            return f"{self.right}, and the two orders must agree"
+        return f"should show {self.right}"
 
 
 def wrong_views(trace: Trace, k: int, replicas: Sequence = ()) -> list[WrongView]:

@@ -63,17 +63,21 @@ def replica_rows(graph: StateGraph, k: int, name: str) -> list[Row]:
 
 
 class Content:
-    """Some rows as `shapes`, with their top left corner at (0, 0), and their `width` and `height`."""
+    """Some rows as `shapes`, with their top left corner at (0, 0), and their `width` and `height`.
 
-    def __init__(self, rows: FrozenRows):
+    whole: whether to show all lines, and to keep each vector on one line, even if that takes more room.
+    """
+
+    def __init__(self, rows: FrozenRows, *, whole: bool = False):
         self.shapes: list[Shape] = []
         self.areas: list[tuple[Position, Rect]] = []  # of the fields; one that wraps has several
         self.width, self.height = 0.0, 0.0
         self.has_headings = False  # only the first line with cells gets them
-        subjects = [row[0] for row in rows if has_subject(row)]
+        lines = [line for number, row in enumerate(rows) for line in flowed(number, row, whole)]
+        fields_by_line = [[field for _, field in line] for line in lines]
+        subjects = [fields[0] for fields in fields_by_line if has_subject(fields)]
         self.indent = max(map(field_width, subjects), default=0)  # so that their details are in one column
-        lines = [line for number, row in enumerate(rows) for line in flowed(number, row)]
-        if len(lines) > MOST_LINES:
+        if len(lines) > MOST_LINES and not whole:
             rest = detail(f"… and {len(lines) - MOST_LINES + 1} more lines")
             lines[MOST_LINES - 1 :] = [[((-1, -1), rest)]]
         for line in lines:
@@ -154,15 +158,17 @@ def in_middle(text: Text, width: float) -> Text:
     return text._replace(x=text.x + (width - text.width) / 2)
 
 
-def flowed(number: int, row: Sequence[Field]) -> list[Line]:
+def flowed(number: int, row: Sequence[Field], whole_vectors: bool) -> list[Line]:
     """Break row `number` into lines, and a long field into several."""
     lines: list[Line] = []
     room = 0.0
     for index, field in enumerate(row):
+        in_vector = heading(field) or field.has("entry")
+        may_begin_line = not (whole_vectors and in_vector)
         for text in wrap(field.text, WIDEST) or [""]:
             piece = Field(text, field.state, shortened(field.note, 24))
             width = field_width(piece)
-            if not lines or width > room:
+            if not lines or (width > room and may_begin_line):
                 lines.append([])
                 room = WIDEST
             lines[-1].append(((number, index), piece))

@@ -37,7 +37,7 @@ class Fault(NamedTuple):
     move: the move to mark: that of the replica where the step happens, unless the step moves another one.
     missed: a move that does not end where it does in the fixed version, if there is one.
     right: the state of the fixed version in which that move should end.
-    wrong_fields: the wrong fields of the state in which it does end.
+    wrong_fields: the wrong fields of the state in which it does end. A state of the fixed run has none.
     missing_fields: if that has none, the fields of the right state that it lacks.
     """
 
@@ -173,18 +173,18 @@ def find_fault(graph: StateGraph, fixed: StateGraph, step: int) -> Fault:
     for move in moves:
         right = Node(fixed, fixed.places[step][move.replica])
         if wrong_tag or not alike(Node(graph, move.end), right):
-            wrong = wrong_fields(graph, move, right, stored_rows(graph, move.end))
+            in_fixed_run = graph.exact and graph.contents[move.end] in fixed.contents
+            rows = stored_rows(graph, move.end)
+            wrong = [] if in_fixed_run else wrong_fields(graph, move, right, rows)
             missing = [] if wrong else missing_fields(graph, move, right)
             return Fault(moves[-1], move, right, wrong, missing)
     return Fault(moves[-1])
 
 
 def wrong_fields(graph: StateGraph, move: Move, right: Node, rows: Rows) -> list[Position]:
-    """Return the wrong fields in the `rows` of the state that a move reaches: none, if the fixed run has that state."""
+    """Return the wrong fields in the `rows` of the state that a move reaches."""
     if not graph.exact:
         return differing(shown_rows(graph, move.end), shown_rows(*right))
-    if graph.contents[move.end] in right.graph.contents:
-        return []
     right_rows = stored_rows(*right)
     if not comparable(graph):  # all its tags differ from the right ones, so only the new ones count
         return differing(rows, right_rows + stored_rows(graph, move.start))

@@ -72,6 +72,7 @@ def paint_text(ax: Axes, shape: Text, scale: float) -> None:
         ink = dark(shape.colour)
     written = ax.text(shape.x, shape.baseline, text, parse_math=False, usetex=False)
     written.set(family=font.get_family(), size=size, weight=weight, color=ink)
+    written.set_in_layout(False)  # it is inside the picture, so saving need not measure it again
 
 
 def paint_rect(ax: Axes, shape: Rect, scale: float) -> None:

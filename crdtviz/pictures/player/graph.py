@@ -8,6 +8,7 @@ from typing import Any
 from markupsafe import Markup
 
 from ...runs.trace import Trace
+from ...types.family import Versions
 from ..graphs.captions import description, limitation
 from ..graphs.comparison import Comparison
 from ..graphs.drawing import too_large
@@ -16,7 +17,8 @@ from ..graphs.legend import Symbol, legend
 from ..graphs.model import StateGraph
 from ..graphs.sheet import Sheet
 from ..graphs.svg import element, frames
-from ..timeline import Traces
+from ..timeline import Traces, figure_traces
+from ..timeline_sheet import TimelineSheet
 from .pages import PAGES, render
 
 # In pixels: the height that graphs, lanes and calls share on a laptop's screen; that of a lane, and of a line.
@@ -65,11 +67,15 @@ class GraphFigure:
     def _repr_mimebundle_(self, **_: Any) -> dict[str, str]:
         if message := too_large(self.graphs):
             return {"text/plain": message}
-        sheet = Sheet(self.graphs, step=self.step)
-        svg = Markup("".join(map(element, sheet.shapes)))
-        template = PAGES.get_template("figure.html")
-        page = render(template, ["page", "plot"], sheet=sheet, svg=svg)
-        return {"text/html": page, "text/plain": sheet.alt}
+        return svg_output(Sheet(self.graphs, step=self.step))
+
+
+def svg_output(sheet: Sheet | TimelineSheet) -> dict[str, str]:
+    """Return a sheet as the output of a cell."""
+    svg = Markup("".join(map(element, sheet.shapes)))
+    template = PAGES.get_template("figure.html")
+    page = render(template, ["page", "plot"], sheet=sheet, svg=svg)
+    return {"text/html": page, "text/plain": sheet.alt}
 
 
 def draw_merge_graph(
@@ -77,10 +83,12 @@ def draw_merge_graph(
     ax: Any = None,
     *,
     step: int | None = None,
+    versions: Versions | None = None,
 ) -> Any:
     """Draw a merge graph as `figures.draw_merge_graph` does, but without matplotlib unless there is an `ax`."""
+    traces = figure_traces(trace, ax, versions)
     if ax is None:
-        return GraphFigure(trace, step=step)
+        return GraphFigure(traces, step=step)
     from .. import figures  # if the browser has not loaded matplotlib, the error says what to import
 
-    return figures.draw_merge_graph(trace, ax, step=step)
+    return figures.draw_merge_graph(traces, ax, step=step)

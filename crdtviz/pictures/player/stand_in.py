@@ -1,11 +1,14 @@
-"""The player in place of a timeline figure, for notebooks in a browser that has not loaded matplotlib."""
+"""A player or an SVG in place of a timeline figure, for notebooks in a browser that has not loaded matplotlib."""
 
 from __future__ import annotations
 
 from typing import Any
 
+from ...types.family import Versions
 from ..replicas import Recorded
-from ..timeline import Traces, alt_text, one_schedule
+from ..timeline import Traces, alt_text, figure_traces
+from ..timeline_sheet import TimelineSheet
+from .graph import svg_output
 from .player import Player
 
 
@@ -16,11 +19,29 @@ class TimelinePlayer(Player):
         return alt_text(self.traces)
 
 
-def timeline(traces: Traces, ax: Any = None) -> Any:
-    """Draw a timeline as `figures.timeline` does. Without an `ax`, a recording gets its player instead."""
-    if isinstance(traces, Recorded) and ax is None:
-        return TimelinePlayer(traces, end=True, explain="nothing")  # the figure names no cause either
-    checked = one_schedule(traces)
+class TimelineFigure:
+    """The timeline with states as SVG."""
+
+    def __init__(self, sheet: TimelineSheet):
+        self._sheet = sheet
+
+    def _repr_mimebundle_(self, **_: Any) -> dict[str, str]:
+        return svg_output(self._sheet)
+
+
+def timeline(
+    traces: Traces,
+    ax: Any = None,
+    *,
+    states: bool = False,
+    versions: Versions | None = None,
+) -> Any:
+    """Draw a timeline as `figures.timeline` does. Without an `ax`, states are an SVG, and a recording is a player."""
+    checked = figure_traces(traces, ax, versions)
+    if isinstance(traces, Recorded) and ax is None and not states:
+        return TimelinePlayer(traces, versions=versions, end=True, explain="nothing")  # like the figure, no cause
+    if states and ax is None:
+        return TimelineFigure(TimelineSheet(checked))
     from .. import figures  # if the browser has not loaded matplotlib, the error says what to import
 
-    return figures.timeline(checked, ax)
+    return figures.timeline(checked, ax, states=states)

@@ -1,0 +1,330 @@
+"""Lay out a timeline with states, as the shapes of which merge graphs are made.
+
+Cards hang from the lanes, in columns. A long story continues in further bands, one below the other. Arrows cross no
+text, because they run only in the gaps between columns, and on tracks between lanes.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass, field
+from math import ceil
+from typing import NamedTuple
+
+from ..base.words import series
+from ..runs.trace import Trace
+from ..types.notation import initials
+from .colours import replica_colours
+from .graphs.boxes import Content, heading
+from .graphs.labels import badge
+from .graphs.legend import BOX, LINE, Symbol, field_symbols, legend_shapes
+from .graphs.shapes import LEADING, Arrow, Point, Rect, Shape, Text, extent, moved, paragraph, shortened
+from .graphs.sheet import MARGIN, ZOOM
+from .timeline_states import Box, Card, Message, StateTimeline, Step, Summary
+
+BAND_WIDTH = 760  # for the columns of a band
+NARROWEST = 480  # for the text below the bands
+NOTE_WIDTH = 120  # for the text on a card, unless its box is wider
+PAD = 5  # around the content of a box
+GAP = 22  # before a column, where its message arrives
+EXIT = 10  # after a column, for each message that leaves on a track
+LOSS = 34  # the width and the height of a lost message
+TITLE_HEIGHT = LEADING + 2
+LANE_SPACE = 14  # below the cards of a lane
+LONGEST_NAME = 19  # in characters
+DOTTED = {"ack": "an acknowledgement (ack)", "delta": "a delta, which has only one update"}  # these carry no full state
+
+
+class DrawnCard(NamedTuple):
+    """The shapes of a card, which begin at (0, 0)."""
+
+    replica: str
+    shapes: list[Shape]
+
+
+@dataclass
+class Column:
+    """Consecutive steps at different replicas. A message can arrive only in the first, and leave after the last."""
+
+    steps: list[Step] = field(default_factory=list)
+    cards: list[DrawnCard] = field(default_factory=list)
+    departures: list[Message] = field(default_factory=list)  # that need a track
+
+    @property
+    def cards_end(self) -> float:
+        """How far the right side of its cards is from its start."""
+        return max((GAP + extent(card.shapes).right for card in self.cards), default=0)
+
+    @property
+    def width(self) -> float:
+        """The room for its cards and arrows."""
+        loss = LOSS if self.steps[-1].lost else 0
+        return self.cards_end + EXIT * len(self.departures) + loss
+
+    def has_room_for(self, step: Step) -> bool:
+        """Return whether the next step can be in this column too."""
+        last = self.steps[-1]
+        if self.departures or last.lost or last.concerns_all:
+            return False
+        if step.message or step.concerns_all:
+            return False
+        taken = {card.replica for card in self.cards}
+        return taken.isdisjoint(card.replica for card in step.cards)
+
+
+class TimelineSheet:
+    """The `shapes` of a figure, its `width` and `height`, and `alt`, a text that can take its place."""
+
+    x, y = 0, 0  # its top left corner
+    zoom = ZOOM
+
+    def __init__(self, traces: Sequence[Trace]):
+        story = StateTimeline(traces)
+        colours = replica_colours(story.replicas)
+        columns = _columns(story.steps, colours)
+        bands = [Band(part, colours).shapes() for part in _wrapped(columns)]
+        left = min(extent(band).x for band in bands)
+        right = max(extent(band).right for band in bands)
+        room = max(right - left, NARROWEST)
+        divider: list[Shape] = [Rect(0, 0, room, 1, "divider", radius=0)]
+        parts = []
+        for band in bands:
+            parts += [moved(band, -left, 0), divider]
+        for summary, names in story.summaries.items():
+            parts.append(_summary_shapes(summary, names, room))
+        parts.append(legend_shapes(list(_symbols(story)), room))
+        self.shapes = moved(_stacked(parts, MARGIN), MARGIN, MARGIN)
+        area = extent(self.shapes)
+        self.width = ceil(area.right) + MARGIN
+        self.height = ceil(area.bottom) + MARGIN
+        self.alt = story.alt_text()
+
+
+def _stacked(parts: Iterable[Sequence[Shape]], space: float) -> list[Shape]:
+    """Return groups of shapes one below the other. An empty group takes no room."""
+    shapes: list[Shape] = []
+    y = 0.0
+    for part in filter(None, parts):
+        area = extent(part)
+        shapes += moved(part, 0, y - area.y)
+        y += area.height + space
+    return shapes
+
+
+# Cards
+
+
+def _card_shapes(card: Card, colour: str) -> list[Shape]:
+    title = Text(PAD, 1, card.title, "bold light")
+    token = Rect(0, 0, title.width + 2 * PAD, TITLE_HEIGHT, "token", colour, radius=8)
+    parts: list[list[Shape]] = [[token, title]]
+    for box, names in card.boxes.items():
+        label = paragraph(", ".join(names), NOTE_WIDTH, "bold quiet")
+        parts.append(_stacked([label, *_box_parts(box)], 2))
+    parts.append(paragraph(card.remark, NOTE_WIDTH, "quiet"))
+    return _stacked(parts, 4)
+
+
+def _box_parts(box: Box) -> Iterator[list[Shape]]:
+    """Yield a box, and then the notes below it."""
+    content = Content(box.stored.rows, whole=True)
+    frame = Rect(0, 0, content.width + 2 * PAD, content.height + 2 * PAD, "state")
+    outlines = content.outlines(box.stored.outlined, "wrong")
+    shapes = [frame, *moved([*content.shapes, *outlines], PAD, PAD)]
+    if box.at_fault:
+        shapes += moved(badge("!"), frame.right + 2, 0)
+    yield shapes
+    room = max(frame.width, NOTE_WIDTH)
+    for line in box.evidence:
+        yield paragraph(line, room, "quiet")
+    if box.missing.rows:
+        yield paragraph("missing:", room, "wrong")
+        content = Content(box.missing.rows, whole=True)
+        outlines = content.outlines(box.missing.outlined, "lacking")
+        yield moved([*content.shapes, *outlines], PAD, 0)
+    if box.correction:
+        yield paragraph(f"✗ shows {box.shows}", room, "bold wrong")
+        yield paragraph(box.correction, room, "wrong")
+
+
+# Columns and bands
+
+
+def _needs_track(message: Message) -> bool:
+    """Return whether other steps happen while a message is on its way."""
+    return message.received > message.sent + 1
+
+
+def _columns(steps: Sequence[Step], colours: dict[str, str]) -> list[Column]:
+    late = [step.message for step in steps if step.message and _needs_track(step.message)]
+    columns: list[Column] = []
+    for step in steps:
+        if not columns or not columns[-1].has_room_for(step):
+            columns.append(Column())
+        column = columns[-1]
+        column.steps.append(step)
+        for card in step.cards:
+            shapes = _card_shapes(card, colours[card.replica])
+            column.cards.append(DrawnCard(card.replica, shapes))
+        column.departures += [message for message in late if message.sent == step.number]
+    return columns
+
+
+def _wrapped(columns: Sequence[Column]) -> list[list[Column]]:
+    """Return the columns of each band."""
+    bands: list[list[Column]] = [[]]
+    used = 0.0
+    for column in columns:
+        if used and used + column.width > BAND_WIDTH:
+            bands.append([])
+            used = 0
+        bands[-1].append(column)
+        used += column.width
+    return bands
+
+
+class Band:
+    """Some columns on the lanes of all replicas. The lanes begin at x = 0, with their names to the left of that."""
+
+    def __init__(self, columns: Sequence[Column], colours: dict[str, str]):
+        self._columns = columns
+        self._colours = colours
+        self._starts: list[float] = []  # the x of each column
+        self._exits: dict[Message, float] = {}  # the x at which a message leaves its lane
+        self._entries: dict[Message, float] = {}  # the x of the gap in which it arrives
+        self._right = self._place_columns()
+        self._messages = list(self._entries | self._exits)
+        self._lanes: dict[str, float] = {}  # the y of each
+        self._tracks: dict[Message, float] = {}  # the y of each
+        self._place_lanes()
+
+    def shapes(self) -> list[Shape]:
+        """Return the lanes, the messages and the cards, from back to front."""
+        shapes: list[Shape] = []
+        for name, y in self._lanes.items():
+            colour = self._colours[name]
+            label = Text(0, 0, shortened(name, LONGEST_NAME), "bold own", colour)
+            shapes.append(_before_lanes(label, y))
+            shapes.append(Arrow(((0, y), (self._right, y)), "past", colour))
+        for message in self._messages:
+            shapes += self._message_shapes(message)
+        for column, x in zip(self._columns, self._starts):
+            shapes += self._loss_shapes(column.steps[-1], x + column.width - LOSS)
+            for card in column.cards:
+                top = self._lanes[card.replica] - TITLE_HEIGHT / 2
+                shapes += moved(card.shapes, x + GAP, top)
+        return shapes
+
+    def _place_columns(self) -> float:
+        """Find where columns begin, and where messages leave and arrive. Return the x at which the lanes end."""
+        x = 0.0
+        for column in self._columns:
+            self._starts.append(x)
+            if message := column.steps[0].message:
+                self._entries[message] = x
+                if not _needs_track(message):
+                    self._exits[message] = x + PAD
+            for number, message in enumerate(column.departures):
+                self._exits[message] = x + column.cards_end + PAD + number * EXIT
+            x += column.width
+        return x + 2 * MARGIN
+
+    def _place_lanes(self) -> None:
+        """Find the y of lanes and tracks. The track of a message is just above the lower of its two lanes."""
+        names = list(self._colours)
+        cards = [card for column in self._columns for card in column.cards]
+        steps = [step for column in self._columns for step in column.steps]
+        y = 0.0
+        for name in names:
+            for message in filter(_needs_track, self._messages):
+                if name == max(message.source, message.destination, key=names.index):
+                    self._tracks[message] = y
+                    y += LEADING
+            if any(step.replica == name and "up" in step.lost for step in steps):
+                y += LOSS
+            self._lanes[name] = y + TITLE_HEIGHT / 2
+            heights = [extent(card.shapes).bottom for card in cards if card.replica == name]
+            y += max(heights, default=TITLE_HEIGHT) + LANE_SPACE
+
+    def _message_shapes(self, message: Message) -> Iterator[Shape]:
+        """Yield the arrow of a message. If it leaves or arrives in another band, a label names that step."""
+        colour = self._colours[message.source]
+        start = self._exits.get(message, 0)
+        points: list[Point] = []
+        if message in self._exits:
+            y = self._lanes[message.source]
+            points.append((start, y))
+            yield Rect(start - 3, y - 3, 6, 6, "token", colour, radius=3)
+        else:
+            label = Text(0, 0, f"from step {message.sent}", "quiet")
+            yield _before_lanes(label, self._tracks[message])
+        if message in self._tracks:
+            y = self._tracks[message]
+            end = self._entries.get(message, self._right) + PAD
+            points += [(start, y), (end, y)]
+        if message in self._entries:
+            points.append((self._entries[message] + GAP - 1, self._lanes[message.destination]))
+        else:
+            x, y = points[-1]
+            yield Text(x + PAD, y - LEADING / 2, f"to step {message.received}", "quiet")
+        style = "dotted" if message.kind in DOTTED else "past"
+        yield Arrow(tuple(points), style, colour)
+
+    def _loss_shapes(self, step: Step, left: float) -> Iterator[Shape]:
+        """Yield a short arrow and a word for each direction in which the delta of a step gets lost."""
+        for direction in step.lost:
+            sign = 1 if direction == "down" else -1
+            lane = self._lanes[step.replica]
+            tip = lane + sign * (LOSS - LEADING)
+            points = (left + PAD, lane), (left + LOSS / 2, tip)
+            yield Arrow(points, "dotted", self._colours[step.replica])
+            top = tip + 1 if direction == "down" else tip - 1 - LEADING
+            yield Text(left + 2 * PAD, top, "lost", "bold")
+
+
+def _before_lanes(text: Text, y: float) -> Text:
+    """Return a text that ends just before the lanes begin, with its middle at y."""
+    return text._replace(x=-text.width - PAD, y=y - LEADING / 2)
+
+
+# Below the bands
+
+
+def _summary_shapes(summary: Summary, names: Sequence[str], room: float) -> list[Shape]:
+    parts = [paragraph(series(names), room, "bold"), paragraph(summary.final_views, room)]
+    sign = badge("!")
+    indent = extent(sign).right + PAD
+    for cause in summary.causes:
+        text = paragraph(cause, room - indent, "wrong")
+        parts.append([*sign, *moved(text, indent, 0)])
+    parts.append(paragraph(summary.limitation, room))
+    return _stacked(parts, 2)
+
+
+def _symbols(story: StateTimeline) -> Iterator[Symbol]:
+    """Yield the entries of the legend."""
+    cards = [card for step in story.steps for card in step.cards]
+    boxes = [box for card in cards for box in card.boxes]
+    graphs = [version.graph for version in story.versions if version.graph]
+    if graphs:
+        yield Symbol([BOX._replace(style="state")], "what a replica stores after the step")
+    if any(box.stored.outlined for box in boxes):
+        yield Symbol([BOX._replace(style="wrong")], "wrong data")
+    if any(box.missing.outlined for box in boxes):
+        yield Symbol([BOX._replace(style="lacking")], "missing data")
+    if any(box.correction for box in boxes):
+        yield Symbol([Text(0, 0, "✗", "bold wrong")], "wrong for the updates that it has received")
+    kinds = {step.message.kind for step in story.steps if step.message}
+    for kind, meaning in DOTTED.items():
+        if kind in kinds:
+            yield Symbol([Arrow(LINE, "dotted")], meaning)
+    trace = story.versions[0].trace
+    rows = [row for box in boxes if box.stored_text for row in box.stored.rows]
+    notations = [graph.notation for graph in graphs if graph.notation]
+    yield from field_symbols(rows, notations, trace)
+    if any(heading(cell) for row in rows for cell in row):
+        labels = initials(trace.worlds[0])
+        meanings = [f"{label.rstrip(':')} is {name}" for name, label in labels.items()]
+        yield Symbol([], ", ".join(meanings))
+    if len(story.versions) > 1:
+        yield Symbol([], "A box without a name is the same in all versions.")

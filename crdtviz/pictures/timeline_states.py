@@ -1,0 +1,280 @@
+"""What a timeline with states shows: a card for each replica that a step changes, the messages, and the causes."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from functools import cached_property
+from typing import NamedTuple
+
+from ..base.words import capitalized, isolate, plain_spaces, series
+from ..runs.clocks import stamped
+from ..runs.diagnosis import diagnose
+from ..runs.trace import Trace
+from ..runs.verdicts import wrong_views
+from ..runs.wording import items
+from ..types.notation import Position, Rows, detail
+from .graphs.boxes import FrozenRows, replica_rows, stored_rows, view_rows
+from .graphs.captions import step_action
+from .graphs.column import find_fault, wrong_fields
+from .graphs.drawing import MOST_STEPS
+from .graphs.model import StateGraph
+from .graphs.shapes import shortened
+from .replicas import Replay
+from .timeline import Timeline
+
+LONGEST_TITLE = 40  # in characters
+
+
+class Data(NamedTuple):
+    """Rows of fields, and the fields to outline."""
+
+    rows: FrozenRows = ()
+    outlined: tuple[Position, ...] = ()
+
+
+class Box(NamedTuple):
+    """A replica after a step, in one version."""
+
+    stored: Data  # with its wrong fields; or only the view
+    shows: str
+    correction: str  # if the view is wrong: "should show milk"
+    stored_text: str = ""
+    at_fault: bool = False
+    missing: Data = Data()  # the rows of the right state that have a field which this one lacks
+    evidence: tuple[str, ...] = ()  # as in a Notation
+
+
+class Card(NamedTuple):
+    """A step on the lane of one replica."""
+
+    replica: str
+    title: str
+    remark: str
+    boxes: dict[Box, list[str]]  # each with the names of its versions, or with none if all versions share it
+
+
+class Message(NamedTuple):
+    """A state, a delta or an acknowledgement that leaves after the step `sent`, and arrives in the step `received`."""
+
+    source: str
+    destination: str
+    sent: int
+    received: int
+    kind: str  # of the event in which it arrives
+
+
+class Step(NamedTuple):
+    """An event or, with the number 0, the start."""
+
+    number: int
+    sentence: str
+    replica: str
+    cards: list[Card]
+    message: Message | None  # that arrives in it
+    lost: list[str]  # the directions in which its delta gets lost: "up", "down"
+    concerns_all: bool
+
+
+class Summary(NamedTuple):
+    """The sentences on a version below the picture."""
+
+    final_views: str
+    causes: tuple[str, ...]
+    limitation: str
+
+
+class VersionStates:
+    """The boxes of one version. If they can have only views, it has no `graph`, and its `limitation` says why."""
+
+    def __init__(self, trace: Trace):
+        self.trace = trace
+        self.graph: StateGraph | None = None
+        self.limitation = ""
+        if len(trace) > MOST_STEPS:
+            self.limitation = f"there are {len(trace)} steps, and the limit for states is {MOST_STEPS}"
+        elif isinstance(trace, Replay) and trace.other_data:
+            self.limitation = (
+                f"a replay stores other data than the recording, first {trace.other_data}. "
+                "Look for a result that depends on chance, a field that was set outside a step, or shared data"
+            )
+        elif (graph := StateGraph(trace)).exact:
+            self.graph = graph
+        else:
+            self.limitation = "the stored data of this class cannot be compared with that of the fixed version"
+
+    @cached_property
+    def _causes(self) -> dict[int, str]:
+        """The steps that are at fault at any time, each with its cause."""
+        causes: dict[int, str] = {}
+        if self.graph:
+            for k in range(len(self.trace) + 1):
+                causes |= diagnose(self.trace, k, True).faults
+        return causes
+
+    @cached_property
+    def _fixed(self) -> StateGraph:
+        return StateGraph(self.trace.twin)
+
+    def has_box(self, k: int, name: str) -> bool:
+        """Return whether step k is at a replica or changes it. The start counts if it is wrong or no step follows."""
+        trace = self.trace
+        if k == 0:
+            return name in trace.wrong(0) or not trace.schedule
+        if self.graph and name in [move.replica for move in self.graph.moves_in(k)]:
+            return True
+        _, at = trace.parties(k)
+        return name == at or trace.screens[k][name] != trace.screens[k - 1][name]
+
+    def box(self, k: int, name: str) -> Box:
+        """Return the box of a replica after k steps."""
+        trace, graph = self.trace, self.graph
+        shows, correction = self._view_in_words(k, name)
+        if not graph:
+            (view,) = view_rows(trace.view(k, name))
+            row = detail("shows"), *view
+            return Box(Data((row,)), shows, correction)
+        stored, missing = self._stored_and_missing(graph, k, name)
+        stored_text = "; ".join(graph.stored(k, name)) or "empty"
+        _, at = trace.parties(k)
+        at_fault = name == at and k in self._causes
+        evidence = []
+        if name == at and graph.notation and graph.notation.evidence:
+            before, after = trace.worlds[k - 1 : k + 1]
+            evidence = graph.notation.evidence(trace.schedule[k - 1], before, after)
+        return Box(stored, shows, correction, stored_text, at_fault, missing, tuple(evidence))
+
+    def summary(self) -> Summary:
+        """Say what each replica shows at the end, and what went wrong."""
+        views = []
+        for name in self.trace.replicas:
+            shows, correction = self._view_in_words(len(self.trace), name)
+            verdict = f", but {correction}" if correction else ""
+            views.append(f"{name} shows {shows}{verdict}")
+        causes = []
+        for k, cause in sorted(self._causes.items()):
+            problem = "is not safe in general" if k in self.trace.unsafe else "is at fault"
+            causes.append(f"Step {k} {problem}: {cause}.")
+        limitation = f"The boxes have only views, because {self.limitation}." if self.limitation else ""
+        return Summary(f"At the end, {'; '.join(views)}.", tuple(causes), limitation)
+
+    def _view_in_words(self, k: int, name: str) -> tuple[str, str]:
+        """Return what a replica shows after k steps and, if that is wrong, the correction."""
+        if name not in self.trace.wrong(k):
+            return items(self.trace.view(k, name)), ""
+        (view,) = wrong_views(self.trace, k, [name])
+        return view.seen, view.correction()
+
+    def _stored_and_missing(self, graph: StateGraph, k: int, name: str) -> tuple[Data, Data]:
+        """Return what a replica stores, and what it lacks. Fields are outlined only in a step at fault."""
+        rows = replica_rows(graph, k, name)
+        frozen = tuple(map(tuple, rows))
+        if k not in self._causes:
+            return Data(frozen), Data()
+        fault = find_fault(graph, self._fixed, k)
+        if not fault.missed or not fault.right or fault.missed.replica != name:
+            return Data(frozen), Data()
+        if fault.missing_fields:
+            return Data(frozen), _rows_with(fault.missing_fields, stored_rows(*fault.right))
+        wrong = wrong_fields(graph, fault.missed, fault.right, rows)
+        return Data(frozen, tuple(wrong)), Data()
+
+
+def _rows_with(positions: Sequence[Position], rows: Rows) -> Data:
+    """Return only the rows that have one of some fields, with these fields outlined."""
+    numbers = sorted({number for number, _ in positions})
+    kept = tuple(tuple(rows[number]) for number in numbers)
+    outlined = tuple((numbers.index(number), field) for number, field in positions)
+    return Data(kept, outlined)
+
+
+class StateTimeline:
+    """The `steps` of a schedule in some `versions`, and their `summaries`, each with the names of its versions."""
+
+    def __init__(self, traces: Sequence[Trace]):
+        self._events = Timeline(traces)
+        self.replicas = traces[0].replicas
+        self.versions = [VersionStates(trace) for trace in traces]
+        self.steps = [self._step(k) for k in range(len(traces[0]) + 1)]
+        self.summaries: dict[Summary, list[str]] = {}
+        for version in self.versions:
+            self.summaries.setdefault(version.summary(), []).append(version.trace.name)
+
+    def alt_text(self) -> str:
+        """Return the picture in words: a line for each step, and one for each summary."""
+        lines = [f"A timeline of {series(self.replicas)}, run by {series(self._events.names)}."]
+        for step in self.steps:
+            if sentences := [sentence for card in step.cards for sentence in _described(card)]:
+                lines.append(f"{step.number}. {step.sentence}. {' '.join(sentences)}")
+        for summary, names in self.summaries.items():
+            sentences = [summary.final_views, *summary.causes, summary.limitation]
+            lines.append(f"{series(names)}: {' '.join(sentences)}".strip())
+        return plain_spaces(isolate("\n".join(lines)))
+
+    def _step(self, k: int) -> Step:
+        column = self._events.column(k)
+        source, at = self._events.speaker.parties(k)
+        cards = []
+        for name in self.replicas:
+            boxes = self._boxes(k, name)
+            if name == at:
+                remark = self._remark(k, column["missed_by"])
+                cards.append(Card(name, self._title(k), remark, boxes))
+            elif boxes:
+                title = f"{k}. changes too" if k else "start"
+                cards.append(Card(name, title, "", boxes))
+        message = None
+        if source:
+            sent = k - 1 if column["sent"] is None else column["sent"]
+            kind, *_ = self._events.schedule[k - 1]
+            message = Message(source, at, sent, k, kind)
+        concerns_all = k == 0 or column["leaves"]
+        return Step(k, column["event"], at, cards, message, column["lost"], concerns_all)
+
+    def _boxes(self, k: int, name: str) -> dict[Box, list[str]]:
+        boxes: dict[Box, list[str]] = {}
+        for version in self.versions:
+            if version.has_box(k, name):
+                boxes.setdefault(version.box(k, name), []).append(version.trace.name)
+        for names in boxes.values():
+            if len(names) == len(self.versions):
+                names.clear()
+        return boxes
+
+    def _title(self, k: int) -> str:
+        """Return the number of a step, and what happens in words. After a number, a sign would look like arithmetic."""
+        kind, *_ = self._events.schedule[k - 1]
+        if kind in ("ack", "observe", "purge"):  # the words of a merge graph are about the sender, or the result
+            _, action = self._events.short(k)
+        else:
+            action = step_action(self._events.speaker, k)
+        title = f"{k}. {shortened(action, LONGEST_TITLE)}"
+        _, timestamp = self._times(k)
+        return title if timestamp is None else f"{title} t={timestamp}"
+
+    def _remark(self, k: int, missed_by: str) -> str:
+        """Say what else there is to know about a step, in any version."""
+        true_time, timestamp = self._times(k)
+        if timestamp != true_time:
+            return f"the true time is {true_time}"
+        return f"its delta to {missed_by} gets lost" if missed_by else ""
+
+    def _times(self, k: int) -> tuple[int | None, int | None]:
+        """Return the true time of a step, and that on the clock of its replica."""
+        family = self._events.family
+        event = self._events.schedule[k - 1]
+        true_time = family.roles(event).get("timestamp")
+        return true_time, family.roles(stamped(event, family)).get("timestamp")
+
+
+def _described(card: Card) -> Iterator[str]:
+    """Yield sentences that say what is on a card."""
+    if card.remark:
+        yield f"{capitalized(card.remark)}."
+    for box, names in card.boxes.items():
+        version = f"{series(names)}: " if names else ""
+        verdict = f", but {box.correction}" if box.correction else ""
+        yield f"{version}{card.replica} shows {box.shows}{verdict}."
+        if box.stored_text:
+            yield f"State: {box.stored_text}."
+        if box.evidence:
+            yield f"Note: {'; '.join(box.evidence)}."

@@ -1,0 +1,207 @@
+"""What a timeline with states says, when it leaves the states out, and how figures take versions."""
+
+import sys
+from itertools import combinations, count
+
+import pytest
+
+import crdtviz
+from crdtviz import Player, Recording, ScheduleError, Trace, draw_merge_graph, timeline
+from crdtviz.pictures.graphs.shapes import Text
+from crdtviz.pictures.timeline_sheet import TimelineSheet
+from crdtviz.pictures.timeline_states import StateTimeline
+from crdtviz.runs.verdicts import wrong_views
+from tests import says
+from tests.runs.random_schedules import at_random
+
+VERSIONS = ["broken", "attempt", "fixed"]
+LOST_DELTA = "add ana pills; add ana food; delta ana ben 2; ana -> ben"
+
+
+def texts(*traces):
+    return [shape for shape in TimelineSheet(traces).shapes if isinstance(shape, Text)]
+
+
+def written(*traces):
+    return " ".join(shape.text for shape in texts(*traces))
+
+
+def outlined(data):
+    return [data.rows[row][field].text for row, field in data.outlined]
+
+
+def night_bus(version):
+    story = Recording("or_set", version, ["nora", "omar"])
+    nora, omar = story.replicas
+    omar.add("lake")
+    nora.add("park")
+    omar.rem("lake")
+    nora.merge(omar)
+    return story
+
+
+@pytest.mark.parametrize(
+    ("family", "version", "schedule", "step", "wrong", "missing"),
+    [
+        ("lww_element_set", "broken", "add a x 1; a -> b; rem b x 3; b -> a", 4, [], ["rem t=3"]),
+        ("or_set", "broken", "add a x; add b y; rem a x; a -> b", 2, ["tag 1"], []),
+        ("mv_register", "broken", "write a x; write b y; a -> b; write b z; b -> a", 4, ["A"], []),
+        ("causal_context", "broken", LOST_DELTA, 3, ["A1"], []),
+        ("tombstone_gc", "broken", "add a x; a -> b; rem a x; purge a; b -> a", 4, [], ["x", "tombstone"]),
+        ("tombstone_gc", "attempt", "ack b a; depart b; add a x; rem a x; purge a", 5, ["x", "tombstone"], []),
+    ],
+)
+def test_the_data_at_fault_is_outlined(family, version, schedule, step, wrong, missing):
+    steps = StateTimeline([Trace(family, version, schedule)]).steps
+    boxes = [(one.number, box) for one in steps for card in one.cards for box in card.boxes]
+    ((number, box),) = [(number, box) for number, box in boxes if box.at_fault]
+    assert (number, outlined(box.stored), outlined(box.missing)) == (step, wrong, missing)
+
+
+def test_the_figure_and_its_alt_text_have_the_states_the_right_view_and_the_cause():
+    story = night_bus("broken")
+    (cause,) = story.replay().why(4).values()
+    ax = timeline(story, states=True)
+    data, _ = ax._repr_mimebundle_()
+    for text in data["text/plain"], " ".join(text.get_text() for text in ax.texts):
+        assert says(text, f"lake … tag 1 … park … tag 1 … shows nothing … should show park … omar shows … {cause}")
+    ax.figure.draw_without_rendering()
+    boxes = [text.get_window_extent() for text in ax.texts]
+    assert not any(one.overlaps(other) for one, other in combinations(boxes, 2))
+
+
+def test_versions_share_a_box_where_they_agree_and_only_the_replica_that_acts_is_blamed():
+    schedule = "add a x 1; add a y 2; a -> b; rem b x 4; rem a y 5; b -> a"
+    steps = StateTimeline([Trace("lww_element_set", version, schedule) for version in VERSIONS]).steps
+    assert all(len(card.boxes) == 1 for step in steps[:-1] for card in step.cards)
+    receiver, sender = steps[-1].cards
+    assert {box.at_fault: names for box, names in receiver.boxes.items()} == {True: VERSIONS[:2], False: ["fixed"]}
+    assert {box.at_fault: names for box, names in sender.boxes.items()} == {False: ["attempt"]}
+
+
+@pytest.mark.parametrize(
+    ("family", "schedule", "parts"),
+    [
+        ("causal_context", LOST_DELTA, "lost … only food"),
+        ("counter", "decrement ana", "1. decrement"),
+        ("mv_register", "write ana x", "version vector … A is ana … B is ben"),
+        ("or_set", [], "ana … ben … empty … ana shows nothing"),
+    ],
+)
+def test_steps_and_notation_are_put_into_words(family, schedule, parts):
+    assert says(written(Trace(family, "broken", schedule, ["ana", "ben"])), parts)
+
+
+def test_a_wrong_clock_has_both_times():
+    trace = Trace("lww_element_set", "fixed", "add ana milk 22", clocks={"ana": -5})
+    assert says(written(trace), "t=17 … true … 22")
+
+
+def test_a_text_with_several_right_orders_is_not_told_to_show_one():
+    traces = (Trace("text", "broken", list(at_random("text", 10, seed))) for seed in range(200))
+    trace, view = next((trace, view) for trace in traces for view in wrong_views(trace, 10) if view.must_agree)
+    assert view.clause() in written(trace)
+
+
+def test_a_large_box_has_all_its_rows():
+    trace = Trace("or_set", "fixed", [("add", "ana", f"item{number}") for number in range(10, 25)])
+    assert "item24" in [shape.text for shape in texts(trace)]
+
+
+@pytest.mark.parametrize("length", [24, 27, 30, 90])
+def test_a_vector_stays_on_one_line_beside_a_long_value(length):
+    trace = Trace("mv_register", "fixed", [("write", "a", "x" * length)], ["a", "b", "c", "d"])
+    cells = [shape for shape in texts(trace) if shape.text in ("0", "1")][:4]
+    assert len({cell.y for cell in cells}) == 1 and cells[-1].x < 350
+
+
+# Only views
+
+
+def test_beyond_thirty_steps_there_are_only_views():
+    schedule = [("add", "a", "milk"), *[("merge", "a", "b")] * 30]
+    assert "tag 1" in written(Trace("or_set", "broken", schedule[:30]))
+    text = written(Trace("or_set", "broken", schedule))
+    assert "tag 1" not in text and says(text, "shows milk … only views … 31 … 30")
+
+
+class OwnSet:
+    def __init__(self, me, members=()):
+        self.tags = {}
+
+    def add(self, element):
+        self.tags[element] = b"secret"
+
+    def rem(self, element):
+        self.tags.pop(element, None)
+
+    def merge(self, source):
+        self.tags = dict(source.tags)
+
+    def view(self):
+        return sorted(self.tags)
+
+
+def test_a_class_with_its_own_storage_has_only_views_even_beside_one_of_ours():
+    trace = night_bus(OwnSet).replay()
+    text = written(trace, trace.twin)
+    assert "secret" not in text and says(text, "(omar, 1) … should show park … OwnSet … only views")
+
+
+def test_tags_that_only_the_replay_has_are_not_drawn():
+    numbers = count(7000)
+
+    def tag(self, replica, element, counter):
+        return next(numbers)
+
+    story = night_bus(tag)
+    for given, versions in (story, None), (story, [tag, "fixed"]), (story.replay(), None), (Player(story), None):
+        ax = timeline(given, states=True, versions=versions)
+        for text in ax.get_label(), " ".join(text.get_text() for text in ax.texts):
+            assert "70" not in text and says(text, "shows park … only views … replay … omar … 1")
+
+
+def test_a_collision_that_only_the_replay_has_is_not_blamed():
+    story = Recording("or_set", "broken", ["ana", "ben"])
+    ana, ben = story.replicas
+    ben.count = 100
+    ana.add("x")
+    ben.add("y")
+    text = written(story.replay())
+    assert "tag" not in text and "!" not in text and "only views" in text
+
+
+# Versions, and the web site
+
+
+def visit_the_site(monkeypatch):
+    monkeypatch.setattr(sys, "platform", "emscripten")
+    monkeypatch.setattr(crdtviz, "find_spec", lambda name: None)
+
+
+@pytest.mark.parametrize(("draw", "options"), [(timeline, {}), (timeline, {"states": True}), (draw_merge_graph, {})])
+def test_a_recording_is_drawn_with_other_versions_also_on_the_site(draw, options, monkeypatch):
+    story = night_bus("attempt")
+    traces = [Trace("or_set", version, story.schedule, ["nora", "omar"]) for version in VERSIONS]
+    expected = draw(traces, **options).get_label()
+    assert draw(story, versions=VERSIONS, **options).get_label() == expected
+    visit_the_site(monkeypatch)
+    figure = getattr(crdtviz, draw.__name__)(story, versions=VERSIONS, **options)
+    assert figure._repr_mimebundle_()["text/plain"] == expected
+
+
+def test_the_site_draws_every_text_as_svg_and_as_text(monkeypatch):
+    trace = Trace("or_set", "broken", [("add", "ana", '"><script>')])
+    visit_the_site(monkeypatch)
+    page = crdtviz.timeline(trace, states=True)._repr_mimebundle_()["text/html"]
+    assert page.count("<text ") == len(texts(trace)) and "<script>" not in page
+
+
+@pytest.mark.parametrize("on_site", [False, True])
+@pytest.mark.parametrize("name", ["timeline", "draw_merge_graph"])
+@pytest.mark.parametrize("arguments", [{"ax": VERSIONS}, {"ax": "fixed"}, {"versions": []}, {"versions": True}])
+def test_a_wrong_way_to_name_versions_gets_the_right_one(name, arguments, on_site, monkeypatch):
+    if on_site:
+        visit_the_site(monkeypatch)
+    with pytest.raises(ScheduleError, match=r"versions=\["):
+        getattr(crdtviz, name)(night_bus("broken"), **arguments)
