@@ -7,6 +7,7 @@ python -m tests.tools.benchmark input   # whether the time to read a line grows 
 python -m tests.tools.benchmark long    # whether anything piles up in long use
 python -m tests.tools.benchmark mutants # which faults in right classes the search misses
 python -m tests.tools.benchmark site    # what a visit of the web site costs
+python -m tests.tools.benchmark timelines  # how long a timeline takes, with and without states
 """
 
 from __future__ import annotations
@@ -30,7 +31,7 @@ from tests.browser.lab import Lab, LabPage
 from tests.browser.screens import VIEWS, choose
 from tests.browser.walkthrough import comparison, run_it
 from tests.notebooks.execute import NOTEBOOKS, client
-from tests.tools import faults, long_input, long_use, mutated_classes, visits
+from tests.tools import faults, long_input, long_use, mutated_classes, timelines, visits
 from tests.tools.long_use import memory, opened
 
 TABLE = """
@@ -179,5 +180,6 @@ if __name__ == "__main__":
         "long": long_use.main,
         "mutants": mutated_classes.main,
         "site": visits.main,
+        "timelines": timelines.main,
     }
     sys.exit(PARTS.get(sys.argv[-1], main)())
