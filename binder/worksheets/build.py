@@ -250,7 +250,7 @@ def worksheet(lesson: Lesson) -> list[Part]:
             elif piece.calls("Acknowledgements"):
                 table = run(piece.code).html()
                 parts.append({"kind": "figure", "image": Markup(table)})
-            elif piece.calls("Recording"):  # a worksheet shows its code and output, but not the timeline
+            elif piece.calls("Recording"):  # code and output only: the timeline would answer the first question
                 parts.append(worked_example(piece._replace(html="")))
             elif piece.html.startswith("<img"):
                 parts.append({"kind": "figure", "image": Markup(piece.html)})

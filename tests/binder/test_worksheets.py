@@ -152,7 +152,7 @@ def test_nothing_on_a_sheet_needs_a_screen(pages):
 @pytest.mark.parametrize("name", LESSONS[:5])
 def test_a_recorded_story_keeps_its_code_and_what_it_prints_but_not_its_figure(pages, name):
     assert "story.replicas" in words(pages[name]) and "A timeline of" not in pages[name]
-    output, _ = code_cell_with(NOTEBOOKS / f"{name}.ipynb", "timeline(story)").outputs
+    output, _ = code_cell_with(NOTEBOOKS / f"{name}.ipynb", "timeline(story").outputs
     assert words(output.text) in words(pages[name])
 
 

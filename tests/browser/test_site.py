@@ -252,9 +252,16 @@ class TestInOneRunningLesson:
         assert "Who should see milk now?" in download.value.path().read_text(encoding="utf-8")
 
     @pytest.mark.parametrize("lesson", INVITED)
-    def test_the_invited_change_is_drawn_as_a_player(self, running, lesson):
+    def test_the_invited_change_redraws_the_timeline(self, running, lesson):
         change = INVITED[lesson]
         running.run(SPARE, changed_cell(lesson))
+        figure = running.window.page.get_by_role("img", name=f"{change.step}. {change.sentence}")
+        figure.wait_for()
+        expect(figure.locator("svg")).to_contain_text(f"{change.step}. ")
+
+    def test_a_timeline_without_states_is_drawn_as_a_player(self, running):
+        change = INVITED["02_or_set"]
+        running.run(SPARE, changed_cell("02_or_set").replace(", states=True", ""))
         player = running.window.page.locator(".jp-mod-active .crdtviz").filter(has_text=change.sentence)
         player.locator("[name=step]").nth(change.step).check(force=True)
         expect(player).to_contain_text(change.sentence, use_inner_text=True)

@@ -19,7 +19,7 @@ INVITED = {
     "01_lww_element_set": Change("ana.merge(ben)", "ana.merge(ben)\nben.merge(ana)", 5, "ben merges"),
     "02_or_set": Change('nora.add("park")', 'nora.add("school")\nnora.add("park")', 2, "nora adds school"),
     "03_mv_register": Change("mia.merge(noah)", 'noah.write("Garden")\nmia.merge(noah)', 5, "noah writes Garden"),
-    "04_causal_context": Change("timeline(story)", 'print(ana.rem("food"))\ntimeline(story)', 6, "ana removes food"),
+    "04_causal_context": Change("timeline(", 'print(ana.rem("food"))\ntimeline(', 6, "ana removes food"),
     "05_tombstone_gc": Change(
         "phone.merge(door)\ndoor.ack(phone)", "door.ack(phone)\nphone.merge(door)", 4, "phone acknowledges to door"
     ),

@@ -98,7 +98,7 @@ def test_the_published_cases_end_with_the_record_at_a_glance(path):
 
 @each_lesson
 def test_the_invited_change_changes_the_stored_picture(path):
-    _, figure = code_cell_with(path, "timeline(story)").outputs
+    _, figure = code_cell_with(path, "timeline(story").outputs
     change = INVITED[path.stem]
     step = f"{change.step}. {change.sentence}"
     assert figure.data["image/png"] and step not in figure.data["text/plain"]
@@ -118,6 +118,11 @@ def test_02_nora_loses_whichever_stop_she_added_first():
 def test_03_a_second_write_does_not_replace_the_forgotten_title():
     names = by_hand(3, changed=True)
     assert names["mia"].siblings == [("Park", {"mia": 1}), ("Garden", {"noah": 3})]
+
+
+def test_04_ben_has_the_same_state_as_if_he_had_removed_the_pills():
+    removed = Trace("causal_context", "fixed", "add ana pills; add ana food; ana -> ben; rem ben pills")
+    assert vars(by_hand(4)["ben"]) == vars(removed.worlds[-1]["ben"])
 
 
 def test_04_the_delta_of_a_remove_has_only_a_dot_in_its_cloud():

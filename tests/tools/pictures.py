@@ -100,7 +100,7 @@ def save_timeline(page: str, file: Path) -> None:
     names: dict = {}
     with TemporaryDirectory() as folder, chdir(folder):  # the example may write files
         exec(example, names)
-    save(timeline(names["story"]), file)
+    save(timeline(names["story"], states="states=True" in example), file)
 
 
 def main() -> None:
