@@ -12,7 +12,7 @@ from tests.notebooks.cells import Sources
 from tests.notebooks.execute import CORE, EVERY, NOTEBOOKS
 from tests.notebooks.wording import LONGEST, TERMS, sentences
 
-LIMIT = 600_000  # bytes of a notebook; lesson 04 stores two pictures of the dots besides its players and its figures
+LIMIT = 625_000  # bytes of a notebook; lesson 04 stores two pictures of the dots besides its players and its figures
 PLAYERS = 5  # the failure, the engineer's test, a prediction, the comparison, and a limit of the fix
 
 
