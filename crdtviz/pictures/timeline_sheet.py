@@ -312,8 +312,6 @@ def _symbols(story: StateTimeline) -> Iterator[Symbol]:
         yield Symbol([BOX._replace(style="wrong")], "wrong data")
     if any(box.missing.outlined for box in boxes):
         yield Symbol([BOX._replace(style="lacking")], "missing data")
-    if any(box.correction for box in boxes):
-        yield Symbol([Text(0, 0, "✗", "bold wrong")], "wrong for the updates that it has received")
     kinds = {step.message.kind for step in story.steps if step.message}
     for kind, meaning in DOTTED.items():
         if kind in kinds:
@@ -326,5 +324,6 @@ def _symbols(story: StateTimeline) -> Iterator[Symbol]:
         labels = initials(trace.worlds[0])
         meanings = [f"{label.rstrip(':')} is {name}" for name, label in labels.items()]
         yield Symbol([], ", ".join(meanings))
+    yield Symbol([], "What a replica should show depends on the updates that have reached it.")
     if len(story.versions) > 1:
         yield Symbol([], "A box without a name is the same in all versions.")

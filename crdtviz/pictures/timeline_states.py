@@ -13,6 +13,7 @@ from ..runs.trace import Trace
 from ..runs.verdicts import wrong_views
 from ..runs.wording import items
 from ..types.notation import Position, Rows, detail
+from ..types.roles import gone
 from .graphs.boxes import FrozenRows, replica_rows, stored_rows, view_rows
 from .graphs.captions import step_action
 from .graphs.column import find_fault, wrong_fields
@@ -148,8 +149,12 @@ class VersionStates:
         views = []
         for name in self.trace.replicas:
             shows, correction = self._view_in_words(len(self.trace), name)
-            verdict = f", but {correction}" if correction else ""
-            views.append(f"{name} shows {shows}{verdict}")
+            if correction:
+                views.append(f"{name} shows {shows}, but {correction}")
+            elif gone(self.trace.model[name]):  # its view is not judged
+                views.append(f"{name} has left, and shows {shows}")
+            else:
+                views.append(f"{name} correctly shows {shows}")
         causes = []
         for k, cause in sorted(self._causes.items()):
             problem = "is not safe in general" if k in self.trace.unsafe else "is at fault"

@@ -64,7 +64,7 @@ def test_the_figure_and_its_alt_text_have_the_states_the_right_view_and_the_caus
     ax = timeline(story, states=True)
     data, _ = ax._repr_mimebundle_()
     for text in data["text/plain"], " ".join(text.get_text() for text in ax.texts):
-        assert says(text, f"lake … tag 1 … park … tag 1 … shows nothing … should show park … omar shows … {cause}")
+        assert says(text, f"lake … tag 1 … park … tag 1 … shows nothing … should show park … omar correctly … {cause}")
     ax.figure.draw_without_rendering()
     boxes = [text.get_window_extent() for text in ax.texts]
     assert not any(one.overlaps(other) for one, other in combinations(boxes, 2))
@@ -85,7 +85,8 @@ def test_versions_share_a_box_where_they_agree_and_only_the_replica_that_acts_is
         ("causal_context", LOST_DELTA, "lost … only food"),
         ("counter", "decrement ana", "1. decrement"),
         ("mv_register", "write ana x", "version vector … A is ana … B is ben"),
-        ("or_set", [], "ana … ben … empty … ana shows nothing"),
+        ("or_set", [], "ana … ben … empty … ana … shows nothing"),
+        ("tombstone_gc", "depart ben", "ana correctly … ben has left"),
     ],
 )
 def test_steps_and_notation_are_put_into_words(family, schedule, parts):

@@ -46,7 +46,7 @@ def evidence(event: Event, before: World, after: World) -> list[str]:
 def _reports(stone: tuple, names: list[str], acks: dict) -> Iterator[str]:
     """Yield lines with the number that a tombstone needs, and with what these devices have reported."""
     _, origin, needed = stone
-    yield f"needs update {needed}"
+    yield f"needs {shown({origin: needed})}"
     for name in names:
         if name in acks:
             yield f"{name} acks {reported(name, origin, acks)}"

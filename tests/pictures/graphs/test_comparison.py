@@ -136,7 +136,7 @@ def test_the_box_of_a_text_has_its_letters_in_the_colours_of_their_writers():
 
 def test_a_purge_says_which_numbers_were_acknowledged():
     broken, attempt, fixed = lesson(5)
-    assert says(texts(broken, 4), "purges … needs update 2 … door acks 2 … no ack: laptop")
+    assert says(texts(broken, 4), "purges … needs {door: 2} … door acks 2 … no ack: laptop")
     assert says(texts(attempt, 8), "no change … laptop acks 1 … waits for laptop")
     assert says(texts(fixed, 8), "purges … door acks 2 … all members") and "laptop" not in texts(fixed, 8)
     assert says(texts(fixed, 6), "laptop acks {door: 1}")
@@ -151,7 +151,7 @@ def test_of_several_tombstones_a_purge_names_the_one_at_fault():
     schedule = "add a x; rem a x; merge a b; ack b a; add a y; rem a y; merge a c; ack c a; purge a"
     assert says(
         texts(drawing_of("tombstone_gc", "broken", schedule, "abcd"), 9),
-        "for x … needs update 2 … a acks 4 … b acks 2 … c acks 4 … no ack: d",
+        "for x … needs {a: 2} … a acks 4 … b acks 2 … c acks 4 … no ack: d",
     )
 
 
