@@ -305,7 +305,10 @@ def _check_version(family: Family, version: type) -> None:
 
 def _data_of(replica: Any) -> str:
     """Return the fields of a replica as text, because a user's values need not be equal to their copies."""
-    return shown(fields_of(replica))
+    try:
+        return shown(fields_of(replica))
+    except RecursionError:  # no picture draws data that contains itself
+        return ""
 
 
 def _compare(views: dict[str, list], trace: Trace, step: int) -> None:

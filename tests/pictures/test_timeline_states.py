@@ -1,12 +1,13 @@
 """What a timeline with states says, when it leaves the states out, and how figures take versions."""
 
 import sys
+from dataclasses import replace
 from itertools import combinations, count
 
 import pytest
 
 import crdtviz
-from crdtviz import Player, Recording, ScheduleError, Trace, draw_merge_graph, timeline
+from crdtviz import FAMILIES, Player, Recording, ScheduleError, Trace, draw_merge_graph, timeline
 from crdtviz.pictures.graphs.shapes import Text
 from crdtviz.pictures.timeline_sheet import TimelineSheet
 from crdtviz.pictures.timeline_states import StateTimeline
@@ -93,6 +94,11 @@ def test_steps_and_notation_are_put_into_words(family, schedule, parts):
     assert says(written(Trace(family, "broken", schedule, ["ana", "ben"])), parts)
 
 
+def test_a_data_type_without_a_notation_shows_its_fields():
+    family = replace(FAMILIES["or_set"], stores=None)
+    assert says(written(Trace(family, "broken", "add a x; add b y")), "live … (x, 1) … live … (y, 1)")
+
+
 def test_a_wrong_clock_has_both_times():
     trace = Trace("lww_element_set", "fixed", "add ana milk 22", clocks={"ana": -5})
     assert says(written(trace), "t=17 … true … 22")
@@ -147,6 +153,15 @@ def test_a_class_with_its_own_storage_has_only_views_even_beside_one_of_ours():
     trace = night_bus(OwnSet).replay()
     text = written(trace, trace.twin)
     assert "secret" not in text and says(text, "(omar, 1) … should show park … OwnSet … only views")
+
+
+def test_data_that_contains_itself_can_be_recorded():
+    def tag(self, replica, element, counter):
+        self.root = {}
+        self.root["parent"] = self.root
+        return replica, counter
+
+    assert says(written(night_bus(tag).replay()), "shows park … only views")
 
 
 def test_tags_that_only_the_replay_has_are_not_drawn():
