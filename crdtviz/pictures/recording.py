@@ -187,7 +187,7 @@ class Recording:
         return {name: _data_of(replica) for name, replica in self._world.items()}
 
     def _other_data(self, trace: Trace) -> str:
-        """Say where a replay first stores something else than the replicas did, or return ""."""
+        """Say where a replay's data first differs from that of the replicas, or return ""."""
         present = len(trace), self._present_data()
         for step, stored in [*self._data.items(), present]:
             for name, data in stored.items():

@@ -15,7 +15,7 @@ class Replay(RecordedTrace):
     """The steps of a recording, run again with new replicas."""
 
     recorded_versions: tuple[Version, ...] = ()  # the version as the recording was given it, and as a class
-    other_data = ""  # where it first stores something else than the recorded replicas did, as "at ana after step 2"
+    other_data = ""  # where its data first differs from the recorded data, as "at ana after step 2"
 
 
 @runtime_checkable

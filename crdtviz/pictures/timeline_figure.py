@@ -58,10 +58,16 @@ def _box_text(trace: Trace, k: int, name: str) -> str:
     return text
 
 
+def _views(trace: Trace, name: str) -> Iterator[tuple[str, bool]]:
+    """Yield the text of a replica's box after 0, 1, … steps, and whether its view is wrong."""
+    for k in range(len(trace) + 1):
+        yield _box_text(trace, k, name), name in trace.wrong(k)
+
+
 def boxes_of(traces: list[Trace]) -> Iterator[Box]:
     """Yield what the replicas show in each version. Neighbouring versions and events with equal text share a box."""
     for name in traces[0].replicas:
-        views = ([(_box_text(one, k, name), name in one.wrong(k)) for k in range(len(one) + 1)] for one in traces)
+        views = [_views(trace, name) for trace in traces]
         columns = [[*neighbours(column)] for column in zip(*views)]
         for run in dict.fromkeys(chain(*columns)):
             top, (text, wrong), rows = run
@@ -143,7 +149,9 @@ def draw_message(ax: Axes, scale: float, step: dict[str, Any], start: Point, end
 def draw_loss(ax: Axes, scale: float, start: Point, way: str) -> None:
     """Draw a lost message: a dashed line from a point on a lane to a cross, and a word."""
     x, y = start[0] + 1.5 * GAP, start[1] + (LOSS + 6) * (1 if way == "down" else -1)
-    ax.plot([start[0], x], [start[1], y], color="black", lw=1.2 * scale, linestyle=(0, (2, 1.5)), marker="")
+    xs, ys = zip(start, (x, y))
+    dashes = 0, (2, 1.5)
+    ax.plot(xs, ys, color="black", lw=1.2 * scale, linestyle=dashes, marker="")
     ax.plot(x, y, "x", color="black", ms=6 * scale, mew=1.4 * scale)
     ax.text(x + GAP, y, "lost", color="black", size=SIZE * scale, va="center", bbox=backdrop("white"), usetex=False)
 

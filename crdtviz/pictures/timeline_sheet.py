@@ -1,6 +1,6 @@
-"""Lay out a timeline with states, as the shapes of which merge graphs are made.
+"""Lay out a timeline with states, using the same shapes as merge graphs.
 
-Cards hang from the lanes, in columns. A long story continues in further bands, one below the other. Arrows cross no
+Cards are on the lanes, in columns. A long story continues in further bands, one below the other. Arrows cross no
 text, because they run only in the gaps between columns, and on tracks between lanes.
 """
 
@@ -53,7 +53,8 @@ class Column:
     @property
     def cards_end(self) -> float:
         """How far the right side of its cards is from its start."""
-        return max((GAP + extent(card.shapes).right for card in self.cards), default=0)
+        widths = [extent(card.shapes).right for card in self.cards]
+        return GAP + max(widths) if widths else 0
 
     @property
     def width(self) -> float:
@@ -205,7 +206,8 @@ class Band:
             colour = self._colours[name]
             label = Text(0, 0, shortened(name, LONGEST_NAME), "bold own", colour)
             shapes.append(_before_lanes(label, y))
-            shapes.append(Arrow(((0, y), (self._right, y)), "past", colour))
+            lane = (0, y), (self._right, y)
+            shapes.append(Arrow(lane, "past", colour))
         for message in self._messages:
             shapes += self._message_shapes(message)
         for column, x in zip(self._columns, self._starts):
@@ -263,7 +265,9 @@ class Band:
             end = self._entries.get(message, self._right) + PAD
             points += [(start, y), (end, y)]
         if message in self._entries:
-            points.append((self._entries[message] + GAP - 1, self._lanes[message.destination]))
+            x = self._entries[message] + GAP - 1
+            y = self._lanes[message.destination]
+            points.append((x, y))
         else:
             x, y = points[-1]
             yield Text(x + PAD, y - LEADING / 2, f"to step {message.received}", "quiet")

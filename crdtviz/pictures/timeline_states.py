@@ -8,7 +8,7 @@ from typing import NamedTuple
 
 from ..base.words import capitalized, isolate, plain_spaces, series
 from ..runs.clocks import stamped
-from ..runs.diagnosis import diagnose
+from ..runs.diagnosis import all_faults
 from ..runs.trace import Trace
 from ..runs.verdicts import wrong_views
 from ..runs.wording import items
@@ -36,7 +36,7 @@ class Data(NamedTuple):
 class Box(NamedTuple):
     """A replica after a step, in one version."""
 
-    stored: Data  # with its wrong fields; or only the view
+    stored: Data  # the state or, if that cannot be shown, the view
     shows: str
     correction: str  # if the view is wrong: "should show milk"
     stored_text: str = ""
@@ -77,7 +77,7 @@ class Step(NamedTuple):
 
 
 class Summary(NamedTuple):
-    """The sentences on a version below the picture."""
+    """What the text below the picture says about a version."""
 
     final_views: str
     causes: tuple[str, ...]
@@ -95,22 +95,14 @@ class VersionStates:
             self.limitation = f"there are {len(trace)} steps, and the limit for states is {MOST_STEPS}"
         elif isinstance(trace, Replay) and trace.other_data:
             self.limitation = (
-                f"a replay stores other data than the recording, first {trace.other_data}. "
+                f"the data of a replay differs from the recorded data {trace.other_data}. "
                 "Look for a result that depends on chance, a field that was set outside a step, or shared data"
             )
         elif (graph := StateGraph(trace)).exact:
             self.graph = graph
         else:
             self.limitation = "the stored data of this class cannot be compared with that of the fixed version"
-
-    @cached_property
-    def _causes(self) -> dict[int, str]:
-        """The steps that are at fault at any time, each with its cause."""
-        causes: dict[int, str] = {}
-        if self.graph:
-            for k in range(len(self.trace) + 1):
-                causes |= diagnose(self.trace, k, True).faults
-        return causes
+        self._causes = all_faults(trace) if self.graph else {}
 
     @cached_property
     def _fixed(self) -> StateGraph:
@@ -124,7 +116,8 @@ class VersionStates:
         if self.graph and name in [move.replica for move in self.graph.moves_in(k)]:
             return True
         _, at = trace.parties(k)
-        return name == at or trace.screens[k][name] != trace.screens[k - 1][name]
+        before, after = trace.screens[k - 1 : k + 1]
+        return name == at or after[name] != before[name]
 
     def box(self, k: int, name: str) -> Box:
         """Return the box of a replica after k steps."""
@@ -138,10 +131,7 @@ class VersionStates:
         stored_text = "; ".join(graph.stored(k, name)) or "empty"
         _, at = trace.parties(k)
         at_fault = name == at and k in self._causes
-        evidence = []
-        if name == at and graph.notation and graph.notation.evidence:
-            before, after = trace.worlds[k - 1 : k + 1]
-            evidence = graph.notation.evidence(trace.schedule[k - 1], before, after)
+        evidence = graph.evidence(k) if name == at else []
         return Box(stored, shows, correction, stored_text, at_fault, missing, tuple(evidence))
 
     def summary(self) -> Summary:
@@ -199,7 +189,8 @@ class StateTimeline:
         self._events = Timeline(traces)
         self.replicas = traces[0].replicas
         self.versions = [VersionStates(trace) for trace in traces]
-        self.steps = [self._step(k) for k in range(len(traces[0]) + 1)]
+        last = len(traces[0])
+        self.steps = [self._step(k) for k in range(last + 1)]
         self.summaries: dict[Summary, list[str]] = {}
         for version in self.versions:
             self.summaries.setdefault(version.summary(), []).append(version.trace.name)
@@ -257,14 +248,14 @@ class StateTimeline:
         return title if timestamp is None else f"{title} t={timestamp}"
 
     def _remark(self, k: int, missed_by: str) -> str:
-        """Say what else there is to know about a step, in any version."""
+        """Return a note on a wrong clock or a lost delta, if the step has one."""
         true_time, timestamp = self._times(k)
         if timestamp != true_time:
             return f"the true time is {true_time}"
         return f"its delta to {missed_by} gets lost" if missed_by else ""
 
     def _times(self, k: int) -> tuple[int | None, int | None]:
-        """Return the true time of a step, and that on the clock of its replica."""
+        """Return the true time of a step, and the time on its replica's clock."""
         family = self._events.family
         event = self._events.schedule[k - 1]
         true_time = family.roles(event).get("timestamp")

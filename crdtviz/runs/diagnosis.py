@@ -86,12 +86,17 @@ def diagnose(trace: Trace, k: int, explain: bool) -> Diagnosis:
 
 
 @remembered
-def blamed_steps(trace: Trace) -> set[int]:
-    """Return the steps that are at fault at any time in a run."""
-    steps: set[int] = set()
+def all_faults(trace: Trace) -> dict[int, str]:
+    """Return the steps that are at fault at any time in a run, each with its cause."""
+    faults: dict[int, str] = {}
     for k in range(len(trace) + 1):
-        steps.update(diagnose(trace, k, True).faults)
-    return steps
+        faults |= diagnose(trace, k, True).faults
+    return faults
+
+
+def blamed_steps(trace: Trace) -> set[int]:
+    """Return the same steps without their causes."""
+    return set(all_faults(trace))
 
 
 def contradicted_screen(trace: Trace, k: int, name: str) -> Screen | None:

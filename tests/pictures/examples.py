@@ -1,5 +1,6 @@
-"""A short run, and names that are hard to draw."""
+"""Two short runs, and names that are hard to draw."""
 
+from crdtviz import Recording
 from crdtviz.runs.trace import Trace
 
 STORY = "add ana milk 1\nmerge ana ben\nrem ben milk 2\nmerge ben ana"
@@ -14,3 +15,13 @@ def renamed(event, names):
     if event[0] == "insert" and names:
         return event[0], names[event[1]], event[2], LETTERS.get(event[3], event[3])
     return tuple(names.get(part, part) for part in event)
+
+
+def shared_milk(version):
+    story = Recording("or_set", version, ["ana", "ben"])
+    ana, ben = story.replicas
+    ana.add("milk")
+    ben.add("eggs")
+    ana.rem("milk")
+    ben.merge(ana)
+    return story

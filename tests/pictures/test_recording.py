@@ -26,6 +26,7 @@ from crdtviz.models import DeltaBroken, DeltaFixed, MvFixed, OrBroken, OrFixed
 from crdtviz.pictures import recording
 from tests import says
 from tests.meaning import History, possible
+from tests.pictures.examples import shared_milk
 
 NAMES = ["ana", "ben", "cleo"]
 PICTURES = {  # each returns what it shows
@@ -44,16 +45,6 @@ def lost_delta():
     ana.add("pills")
     ben.merge(ana.add("food"))
     ana.merge(ben)
-    return story
-
-
-def shared_milk(version):
-    story = Recording("or_set", version, ["ana", "ben"])
-    ana, ben = story.replicas
-    ana.add("milk")
-    ben.add("eggs")
-    ana.rem("milk")
-    ben.merge(ana)
     return story
 
 

@@ -13,6 +13,7 @@ from crdtviz.pictures.timeline_sheet import TimelineSheet
 from crdtviz.pictures.timeline_states import StateTimeline
 from crdtviz.runs.verdicts import wrong_views
 from tests import says
+from tests.pictures.examples import shared_milk
 from tests.runs.random_schedules import at_random
 
 VERSIONS = ["broken", "attempt", "fixed"]
@@ -29,16 +30,6 @@ def written(*traces):
 
 def outlined(data):
     return [data.rows[row][field].text for row, field in data.outlined]
-
-
-def night_bus(version):
-    story = Recording("or_set", version, ["nora", "omar"])
-    nora, omar = story.replicas
-    omar.add("lake")
-    nora.add("park")
-    omar.rem("lake")
-    nora.merge(omar)
-    return story
 
 
 @pytest.mark.parametrize(
@@ -60,12 +51,12 @@ def test_the_data_at_fault_is_outlined(family, version, schedule, step, wrong, m
 
 
 def test_the_figure_and_its_alt_text_have_the_states_the_right_view_and_the_cause():
-    story = night_bus("broken")
+    story = shared_milk("broken")
     (cause,) = story.replay().why(4).values()
     ax = timeline(story, states=True)
     data, _ = ax._repr_mimebundle_()
     for text in data["text/plain"], " ".join(text.get_text() for text in ax.texts):
-        assert says(text, f"lake … tag 1 … park … tag 1 … shows nothing … should show park … omar correctly … {cause}")
+        assert says(text, f"milk … tag 1 … eggs … tag 1 … shows nothing … should show eggs … ana correctly … {cause}")
     ax.figure.draw_without_rendering()
     boxes = [text.get_window_extent() for text in ax.texts]
     assert not any(one.overlaps(other) for one, other in combinations(boxes, 2))
@@ -150,9 +141,9 @@ class OwnSet:
 
 
 def test_a_class_with_its_own_storage_has_only_views_even_beside_one_of_ours():
-    trace = night_bus(OwnSet).replay()
+    trace = shared_milk(OwnSet).replay()
     text = written(trace, trace.twin)
-    assert "secret" not in text and says(text, "(omar, 1) … should show park … OwnSet … only views")
+    assert "secret" not in text and says(text, "(ana, 1) … should show eggs … OwnSet … only views")
 
 
 def test_data_that_contains_itself_can_be_recorded():
@@ -161,7 +152,7 @@ def test_data_that_contains_itself_can_be_recorded():
         self.root["parent"] = self.root
         return replica, counter
 
-    assert says(written(night_bus(tag).replay()), "shows park … only views")
+    assert says(written(shared_milk(tag).replay()), "shows eggs … only views")
 
 
 def test_tags_that_only_the_replay_has_are_not_drawn():
@@ -170,11 +161,11 @@ def test_tags_that_only_the_replay_has_are_not_drawn():
     def tag(self, replica, element, counter):
         return next(numbers)
 
-    story = night_bus(tag)
+    story = shared_milk(tag)
     for given, versions in (story, None), (story, [tag, "fixed"]), (story.replay(), None), (Player(story), None):
         ax = timeline(given, states=True, versions=versions)
         for text in ax.get_label(), " ".join(text.get_text() for text in ax.texts):
-            assert "70" not in text and says(text, "shows park … only views … replay … omar … 1")
+            assert "70" not in text and says(text, "shows eggs … only views … replay … ana … 1")
 
 
 def test_a_collision_that_only_the_replay_has_is_not_blamed():
@@ -197,8 +188,8 @@ def visit_the_site(monkeypatch):
 
 @pytest.mark.parametrize(("draw", "options"), [(timeline, {}), (timeline, {"states": True}), (draw_merge_graph, {})])
 def test_a_recording_is_drawn_with_other_versions_also_on_the_site(draw, options, monkeypatch):
-    story = night_bus("attempt")
-    traces = [Trace("or_set", version, story.schedule, ["nora", "omar"]) for version in VERSIONS]
+    story = shared_milk("attempt")
+    traces = [Trace("or_set", version, story.schedule, ["ana", "ben"]) for version in VERSIONS]
     expected = draw(traces, **options).get_label()
     assert draw(story, versions=VERSIONS, **options).get_label() == expected
     visit_the_site(monkeypatch)
@@ -220,4 +211,4 @@ def test_a_wrong_way_to_name_versions_gets_the_right_one(name, arguments, on_sit
     if on_site:
         visit_the_site(monkeypatch)
     with pytest.raises(ScheduleError, match=r"versions=\["):
-        getattr(crdtviz, name)(night_bus("broken"), **arguments)
+        getattr(crdtviz, name)(shared_milk("broken"), **arguments)

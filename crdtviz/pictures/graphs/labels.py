@@ -147,11 +147,7 @@ def free_space(drawing: Drawing, steps: list[int]) -> Space:
 
 def evidence_of(drawing: Drawing, k: int) -> list[str]:
     """Return lines on what step k depended on besides the state, if there are any and the picture explains."""
-    trace, notation = drawing.graph.trace, drawing.graph.notation
-    if drawing.column.explain and notation and notation.evidence:
-        before, after = trace.worlds[k - 1 : k + 1]
-        return notation.evidence(trace.schedule[k - 1], before, after)
-    return []
+    return drawing.graph.evidence(k) if drawing.column.explain else []
 
 
 def forms(drawing: Drawing, move: Move, says: str, ink: str) -> list[Form]:

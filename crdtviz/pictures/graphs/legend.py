@@ -89,7 +89,11 @@ def _notation(drawings: Sequence[Drawing]) -> Iterator[Symbol]:
     return field_symbols(rows, notations, columns[0].graph.trace)
 
 
-def field_symbols(rows: Sequence[Sequence[Field]], notations: Sequence[Notation], trace: Trace) -> Iterator[Symbol]:
+def field_symbols(
+    rows: Sequence[Sequence[Field]],
+    notations: Sequence[Notation],
+    trace: Trace,
+) -> Iterator[Symbol]:
     """Yield what is in the rows of some boxes. Each sample is taken from the first row that has one."""
     meanings = notations[0].legend if notations else {}
     name = trace.replicas[0]

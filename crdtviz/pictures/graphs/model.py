@@ -110,6 +110,14 @@ class StateGraph:
             return list(family.stores(replica))
         return [f"{key}: {text}" for key, text in state_of(replica, family).items()]
 
+    def evidence(self, k: int) -> list[str]:
+        """Return lines on what step k depended on besides the state, if the notation has any."""
+        if not self.notation or not self.notation.evidence:
+            return []
+        event = self.trace.schedule[k - 1]
+        before, after = self.trace.worlds[k - 1 : k + 1]
+        return self.notation.evidence(event, before, after)
+
     def merged(self, into: int, source: int) -> dict[str, Any]:
         """Return the attributes of a state after it merges another one with the fixed rule."""
         state = self.freezer.thaw(self.frozen[into])

@@ -98,5 +98,6 @@ def paint_arrow(ax: Axes, shape: Arrow, scale: float) -> None:
     colour = shape.colour or colour
     xs, ys = zip(*line)
     width *= scale
-    ax.plot(xs, ys, color=colour, lw=width, ls=dashes, marker="", zorder=1)
+    (drawn,) = ax.plot(xs, ys, color=colour, zorder=1)
+    drawn.set(lw=width, ls=dashes, marker="")
     ax.add_artist(Polygon(head, fc=colour, lw=0, zorder=1))
