@@ -22,12 +22,11 @@ from ..shared.links import ROOT
 
 TOOLS = Path(sys.prefix) / "site"  # what `make site` installs: the group `site` in pyproject.toml
 START = ["micropip", "ipython", "jedi", "comm", "ipywidgets", "crdtviz"]  # loaded before the first cell runs
-LATER = ["networkx"]  # loaded by the first cell that imports them
 # What Pyodide does not know, with what it needs.
 ADDED = {
     "comm": ["traitlets"],
     "ipywidgets": ["comm", "ipython", "traitlets"],
-    "crdtviz": ["jinja2", "markupsafe", "ipywidgets"],
+    "crdtviz": ["jinja2", "markupsafe", "ipywidgets", "networkx"],
 }
 
 
@@ -81,14 +80,13 @@ def add_python(folder: Path, work: Path) -> None:
     for entry in known.values():  # numpy and others: loaded from Pyodide's own address, by a cell that imports them
         entry["file_name"] = f"https://cdn.jsdelivr.net/pyodide/v{PYODIDE_VERSION}/full/{entry['file_name']}"
     known["matplotlib"]["imports"] += ["crdtviz.figures", "crdtviz.pictures.figures"]  # only a cell's imports count
-    known["matplotlib"]["depends"].append("networkx")  # crdtviz.figures also exports merge_graph
     known["networkx"]["depends"] = []  # it needs other libraries only for some functions
     pinned = {normal(one.name): one.version for one in distributions(path=[str(TOOLS)])}
     for name, needs in ADDED.items():
         version = pinned.get(name) or distribution(name).version
         known[name] = {"name": name, "version": version, "depends": needs, "imports": [name]}
         known[name] |= {"install_dir": "site", "package_type": "package", "unvendored_tests": False}
-    wanted = [*START, *LATER]
+    wanted = [*START]
     for name in wanted:  # which grows
         wanted += [part for part in map(normal, known[name]["depends"]) if part not in wanted]
     found = find_wheels(work, {name: known[name]["version"] for name in wanted})

@@ -78,15 +78,12 @@ class NotLoaded(ImportError):
 
 
 @contextmanager
-def loading(libraries: str, line: str, *, elsewhere: bool = True) -> Iterator[None]:
-    """Explain why an import of a library fails in a browser, which loads it for cells with an import like `line`.
-
-    elsewhere: whether the library comes from another address than the site.
-    """
+def loading(libraries: str, line: str) -> Iterator[None]:
+    """Explain why an import of a library fails in a browser, which loads it for cells with an import like `line`."""
     try:
         yield
     except ModuleNotFoundError:
         if sys.platform != "emscripten":
             raise
-        where = " from cdn.jsdelivr.net, unless your network blocks that address" if elsewhere else ""
-        raise NotLoaded(f"This needs {libraries}. A cell with the line `{line}` loads it{where}.") from None
+        where = "from cdn.jsdelivr.net, unless your network blocks that address"
+        raise NotLoaded(f"This needs {libraries}. A cell with the line `{line}` loads it {where}.") from None

@@ -17,7 +17,7 @@ from ..base.limits import now
 from ..base.words import amount, short
 from ..homework.marking import mark_folder
 from ..homework.score import marks, table
-from ..pictures.graphs.drawing import too_large
+from ..pictures.graphs.drawing import why_not_drawn
 from ..pictures.graphs.model import StateGraph
 from ..pictures.player import Player
 from ..records.cases import observation, run_cases
@@ -274,14 +274,15 @@ def do_draw(options: argparse.Namespace) -> tuple[str, int]:
     if options.out.lower().endswith(".html"):
         player = Player(options.family, schedule, names, versions, clocks=options.clocks, graph=options.graph)
         player.save_html(options.out)
-        return "", 0
-    from ..pictures.canvas import MissingCharacters
-    from ..pictures.figures import draw_merge_graph, save, timeline
+        traces = player.traces
+    else:
+        from ..pictures.canvas import MissingCharacters
+        from ..pictures.figures import draw_merge_graph, save, timeline
 
-    traces = [Trace(options.family, version, schedule, names, options.clocks) for version in versions]
-    with warnings_on(options.terminal, MissingCharacters):
-        save(draw_merge_graph(traces) if options.graph else timeline(traces), options.out)
-    if options.graph and (message := too_large([StateGraph(trace) for trace in traces])):
+        traces = [Trace(options.family, version, schedule, names, options.clocks) for version in versions]
+        with warnings_on(options.terminal, MissingCharacters):
+            save(draw_merge_graph(traces) if options.graph else timeline(traces), options.out)
+    if options.graph and (message := why_not_drawn([StateGraph(trace) for trace in traces])):
         return f"{message} The picture shows the timeline instead.", 0
     return "", 0
 

@@ -11,7 +11,7 @@ from ..base.errors import ScheduleError
 from ..base.words import short
 from ..runs.states import states
 from ..types.family import Versions
-from .graphs.drawing import too_large
+from .graphs.drawing import why_not_drawn
 from .graphs.focus import figure_graphs
 from .graphs.sheet import Sheet
 from .timeline import Traces, alt_text, figure_traces
@@ -89,7 +89,7 @@ def draw_merge_graph(
     """
     traces = figure_traces(trace, ax, versions)
     graphs = figure_graphs(traces, step)
-    if message := too_large(graphs):
+    if message := why_not_drawn(graphs):
         letters = states(traces[0]) if len(graphs) == 1 and graphs[0].exact else []
         ax = draw(traces, letters, ax, note=message)
         _set_alt_text(ax, message)

@@ -177,7 +177,6 @@ class RunningLesson(Visitor):
         window.page.add_init_script(AT_ONCE % EXERCISE)
         window.goto(f"{address}live/notebooks/index.html?path=08_text.ipynb")
         self.wait(READY)
-        self.first_requests = [*self.requests]
 
     def run(self, cell: str, code: str) -> None:
         assert self.window.run(RUN % (json.dumps(cell), json.dumps(code)))
@@ -273,9 +272,7 @@ class TestInOneRunningLesson:
         expect(page.locator(".minimum td:visible")).to_have_text(["2", "2", "2"])
 
     def test_all_lessons_give_the_same_results_in_a_browser(self, running):
-        assert not any("networkx" in url for url in running.first_requests), "it is loaded when it is first needed"
         assert running.window.run(REPLAY % json.dumps([*LESSONS])) == []
-        assert any("networkx" in url for url in running.requests)
         assert not any(url.startswith("https:") for url in running.requests)
 
 

@@ -64,3 +64,19 @@ def test_jinja2_itself_is_named(crdtviz):
 def test_other_commands_need_only_jinja2(crdtviz, command):
     done = crdtviz(command)
     assert (done.returncode, done.stderr) == (0, "")
+
+
+@pytest.mark.parametrize("more", [[], ["networkx"]])
+def test_a_page_has_its_merge_graph_or_says_that_it_needs_networkx(crdtviz, tmp_path, more):
+    done = crdtviz("draw or_set --schedule steps.txt --out a.html --graph", ["jinja2", "markupsafe", *more])
+    page = (tmp_path / "a.html").read_text(encoding="utf-8")
+    assert done.returncode == 0 and "milk" in page
+    assert ("<polyline" in page) == bool(more)
+    for text in (done.stdout, page):
+        assert ("pip install networkx" in text) == (not more)
+
+
+def test_timelines_do_not_need_networkx():
+    code = "import sys; sys.modules['networkx'] = None; from crdtviz import Trace, timeline; "
+    code += "trace = Trace('or_set', 'broken', 'add a x; add b y'); timeline(trace); timeline(trace, states=True)"
+    subprocess.run([sys.executable, "-c", code], check=True, timeout=60)

@@ -97,7 +97,7 @@ def shape(graph: StateGraph, k: int) -> str:
         nothing_more = trace.received[k][at] <= trace.received[then][source]
         if nothing_more and graph.direction(sent, after[at]) == "up":
             return f"puts {at} above {'the sender' if sent == before[source] else 'the state that was sent'}"
-        if trace.is_merge(k) and sent not in graph.includes[after[at]]:
+        if trace.is_merge(k) and not graph.includes(after[at], sent):
             return "does not reach a box above both states"
     elif direction == "up" and (first := graph.states[after[at]].step) < k:
         return f"leads to the same box as step {first}"

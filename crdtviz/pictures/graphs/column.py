@@ -200,12 +200,13 @@ def missing_fields(graph: StateGraph, move: Move, right: Node) -> list[Position]
 
 def lasting_moves(graph: StateGraph) -> list[Move]:
     """Return the moves whose arrows stay after their step, because earlier arrows do not already lead that way."""
-    reachable = [{state} for state in graph.numbers]
+    import networkx as nx
+
+    arrows = nx.DiGraph()
+    arrows.add_nodes_from(graph.numbers)
     lasting = []
     for move in graph.moves:
-        if move.end not in reachable[move.start]:
+        if not nx.has_path(arrows, move.start, move.end):
+            arrows.add_edge(move.start, move.end)
             lasting.append(move)
-            for states in reachable:
-                if move.start in states:
-                    states |= reachable[move.end]
     return lasting

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
 from functools import lru_cache
+from importlib.util import find_spec
 from itertools import chain
 from typing import NamedTuple
 
@@ -41,8 +42,10 @@ class Token(NamedTuple):
     text: Text
 
 
-def too_large(graphs: Sequence[StateGraph]) -> str:
-    """Return a message if the graphs of a schedule would be too large to read, or else ""."""
+def why_not_drawn(graphs: Sequence[StateGraph]) -> str:
+    """Return a message if the graphs of a schedule cannot be drawn or would be too large to read, or else ""."""
+    if not find_spec("networkx"):  # after an installation without dependencies
+        return "The merge graph needs networkx, which is missing: run `pip install networkx`."
     states = max(len(graph.states) for graph in graphs)
     steps = len(graphs[0].trace)
     if states > MOST_STATES:

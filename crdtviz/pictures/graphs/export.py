@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from ...base.browser import loading
 from ...base.errors import ScheduleError, pick
 from ...base.words import short, shown
 from ...runs.states import states
@@ -61,8 +60,7 @@ def merge_graph(trace: Trace | Recorded, *, nodes: str = "events") -> networkx.D
     trace = as_trace(trace)
     if not isinstance(trace, Trace):
         raise ScheduleError(f"merge_graph needs one Trace or Recording, not {short(trace)}; call it for each version")
-    with loading("networkx", "import networkx", elsewhere=False):
-        import networkx
+    import networkx
 
     graph = networkx.DiGraph()
     if pick(nodes, ("events", "states"), "kind of nodes") == "states":
@@ -83,7 +81,8 @@ def add_states(graph: networkx.DiGraph, found: StateGraph) -> None:
         graph.nodes[number]["row"] = row
         graph.nodes[number].update(replicas=here, wrong=[name for name in here if name in wrong])
         if found.exact:
-            graph.nodes[number].update(stores=state.stores, includes=sorted(found.includes[number] - {number}))
+            included = sorted(found.order.predecessors(number))
+            graph.nodes[number].update(stores=state.stores, includes=included)
     for _, _, start, end in found.moves + found.inputs:
         graph.add_edge(start, end, steps=[], replicas=[], merged=[], direction=None, up=None)
         if found.exact:

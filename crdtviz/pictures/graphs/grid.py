@@ -30,9 +30,9 @@ class Node(NamedTuple):
         """What the state shows."""
         return self.graph.states[self.state].shows
 
-    def below(self) -> set[Node]:
+    def below(self) -> list[Node]:
         """Return the states that must be drawn below this one."""
-        return {Node(self.graph, low) for low in self.graph.below(self.state)}
+        return [Node(self.graph, low) for low in self.graph.below(self.state)]
 
 
 class Grid:
@@ -49,18 +49,19 @@ class Grid:
         drawn: Mapping[StateGraph, Iterable[int]],
         missed: dict[StateGraph, list[Node]],
     ):
+        from .levels import Levels  # loads networkx
+
         extra = [node for nodes in missed.values() for node in nodes]
         fixed = [node.graph for node in extra]
         self.graphs = list(dict.fromkeys([*fixed, *drawn]))
         self.missed = missed
         self.nodes = [Node(graph, state) for graph in self.graphs for state in graph.numbers]
-        self.below = {node: node.below() for node in self.nodes}  # all that must be in a lower row
-        self.level = {node: {node} for node in self.nodes}  # all that must be in the same row
+        self.levels = Levels({node: node.below() for node in self.nodes})
         self.sharing = {node: [node] for node in self.nodes}  # all in the same place
         self.match_equal_states()
         for graph in self.graphs:
             for _, _, start, end in graph.moves:
-                self.align(Node(graph, start), Node(graph, end))
+                self.levels.align(Node(graph, start), Node(graph, end))
         self.match_corresponding_states()
         own = [Node(graph, state) for graph in drawn for state in drawn[graph]]
         firsts = [self.sharing[node][0] for node in own + extra]
@@ -68,7 +69,7 @@ class Grid:
         self.places: dict[tuple[StateGraph, int], int] = {}
         for place, first in enumerate(self.firsts):
             self.places |= dict.fromkeys(self.sharing[first], place)
-        self.rows = self.lowest_rows()
+        self.rows = self.levels.lowest_rows(self.firsts)
 
     def is_empty_start(self, place: int) -> bool:
         """Return whether a place has only states in which replicas start, and which show nothing or 0."""
@@ -101,7 +102,7 @@ class Grid:
                 return
             if self.hides(first, second) or self.hides(second, first):
                 return
-        if self.align(one, other):
+        if self.levels.align(one, other):
             together = self.sharing[one] + self.sharing[other]
             for node in together:
                 self.sharing[node] = together
@@ -109,28 +110,6 @@ class Grid:
     def hides(self, node: Node, other: Node) -> bool:
         """Return whether a state, in the place of another one, would hide a state that its graph draws as missed."""
         return other in self.missed.get(node.graph, []) and not alike(node, other)
-
-    def align(self, one: Node, other: Node) -> bool:
-        """Put two states into the same row, unless one of them must be above the other. Return whether it worked."""
-        if one in self.below[other] or other in self.below[one]:
-            return False
-        level = self.level[one] | self.level[other]
-        lower = self.below[one] | self.below[other]
-        for node, below in self.below.items():
-            if node in level:
-                self.level[node] = level
-                below |= lower
-            elif one in below or other in below:
-                below |= level | lower
-        return True
-
-    def lowest_rows(self) -> list[int]:
-        """Return the lowest possible row of each place, from 0. States that are not drawn take no room."""
-        rows: dict[Node, int] = {}
-        for node in sorted(self.firsts, key=lambda node: len(self.below[node])):
-            lower = [rows[low] for low in self.below[node] if low in rows]
-            rows[node] = max(lower, default=-1) + 1
-        return [rows[node] for node in self.firsts]
 
 
 def comparable(graph: StateGraph) -> bool:

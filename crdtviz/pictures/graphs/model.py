@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Sized
 from functools import cached_property
-from itertools import pairwise
-from typing import Any, NamedTuple
+from itertools import pairwise, permutations
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 from ...base.copies import Freezer
 from ...base.words import shown
@@ -15,6 +15,9 @@ from ...runs.trace import Trace
 from ...runs.world import as_version
 from ...types import Family
 from ...types.notation import Notation
+
+if TYPE_CHECKING:
+    import networkx as nx
 
 
 class State(NamedTuple):
@@ -139,27 +142,33 @@ class StateGraph:
             return False
 
     @cached_property
-    def includes(self) -> list[set[int]]:
-        """For each state, the states that it includes, itself among them. Different states can include each other."""
-        numbers = self.numbers
-        found = [{low for low in numbers if low == high or self.adds_nothing(high, low)} for high in numbers]
-        for middle in numbers:  # transitive even if the merge of a data type is not a join
-            for included in found:
-                if middle in included:
-                    included |= found[middle]
-        return found
+    def order(self) -> nx.DiGraph:
+        """The states, with an edge up to each other state that includes them. Two states can include each other."""
+        import networkx as nx
+
+        order = nx.DiGraph()
+        order.add_nodes_from(self.numbers)
+        for high, low in permutations(self.numbers, 2):
+            if self.adds_nothing(high, low):
+                order.add_edge(low, high)
+        # It may not be transitive yet if the merge of a data type is not a join. None means no self-loops.
+        return nx.transitive_closure(order, reflexive=None)
+
+    def includes(self, high: int, low: int) -> bool:
+        """Return whether state `high` includes state `low`. Every state includes itself."""
+        return high == low or self.order.has_edge(low, high)
 
     def direction(self, start: int, end: int) -> str:
         """Return the direction from one state to another: "up", "down", "sideways", "equivalent" or "same"."""
         if start == end:
             return "same"
-        if start in self.includes[end]:
-            return "equivalent" if end in self.includes[start] else "up"
-        return "down" if end in self.includes[start] else "sideways"
+        if self.includes(end, start):
+            return "equivalent" if self.includes(start, end) else "up"
+        return "down" if self.includes(start, end) else "sideways"
 
     def below(self, high: int) -> list[int]:
         """Return the states that a state includes, and that do not include it."""
-        return [low for low in self.includes[high] if high not in self.includes[low]]
+        return [low for low in self.order.predecessors(high) if not self.includes(low, high)]
 
     def moves_in(self, k: int) -> list[Move]:
         """Return the moves of step k."""

@@ -11,7 +11,7 @@ from ...runs.trace import Trace
 from ...types.family import Versions
 from ..graphs.captions import description, limitation
 from ..graphs.comparison import Comparison
-from ..graphs.drawing import too_large
+from ..graphs.drawing import why_not_drawn
 from ..graphs.focus import figure_graphs
 from ..graphs.legend import Symbol, legend
 from ..graphs.model import StateGraph
@@ -32,12 +32,12 @@ def graph_view(
     *,
     lines_above: int = 0,
 ) -> dict[str, Any]:
-    """Return what graph.html shows: the pictures of each version and their size, or a message if they are too large.
+    """Return what graph.html shows: the pictures of each version and their size, or a message if there are none.
 
     lines_above: how many lines of calls are above the pictures. They grow to fill the rest of a screen.
     """
     graphs = [StateGraph(trace) for trace in traces]
-    if message := too_large(graphs):
+    if message := why_not_drawn(graphs):
         return {"message": message}
     comparison = Comparison(graphs, explain)
     versions = []
@@ -65,7 +65,7 @@ class GraphFigure:
         self.graphs, self.step = figure_graphs(trace, step), step
 
     def _repr_mimebundle_(self, **_: Any) -> dict[str, str]:
-        if message := too_large(self.graphs):
+        if message := why_not_drawn(self.graphs):
             return {"text/plain": message}
         return svg_output(Sheet(self.graphs, step=self.step))
 

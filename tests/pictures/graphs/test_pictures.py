@@ -221,7 +221,7 @@ def test_a_playground_offers_the_graph_and_can_keep_it_open():
     assert is_open(playground.page.value) and "tea" in written(playground.page.value)
 
 
-def test_a_page_with_graphs_needs_neither_matplotlib_nor_networkx():
-    code = "import sys; sys.modules.update(matplotlib=None, networkx=None); from crdtviz import Player; "
-    code += "assert '<svg' in Player('or_set', 'add a x', ['a'], graph=True).html()"
+def test_a_page_with_graphs_does_not_need_matplotlib():
+    code = "import sys; sys.modules.update(matplotlib=None); from crdtviz import Player; "
+    code += "assert '<polyline' in Player('or_set', 'add a x', ['a'], graph=True).html()"
     subprocess.run([sys.executable, "-c", code], check=True, timeout=60)
