@@ -10,7 +10,7 @@ module.exports = [
     languageOptions: {ecmaVersion: 2022, sourceType: "script", globals: globals.browser},
     rules: {"no-shadow": "error", "no-use-before-define": "error", "no-var": "error", "prefer-const": "error"},
   },
-  {files: ["binder/site/live/*.js"], languageOptions: {sourceType: "module"}},
+  {files: ["binder/site/live/*.js", "**/*.mjs"], languageOptions: {sourceType: "module"}},
   {
     // These older scripts are not checked.
     ignores: [

@@ -20,6 +20,7 @@ from zipfile import ZIP_DEFLATED, ZipFile, ZipInfo
 
 from ..shared.links import ROOT
 
+HERE = Path(__file__).parent
 TOOLS = Path(sys.prefix) / "site"  # what `make site` installs: the group `site` in pyproject.toml
 START = ["micropip", "ipython", "jedi", "comm", "ipywidgets", "crdtviz"]  # loaded before the first cell runs
 # What Pyodide does not know, with what it needs.
@@ -65,8 +66,17 @@ def find_wheels(folder: Path, versions: dict[str, str]) -> dict[str, Path]:
     return {normal(path.name.split("-")[0]): path for path in folder.glob("*.whl")}
 
 
+def remove_tests(wheel: Path) -> None:
+    """Write a wheel again without its folders of tests."""
+    with ZipFile(wheel) as packed:
+        kept = {name: packed.read(name) for name in packed.namelist() if "/tests/" not in name}
+    with ZipFile(wheel, "w") as packed:
+        for name, content in kept.items():
+            packed.writestr(ZipInfo(name), content, ZIP_DEFLATED)
+
+
 def add_python(folder: Path, work: Path) -> None:
-    """Write the interpreter, the libraries, and the lock file that names them, into `folder`."""
+    """Write the interpreter, the libraries, and the lock file that names them, into `folder`, which is in `work`."""
     from jupyterlite_pyodide_kernel.constants import PYODIDE_VERSION
 
     folder.mkdir(parents=True)
@@ -90,6 +100,8 @@ def add_python(folder: Path, work: Path) -> None:
     for name in wanted:  # which grows
         wanted += [part for part in map(normal, known[name]["depends"]) if part not in wanted]
     found = find_wheels(work, {name: known[name]["version"] for name in wanted})
+    remove_tests(found["networkx"])
+    run("node", HERE / "run_in_pyodide.mjs", folder / "pyodide.mjs", HERE / "bytecode.py", cwd=work)
     for name in wanted:
         code = sha256(found[name].read_bytes()).hexdigest()
         # a folder for each edition: a browser may still have another one under the same address

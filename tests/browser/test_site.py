@@ -8,6 +8,7 @@ import re
 import threading
 from contextlib import closing
 from pathlib import Path
+from zipfile import ZipFile
 
 import pytest
 from playwright.sync_api import expect
@@ -220,6 +221,21 @@ REPLAY = """(async notebooks => {
 })(%s)"""
 
 
+# Prints how many of some modules have to be compiled, the kind of file of a standard one, and how their sources begin.
+COMPILED = """import inspect, json, sys
+from importlib.machinery import SourceFileLoader
+from unittest.mock import patch
+
+import IPython, networkx
+from crdtviz import Workshop
+
+with patch.object(SourceFileLoader, "source_to_code") as compiling:
+    for module in (IPython, networkx, sys.modules[Workshop.__module__]):
+        module.__loader__.get_code(module.__name__)
+sources = [inspect.getsource(one).split()[0] for one in (json.loads, networkx.DiGraph, Workshop)]
+print("compiled:", compiling.call_count, json.__file__.rpartition(".")[2], *sources)"""
+
+
 class TestInOneRunningLesson:
     """These tests share a page, because Python takes long to start. None of them may leave or reload it."""
 
@@ -271,9 +287,21 @@ class TestInOneRunningLesson:
         page.get_by_label("the laptop has left").check()
         expect(page.locator(".minimum td:visible")).to_have_text(["2", "2", "2"])
 
+    def test_libraries_are_loaded_from_bytecode_and_keep_their_sources(self, running):
+        running.run(SPARE, COMPILED)
+        running.see("compiled: 0 pyc def class class")
+
     def test_all_lessons_give_the_same_results_in_a_browser(self, running):
         assert running.window.run(REPLAY % json.dumps([*LESSONS])) == []
         assert not any(url.startswith("https:") for url in running.requests)
+
+
+def test_networkx_comes_with_its_licence_and_without_its_tests(site):
+    (wheel,) = site.rglob("networkx-*.whl")
+    with ZipFile(wheel) as packed:
+        names = [Path(name).name for name in packed.namelist()]
+    assert "LICENSE.txt" in names
+    assert not any(name.startswith("test_") for name in names)
 
 
 @pytest.mark.parametrize("file", ["config-utils.js", "live.js", "comlink.worker", "pyodide.asm.wasm", "crdtviz-"])
@@ -446,13 +474,13 @@ def test_every_link_leads_somewhere(site):
             assert link.startswith(("https://", "mailto:")) or (site / link).exists(), f"{page.name}: {link}"
 
 
-def test_a_build_gives_the_same_bytes_and_no_more_than_51_mb(site, tmp_path):
+def test_a_build_gives_the_same_bytes_and_no_more_than_60_mb(site, tmp_path):
     def codes(folder: Path) -> dict[str, str]:
         files = [path for path in folder.rglob("*") if path.is_file()]
         return {str(path.relative_to(folder)): hashlib.sha256(path.read_bytes()).hexdigest() for path in files}
 
     assert codes(build(tmp_path / "again")) == codes(site)
-    assert sum(path.stat().st_size for path in site.rglob("*")) < 51e6
+    assert sum(path.stat().st_size for path in site.rglob("*")) < 60e6
 
 
 @pytest.mark.parametrize("window", ["chromium"], indirect=["window"])
