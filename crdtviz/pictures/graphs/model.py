@@ -56,6 +56,8 @@ class StateGraph:
             try:
                 self.compare_stored_data()
             except Exception:  # a learner's rule can store data that the fixed version cannot read
+                if self._is_built_in():
+                    raise
                 self.exact = False
         if not self.exact:
             self.collect()
@@ -75,6 +77,11 @@ class StateGraph:
         """The notation of the data type, if it has one and it can be used for what this version stores."""
         stores = self.trace.family.stores
         return stores if self.exact and isinstance(stores, Notation) else None
+
+    def _is_built_in(self) -> bool:
+        """Return whether the version comes with this package. An error in comparing its states is then our own bug."""
+        version = self.trace.version
+        return version in self.trace.family.versions.values() and version.__module__.startswith("crdtviz.")
 
     def compare_stored_data(self) -> None:
         """Find the states from what replicas store. Raises an exception if the fixed version cannot merge them."""
@@ -139,6 +146,8 @@ class StateGraph:
             shared = [key for key in before if key not in family.private]
             return all(same_data(key, before[key], after[key], family) for key in shared)
         except Exception:  # a learner's rule can store values that cannot be compared with each other
+            if self._is_built_in():
+                raise
             return False
 
     @cached_property

@@ -81,6 +81,14 @@ def test_a_rule_that_stores_what_the_fixed_version_cannot_read_still_has_a_graph
     assert "Odd" in graph.graph["note"] and taken(graph, 2)
 
 
+@pytest.mark.parametrize("function", ["same_data", "state_of", "as_version"])
+@pytest.mark.parametrize("version", ["broken", "fixed"])
+def test_a_bug_in_comparing_our_own_versions_is_not_hidden(monkeypatch, function, version):
+    monkeypatch.delattr(f"crdtviz.pictures.graphs.model.{function}")
+    with pytest.raises(NameError, match=function):
+        graph_of("or_set", version, "add a x")
+
+
 def test_a_data_type_that_does_not_describe_its_states_shows_their_attributes():
     stores = graph_of(replace(FAMILIES["or_set"], stores=None), "fixed", "add a x").nodes[1]["stores"]
     assert [line.partition(":")[0] for line in stores] == ["live", "buried"]
