@@ -55,6 +55,9 @@ def merge_graph(trace: Trace | Recorded, *, nodes: str = "events") -> networkx.D
     shows: what the replica shows, as text.
     wrong: whether that is wrong.
     lane, column: the position in a timeline, as the number of the replica and k.
+
+    To save a graph, use networkx's `node_link_data` for JSON, or `write_gml(graph, path, stringizer=str)`.
+    `write_graphml` cannot store the lists in a graph of states.
     """
     refuse_replicas(trace)
     trace = as_trace(trace)

@@ -1,7 +1,9 @@
 """What a merge graph says about a run is true."""
 
+import json
 from dataclasses import replace
 
+import networkx as nx
 import pytest
 
 from crdtviz import FAMILIES, Player, ScheduleError, Trace, merge_graph
@@ -126,3 +128,12 @@ def test_unknown_options_are_rejected_with_the_known_ones():
         merge_graph(run("or_set", "fixed", "add a x"), nodes="boxes")
     with pytest.raises(ScheduleError, match="offered"):
         Player("or_set", "add a x", ["a"], graph="yes")
+
+
+@pytest.mark.parametrize(("version", "nodes"), [("broken", "events"), ("broken", "states"), (Union, "states")])
+def test_a_graph_can_be_saved_as_its_docstring_says(tmp_path, version, nodes):
+    graph = merge_graph(run("or_set", version, "add a x; add b y; a -> b"), nodes=nodes)
+    text = json.dumps(nx.node_link_data(graph))
+    assert nx.utils.graphs_equal(nx.node_link_graph(json.loads(text)), graph)
+    nx.write_gml(graph, tmp_path / "graph.gml", stringizer=str)
+    assert nx.is_isomorphic(nx.read_gml(tmp_path / "graph.gml"), graph)
