@@ -72,6 +72,8 @@ class Column:
             self.captions = captions(graph, explain)
         self.blamed = blamed_steps(graph.trace) if explain and not focus else set()  # as on the timeline
         self.lasting = lasting_moves(graph)
+        if not graph.exact:  # a stored state of the fixed version can stand for several sets of updates
+            fixed = StateGraph(fixed.trace, exact=False)
         self.faults: dict[int, Fault] = {}
         for caption in self.captions:
             if caption.step and caption.step not in self.faults:
@@ -94,7 +96,7 @@ class Column:
 
     def missed_rows(self, right: Node) -> FrozenRows:
         """Return the rows of a state that a replica missed, without data that this version could not have stored."""
-        if comparable(self.graph):
+        if comparable(self.graph) or not self.graph.exact:
             return tuple(map(tuple, stored_rows(*right)))
         (items,) = shown_rows(*right)
         notation = self.graph.notation

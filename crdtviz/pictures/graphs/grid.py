@@ -122,6 +122,6 @@ def comparable(graph: StateGraph) -> bool:
 
 def alike(node: Node, right: Node) -> bool:
     """Return whether a state can stand for a state of the fixed version."""
-    if comparable(node.graph):
+    if comparable(node.graph) or not right.graph.exact:
         return node.content == right.content
     return node.shows == right.shows

@@ -43,6 +43,7 @@ class StateGraph:
 
     exact: whether stored data was compared. That is impossible for a user's own class: there, a state is the updates
         that a replica has received together with what it shows, and it includes the states with fewer updates.
+        With `exact=False`, the states of any version are found in this way.
     states, numbers: the different states, and their numbers.
     contents: for each of them, a value that is equal for equal states, also in the graphs of different versions.
     places: the state of each replica after 0, 1, … steps.
@@ -50,8 +51,9 @@ class StateGraph:
     inputs: for each merge whose result differs from both states, a Move from the state that was sent to the result.
     """
 
-    def __init__(self, trace: Trace):
-        self.trace, self.exact = trace, trace.is_known
+    def __init__(self, trace: Trace, *, exact: bool = True):
+        self.trace = trace
+        self.exact = exact and trace.is_known
         if self.exact:
             try:
                 self.compare_stored_data()

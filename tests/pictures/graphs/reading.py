@@ -31,3 +31,11 @@ def styled(shapes, kind, *styles):
 
 def written(page):
     return [unescape(text) for text in re.findall(r"<text [^>]*>(.*?)</text>", page)]
+
+
+def texts(drawing, k, within=None):
+    """The words after k steps, or those in a rectangle."""
+    found = [shape for shape in drawing.picture(k) if isinstance(shape, Text)]
+    if within:
+        found = [text for text in found if area(within).contains(text.x + 2, text.y + 7)]
+    return " ".join(text.text for text in found).replace("\xa0", " ")

@@ -17,7 +17,7 @@ from tests import says
 from tests.notebooks.lessons import LESSONS
 from tests.notebooks.pictures import player_of
 from tests.pictures.graphs.examples import compared
-from tests.pictures.graphs.reading import area, styled, written
+from tests.pictures.graphs.reading import area, styled, texts, written
 
 
 def lesson(number):
@@ -28,14 +28,6 @@ def lesson(number):
 def drawing_of(family, version, schedule, replicas="ab"):
     (drawing,) = compared([Trace(family, version, schedule.replace("; ", "\n"), [*replicas])]).drawings
     return drawing
-
-
-def texts(drawing, k, within=None):
-    """The words after k steps, or those in a rectangle."""
-    found = [shape for shape in drawing.picture(k) if isinstance(shape, Text)]
-    if within:
-        found = [text for text in found if area(within).contains(text.x + 2, text.y + 7)]
-    return " ".join(text.text for text in found).replace("\xa0", " ")
 
 
 def framed(drawing, k, style):
