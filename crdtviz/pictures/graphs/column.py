@@ -34,7 +34,7 @@ class Link(NamedTuple):
 class Fault(NamedTuple):
     """A step at fault.
 
-    move: the move to mark: that of the replica where the step happens, unless the step moves another one.
+    move: its `marked_move`.
     missed: a move that does not end where it does in the fixed version, if there is one.
     right: the state of the fixed version in which that move should end.
     wrong_fields: the wrong fields of the state in which it does end. A state of the fixed run has none.
@@ -71,6 +71,7 @@ class Column:
             self.states = list(graph.numbers)
             self.captions = captions(graph, explain)
         self.blamed = blamed_steps(graph.trace) if explain and not focus else set()  # as on the timeline
+        self.blamed_moves = [marked_move(graph, step) for step in sorted(self.blamed)]
         self.lasting = lasting_moves(graph)
         if not graph.exact:  # a stored state of the fixed version can stand for several sets of updates
             fixed = StateGraph(fixed.trace, exact=False)
@@ -120,6 +121,11 @@ class Column:
         fault = self.fault(k)
         moves = [move for move in self.lasting if move.step < k]
         moves += self.graph.changes_in(k)
+        if fault:
+            moves.append(fault.move)
+        for move in self.blamed_moves:  # each needs an arrow for its number, but can share one
+            if move.step <= k and not any(map(move.is_parallel_to, moves)):
+                moves.append(move)
         visible = self.visible(k)
         moves = within(moves, visible)
         solid: dict[Track, Link] = {}  # the arrow of the current step replaces an earlier one on its track
@@ -163,24 +169,34 @@ def within(moves: list[Move], states: list[int]) -> list[Move]:
     return [move for move in moves if move.start in states and move.end in states]
 
 
+def marked_move(graph: StateGraph, step: int) -> Move:
+    """Return the move that stands for a step at fault: that of its replica, unless the step moves another one."""
+    return _moves_in_order(graph, step)[-1]
+
+
+def _moves_in_order(graph: StateGraph, step: int) -> list[Move]:
+    """Return the moves of a step, beginning with that of the replica where it happens."""
+    _, at = graph.trace.parties(step)
+    return sorted(graph.moves_in(step), key=lambda move: move.replica != at)
+
+
 def find_fault(graph: StateGraph, fixed: StateGraph, step: int) -> Fault:
     """Compare a step at fault with the same step of the fixed version."""
     trace = graph.trace
-    _, at = trace.parties(step)
-    moves = sorted(graph.moves_in(step), key=lambda move: move.replica != at)
+    marked = marked_move(graph, step)
     if trace.judge and not trace.has_fixed_order(step):
-        return Fault(moves[-1])  # this version has already chosen a different order, which is right as well
+        return Fault(marked)  # this version has already chosen a different order, which is right as well
     # such a step can leave a replica with the right screen, and yet in the wrong state
     wrong_tag = not comparable(graph) and trace.violations[step]
-    for move in moves:
+    for move in _moves_in_order(graph, step):
         right = Node(fixed, fixed.places[step][move.replica])
         if wrong_tag or not alike(Node(graph, move.end), right):
             in_fixed_run = graph.exact and graph.contents[move.end] in fixed.contents
             rows = stored_rows(graph, move.end)
             wrong = [] if in_fixed_run else wrong_fields(graph, move, right, rows)
             missing = [] if wrong else missing_fields(graph, move, right)
-            return Fault(moves[-1], move, right, wrong, missing)
-    return Fault(moves[-1])
+            return Fault(marked, move, right, wrong, missing)
+    return Fault(marked)
 
 
 def wrong_fields(graph: StateGraph, move: Move, right: Node, rows: Rows) -> list[Position]:

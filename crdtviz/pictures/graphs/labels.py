@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 from itertools import chain
 
 from .captions import action, remark
-from .column import Fault, Link, within
+from .column import Fault, Link, Track, within
 from .drawing import Drawing
 from .model import Move
 from .shapes import LEADING, Arrow, Rect, Shape, Text, extent, moved, shifted, shortened, text_width, wrap
@@ -22,6 +22,8 @@ def add_labels(drawings: Sequence[Drawing]) -> None:
     for drawing in drawings:
         for fault in drawing.column.faults.values():
             add_fault(drawing, fault)
+        for move in drawing.column.blamed_moves:
+            _add_to_shared_arrow(drawing, move)
     for k in drawings[0].steps[1:]:
         labels: dict[tuple, list[Shape]] = {}
         for drawing in drawings:
@@ -80,6 +82,21 @@ def directions_by_step(drawing: Drawing, fault: Fault, steps: list[int], space: 
     return {k: moved(chosen[texts[k]], dx, dy) for k in steps}
 
 
+def _add_to_shared_arrow(drawing: Drawing, move: Move) -> None:
+    """Add the number of a blamed move to a parallel arrow, in the steps in which it has no arrow of its own."""
+    steps_by_track: dict[Track, list[int]] = {}
+    for k in drawing.steps[move.step :]:
+        solid = [link for link in drawing.links[k] if link.style in ("past", "now", "fault")]
+        parallel = [link for link in solid if link.move.is_parallel_to(move)]
+        if all(link.move != move for link in parallel):
+            steps_by_track.setdefault(parallel[-1].track, []).append(k)
+    for track, steps in steps_by_track.items():
+        anchors = along(drawing.positions.lines[track])
+        number = free_space(drawing, steps).place([[drawing.number(move)]], anchors)
+        for k in steps:
+            drawing.shapes[k] += number
+
+
 def current_labels(drawing: Drawing, k: int) -> Iterator[Shape]:
     """Yield the labels of step k, unless it is the fault. If it has no arrow, only evidence gets one, near its box."""
     at_fault = drawing.captions[k].step == k
@@ -101,7 +118,8 @@ def current_labels(drawing: Drawing, k: int) -> Iterator[Shape]:
 def arrow_label(drawing: Drawing, link: Link, space: Space) -> Form:
     """Return the label of a current arrow. Where it is crowded, that is its number: the step's heading has the rest."""
     move, anchors = link.move, along(drawing.positions.lines[link.track])
-    words = _numbered_forms(drawing, move, action(drawing.graph.trace, move))
+    says = "no change" if move.start == move.end else action(drawing.graph.trace, move)
+    words = _numbered_forms(drawing, move, says)
     if label := space.place_near(words, anchors):
         return label
     label = space.place([[drawing.number(move)]], anchors)
@@ -118,15 +136,15 @@ def _numbered_forms(drawing: Drawing, move: Move, says: str) -> list[Form]:
 
 
 def _covered_moves(drawing: Drawing, k: int) -> dict[Link, Move]:
-    """If k is the last step, return the earlier move that each of its arrows covers."""
+    """If k is the last step, return the earlier move that each of its arrows covers, unless it is at fault."""
     if k < len(drawing.graph.trace):
         return {}
     current = {link.track: link for link in drawing.links[k] if link.style == "now"}
-    fault_step = drawing.captions[k].step  # it has an arrow of its own
+    numbered = {k, drawing.captions[k].step, *drawing.column.blamed}
     covered = {}
     for move in within(drawing.column.lasting, drawing.column.states):
         track = drawing.column.track(move, drawing.grid)
-        if track in current and move.step not in (k, fault_step):
+        if track in current and move.step not in numbered:
             covered[current[track]] = move
     return covered
 

@@ -37,6 +37,10 @@ class Move(NamedTuple):
     start: int
     end: int
 
+    def is_parallel_to(self, other: Move) -> bool:
+        """Return whether another move has the same start and the same end."""
+        return self.start == other.start and self.end == other.end
+
 
 class StateGraph:
     """The merge graph of a trace. States are numbered in the order in which they first occur.

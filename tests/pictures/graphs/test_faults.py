@@ -1,11 +1,16 @@
 """A merge graph has each step that is blamed, and shows clearly in which box a step should have ended."""
 
+import re
+from functools import cache
+
 import pytest
 
-from crdtviz import Player
+from crdtviz import FAMILIES, Player
 from crdtviz.pictures.graphs.shapes import Rect
-from tests.pictures.graphs.examples import compared
+from crdtviz.runs.diagnosis import diagnose
+from tests.pictures.graphs.examples import Union, compared, random_traces
 from tests.pictures.graphs.reading import styled, texts
+from tests.runs.random_schedules import at_random
 
 
 class PlainSet:
@@ -27,6 +32,21 @@ class PlainSet:
         return sorted(self.items)
 
 
+OWN_CLASSES = {"or_set": Union, "lww_element_set": PlainSet}
+
+
+@cache
+def random_drawings(family):
+    """The drawings of random schedules in our versions and, for two data types, in a user's class."""
+    drawings = []
+    for seed in range(16):
+        drawings += compared(random_traces(family, seed)).drawings
+        if family in OWN_CLASSES:
+            schedule = [*at_random(family, 12, seed)]
+            drawings.append(first_drawing(family, schedule, [OWN_CLASSES[family], "fixed"]))
+    return drawings
+
+
 def first_drawing(family, schedule, versions=None):
     return compared(Player(family, schedule, versions=versions).traces).drawings[0]
 
@@ -37,3 +57,24 @@ def test_a_users_class_should_be_in_a_box_with_all_updates_that_it_has_received(
     (box,) = styled(drawing.picture(4), Rect, "missed")
     assert texts(drawing, 4, box) == "nothing has steps 1, 2, 3"
     assert box.bottom < drawing.frame(drawing.graph.places[3]["a"]).y
+
+
+def marked_steps(drawing, k):
+    return {int(step) for step in re.findall(r"(\d+)!", texts(drawing, k))}
+
+
+def test_two_faulty_purges_between_the_same_states_both_have_their_number():
+    drawing = first_drawing("tombstone_gc", "add a x; a -> c; rem a x; a -> b; purge a; purge b; c -> a; c -> b")
+    assert [marked_steps(drawing, k) for k in range(4, 9)] == [set(), {5}, {5, 6}, {5, 6}, {5, 6}]
+
+
+@pytest.mark.parametrize("family", FAMILIES)
+def test_every_step_that_a_caption_blames_is_in_the_graph(family):
+    checked = 0
+    for drawing in random_drawings(family):
+        trace = drawing.graph.trace
+        for k in drawing.steps:
+            blamed = set(diagnose(trace, k, True).faults)
+            assert blamed <= marked_steps(drawing, k), (trace.schedule, k)
+            checked += len(blamed)
+    assert checked
