@@ -109,7 +109,9 @@ class Grid:
 
     def hides(self, node: Node, other: Node) -> bool:
         """Return whether a state, in the place of another one, would hide a state that its graph draws as missed."""
-        return other in self.missed.get(node.graph, []) and not alike(node, other)
+        if other not in self.missed.get(node.graph, []) or node.content == other.content:
+            return False
+        return not (alike(node, other) and correspond(node, other))  # unrelated states can have the same view
 
 
 def comparable(graph: StateGraph) -> bool:
@@ -125,3 +127,12 @@ def alike(node: Node, right: Node) -> bool:
     if comparable(node.graph) or not right.graph.exact:
         return node.content == right.content
     return node.shows == right.shows
+
+
+def correspond(one: Node, other: Node) -> bool:
+    """Return whether the same replica has two states after the same step, each in its version."""
+    for places, other_places in zip(one.graph.places, other.graph.places):
+        for name, state in places.items():
+            if state == one.state and other_places[name] == other.state:
+                return True
+    return False

@@ -78,3 +78,11 @@ def test_every_step_that_a_caption_blames_is_in_the_graph(family):
             assert blamed <= marked_steps(drawing, k), (trace.schedule, k)
             checked += len(blamed)
     assert checked
+
+
+def test_a_counter_is_not_sent_to_another_replicas_box_that_has_the_same_value():
+    schedule = "decrement a; decrement b; decrement b; decrement a"
+    _, attempt, _ = compared(Player("counter", schedule).traces).drawings
+    last = attempt.steps[-1]
+    (box,) = styled(attempt.picture(last), Rect, "missed")
+    assert texts(attempt, last, box) == "-2"
