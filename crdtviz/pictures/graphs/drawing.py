@@ -213,18 +213,29 @@ class Drawing:
         """Return the places of the states that are drawn after k steps."""
         return [self.places[state] for state in self.column.visible(k)]
 
-    def dashed_place(self, k: int) -> int | None:
-        """Return the place of the state that a replica missed, unless a replica has reached it after k steps."""
+    def right_place(self, k: int) -> int | None:
+        """Return the place in which the fault that is marked after k steps should have ended, if it ended elsewhere."""
         fault = self.column.fault(k)
-        if not fault or not fault.right:
+        if not fault or not fault.missed or not fault.right:
             return None
         place = self.grid.places[fault.right]
+        return None if place == self.places[fault.missed.end] else place
+
+    def dashed_place(self, k: int) -> int | None:
+        """Return the same place, unless a replica has reached it after k steps."""
+        place = self.right_place(k)
         return None if place in self.reached(k) else place
 
     def frames(self, k: int) -> Iterator[Rect]:
-        """Yield the frames of the boxes after k steps. Boxes that hold a replica stand out."""
+        """Yield the frames of the boxes after k steps. The right place and the boxes that hold a replica stand out."""
+        right = self.right_place(k)
         for place in self.reached(k):
-            style = "state held" if place in self.names[k] else "state"
+            if place == right:
+                style = "state goal"
+            elif place in self.names[k]:
+                style = "state held"
+            else:
+                style = "state"
             yield self.positions.frames[place]._replace(style=style)
         if (dashed := self.dashed_place(k)) is not None:
             yield self.positions.frames[dashed]._replace(style="missed")

@@ -10,7 +10,7 @@ from .column import Fault, Link, Track, within
 from .drawing import Drawing
 from .model import Move
 from .shapes import LEADING, Arrow, Rect, Shape, Text, extent, moved, shifted, shortened, text_width, wrap
-from .space import Space, along, beside, obstacles, sides
+from .space import NEAR, Space, along, beside, obstacles, sides
 
 WIDTHS = 140, 78, 54  # words wrap at a smaller one if that brings them nearer to what they describe
 Form = list[Shape]  # one way to write a label, with its top left corner at (0, 0)
@@ -62,13 +62,15 @@ def add_fault(drawing: Drawing, fault: Fault) -> None:
 
 
 def directions_by_step(drawing: Drawing, fault: Fault, steps: list[int], space: Space) -> FormByStep:
-    """Return the words at the state that a fault missed, for some steps. They change, but stay in one spot."""
-    if not fault.missed or not fault.right:
+    """Return the words at the state that a fault missed, for some steps. They change, but stay in one spot.
+
+    If there is no room next to its box, they are left out, because they would seem to mean another one.
+    """
+    place = drawing.right_place(steps[0])
+    if place is None or not fault.missed:
         return {}
-    frame = drawing.positions.frames[drawing.grid.places[fault.right]]
+    anchors = beside(drawing.positions.frames[place])
     wrong = drawing.frame(fault.missed.end)
-    if frame is wrong:
-        return {}
     height = 3 * LEADING
     above = Rect(wrong.x, wrong.y - height, wrong.width, height, "")
     space.obstacles += obstacles(above)  # there, the words would seem to mean the wrong state
@@ -77,7 +79,9 @@ def directions_by_step(drawing: Drawing, fault: Fault, steps: list[int], space: 
     for width in WIDTHS:
         choices.append({text: centred_lines(text, width) for text in texts.values()})
     areas = [extent(chain(*lines.values())) for lines in choices]
-    choice, dx, dy = space.claim(areas, beside(frame))
+    if not any(space.free_spots(areas, anchors, NEAR)):
+        return {}
+    choice, dx, dy = space.claim(areas, anchors)
     chosen = choices[choice]
     return {k: moved(chosen[texts[k]], dx, dy) for k in steps}
 

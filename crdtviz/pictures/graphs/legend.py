@@ -74,8 +74,12 @@ def _marks(drawings: Sequence[Drawing], steps: Sequence[int]) -> Iterator[Symbol
         yield Symbol(badge("!"), "a step at fault", on_timeline=True)
     if any(caption.status == "bad" for caption in captions):
         yield Symbol(badge("✗"), "a wrong screen", on_timeline=True)
-    if "missed" in frames:
-        yield Symbol([BOX._replace(style="missed")], "the state that a step should have reached")
+    green: list[Rect] = []
+    for style in ("missed", "state goal"):
+        if style in frames:
+            green.append(BOX._replace(x=len(green) * (WIDTH + 6), style=style))
+    if green:
+        yield Symbol(green, "the state that a step should have reached")
     if "wrong" in frames:
         yield Symbol([BOX._replace(style="wrong")], "wrong data")
     if "lacking" in frames:

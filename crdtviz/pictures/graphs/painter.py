@@ -21,6 +21,7 @@ DASHES = 0, (3, 2)
 RECTS: dict[str, tuple] = {  # style -> fill, border, its width, its dashes
     "state": ("white", "#8a8a8a", 1, "-"),
     "state held": ("white", INK, 2, "-"),
+    "state goal": ("white", RIGHT, 3, "-"),
     "missed": ("white", RIGHT, 1.5, DASHES),
     "departed": ("white", GREY, 1, DASHES),
     "fault": (WRONG, "none", 0, "-"),

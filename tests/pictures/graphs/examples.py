@@ -1,5 +1,6 @@
 """Runs and classes whose merge graphs the tests draw."""
 
+from functools import cache
 from uuid import uuid4
 
 import pytest
@@ -11,6 +12,7 @@ from tests.cases import slow_except
 from tests.pictures.examples import NAMES, renamed
 from tests.runs.random_schedules import at_random
 
+SEEDS = [*range(16), 17, 20, 24, 25]  # the last five have rare faults, such as a wrong order of letters
 each_family = pytest.mark.parametrize("family", slow_except(FAMILIES, "or_set"))
 
 
@@ -45,3 +47,8 @@ def random_traces(family, seed):
 
 def compared(traces):
     return Comparison([StateGraph(trace) for trace in traces])
+
+
+@cache
+def random_comparison(family, seed):
+    return compared(random_traces(family, seed))

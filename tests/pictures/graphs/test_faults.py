@@ -6,11 +6,14 @@ from functools import cache
 import pytest
 
 from crdtviz import FAMILIES, Player
-from crdtviz.pictures.graphs.shapes import Rect
+from crdtviz.pictures.graphs.shapes import Rect, Text, extent
 from crdtviz.runs.diagnosis import diagnose
-from tests.pictures.graphs.examples import Union, compared, random_traces
-from tests.pictures.graphs.reading import styled, texts
+from tests.pictures.graphs.examples import SEEDS, Union, compared, random_comparison
+from tests.pictures.graphs.reading import area, styled, texts
 from tests.runs.random_schedules import at_random
+
+LONG_STORY = """add desk Mia; desk -> gate; desk -> guard; add guard Raj; rem desk Mia; desk -> gate; ack gate desk
+purge desk; gate -> guard; guard -> desk from step 4; ack guard desk; purge desk"""
 
 
 class PlainSet:
@@ -39,8 +42,8 @@ OWN_CLASSES = {"or_set": Union, "lww_element_set": PlainSet}
 def random_drawings(family):
     """The drawings of random schedules in our versions and, for two data types, in a user's class."""
     drawings = []
-    for seed in range(16):
-        drawings += compared(random_traces(family, seed)).drawings
+    for seed in SEEDS:
+        drawings += random_comparison(family, seed).drawings
         if family in OWN_CLASSES:
             schedule = [*at_random(family, 12, seed)]
             drawings.append(first_drawing(family, schedule, [OWN_CLASSES[family], "fixed"]))
@@ -86,3 +89,46 @@ def test_a_counter_is_not_sent_to_another_replicas_box_that_has_the_same_value()
     last = attempt.steps[-1]
     (box,) = styled(attempt.picture(last), Rect, "missed")
     assert texts(attempt, last, box) == "-2"
+
+
+def green_boxes(drawing, k):
+    return styled(drawing.picture(k), Rect, "missed", "state goal")
+
+
+def test_the_box_that_a_purge_should_not_have_left_is_outlined():
+    drawing = first_drawing("tombstone_gc", LONG_STORY)
+    before = drawing.frame(drawing.graph.places[7]["desk"])
+    assert not green_boxes(drawing, 7)
+    for k in range(8, 13):
+        (box,) = green_boxes(drawing, k)
+        assert (box.x, box.y) == (before.x, before.y)
+        assert "should" in texts(drawing, k)
+
+
+@pytest.mark.parametrize("family", FAMILIES)
+def test_every_should_label_is_at_the_only_outlined_box(family):
+    checked = 0
+    for drawing in random_drawings(family):
+        for k in drawing.steps:
+            if label := styled(drawing.picture(k), Text, "right"):
+                (box,) = green_boxes(drawing, k)
+                assert area(box).padded(20).overlaps(area(extent(label))), (drawing.graph.trace.schedule, k)
+                checked += 1
+    assert checked
+
+
+@pytest.mark.parametrize("family", OWN_CLASSES)
+def test_the_outlined_box_of_a_users_class_has_the_received_updates_and_the_right_view(family):
+    checked = 0
+    for drawing in random_drawings(family):
+        trace, last = drawing.graph.trace, drawing.steps[-1]
+        if trace.is_known:
+            continue
+        for box in green_boxes(drawing, last):
+            step = drawing.captions[last].step
+            _, name = trace.parties(step)
+            view, updates = texts(drawing, last, box).split(" has ")
+            assert view.split(" , ") == (trace.twin.view(step, name) or ["nothing"])
+            assert [*map(int, re.findall(r"\d+", updates))] == trace.received_steps(step, name)
+            checked += 1
+    assert checked

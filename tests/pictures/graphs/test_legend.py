@@ -12,7 +12,14 @@ from tests.pictures.graphs.examples import compared, each_family, random_traces
 from tests.pictures.graphs.reading import styled
 
 # What must be in the legend exactly if it is in the picture
-LOOKS = [(Arrow, "dotted"), (Rect, "missed"), (Rect, "wrong"), (Rect, "lacking"), (Rect, "strike")]
+LOOKS = [
+    (Arrow, "dotted"),
+    (Rect, "missed"),
+    (Rect, "state goal"),
+    (Rect, "wrong"),
+    (Rect, "lacking"),
+    (Rect, "strike"),
+]
 
 
 def symbols_of(traces):

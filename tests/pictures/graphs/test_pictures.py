@@ -4,7 +4,6 @@ import re
 import subprocess
 import sys
 from dataclasses import replace
-from functools import cache
 from itertools import combinations
 
 import pytest
@@ -22,11 +21,9 @@ from tests.cases import slow, slow_except
 from tests.notebooks.lessons import LESSONS
 from tests.notebooks.pictures import player_of
 from tests.pictures.examples import MILK, STORY
-from tests.pictures.graphs.examples import Union, compared, each_family, random_traces
+from tests.pictures.graphs.examples import SEEDS, Union, compared, each_family, random_comparison, random_traces
 from tests.pictures.graphs.reading import area, styled, written
 from tests.runs.random_schedules import at_random
-
-SEEDS = [*range(16), 17, 20, 25]  # the last four have rare faults, such as a wrong order of letters
 
 
 def apart(areas):
@@ -35,15 +32,10 @@ def apart(areas):
     return not any(a[0] <= b[2] and b[0] <= a[2] and a[1] <= b[3] and b[1] <= a[3] for a, b in pairs)
 
 
-@cache
-def random_comparison(family, seed):
-    return compared(random_traces(family, seed))
-
-
 def check_step(comparison, drawing, k):
     """Nothing collides after k steps, and all is inside the picture."""
     whole = Bbox.from_bounds(comparison.x, comparison.y, comparison.width, comparison.height)
-    boxes = [*map(area, styled(drawing.shapes[k], Rect, "state", "state held", "missed"))]
+    boxes = [*map(area, styled(drawing.shapes[k], Rect, "state", "state held", "state goal", "missed"))]
     labels = [area(shape) for shape in drawing.shapes[k] if isinstance(shape, Text)]
     tokens = [*map(area, drawing.token_rects(k))]
     inside = [area(shape) for shape in drawing.box_contents(k) if isinstance(shape, Text)]
