@@ -1,6 +1,7 @@
 """Whatever a teacher does with the comparison of lesson 03, its picture fits its steps."""
 
 import re
+from itertools import pairwise
 
 import pytest
 from playwright.sync_api import expect
@@ -143,6 +144,22 @@ def test_the_widgets_are_back_after_a_reload_and_after_the_lesson_was_closed(pag
     area.get_by_role("button", name="Full screen").click()
     what_if(page)
     edit(page, REHEARSED)
+    leave(page)
+
+
+def test_wide_graphs_keep_apart_in_the_notebook_and_in_full_screen(page):
+    area = comparison(page)
+
+    def least_gap():
+        graphs = [graph.bounding_box() for graph in area.locator(".step:has(:checked) .plot div:visible").all()]
+        return min(right["x"] - left["x"] - left["width"] for left, right in pairwise(graphs))
+
+    edit(page, "write mia Park; mia -> noah; write noah Beach; noah -> pia; write pia Garden; pia -> noah")
+    area.get_by_role("radio", name="Merge graph").check()
+    assert least_gap() >= 16
+    area.get_by_role("button", name="Full screen").click()
+    fills(page, 3)
+    assert least_gap() >= 16
     leave(page)
 
 

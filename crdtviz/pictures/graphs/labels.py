@@ -13,6 +13,7 @@ from .shapes import LEADING, Arrow, Rect, Shape, Text, extent, moved, shifted, s
 from .space import NEAR, Space, along, beside, obstacles, sides
 
 WIDTHS = 140, 78, 54  # words wrap at a smaller one if that brings them nearer to what they describe
+TEXT_GAP, TOKEN_GAP = 16, 7  # on both sides; any nearer, a step number would be read as part of a label
 Form = list[Shape]  # one way to write a label, with its top left corner at (0, 0)
 FormByStep = dict[int, Form]
 
@@ -160,7 +161,8 @@ def free_space(drawing: Drawing, steps: list[int]) -> Space:
         for shape in drawing.shapes[k] + drawing.token_rects(k):
             if isinstance(shape, Text) or shape.style == "token":
                 x, y, width, height = extent([shape])[:4]
-                shape = Rect(x - 7, y, width + 14, height, "")
+                gap = TEXT_GAP if isinstance(shape, Text) else TOKEN_GAP
+                shape = Rect(x - gap, y, width + 2 * gap, height, "")
             elif isinstance(shape, Arrow) and shape.style == "missed":  # it has no label, and must not seem to
                 taken |= dict.fromkeys(shifted(shape, dx, 0) for dx in (-8, 8))
             taken[shape] = None

@@ -114,6 +114,18 @@ def test_equal_states_have_one_place_and_each_is_above_those_it_includes(family)
 
 
 @each_family
+def test_the_number_of_an_earlier_step_cannot_be_read_as_part_of_a_label(family):
+    for seed in SEEDS:
+        for drawing in random_comparison(family, seed).drawings:
+            for k in drawing.steps:
+                numbers = [shape for shape in drawing.arrows(k) if isinstance(shape, Text)]
+                texts = [shape for shape in drawing.shapes[k] if isinstance(shape, Text)]
+                words = [area(text) for text in texts if re.search("[a-z]", text.text)]
+                for number in numbers:
+                    assert area(number).padded(15, 0).count_overlaps(words) == 0, (seed, k)
+
+
+@each_family
 def test_a_step_number_is_next_to_its_arrow_except_where_arrows_crowd(family):
     near = []
     for seed in SEEDS:
