@@ -6,6 +6,7 @@ import time
 from collections.abc import Callable
 from pathlib import Path
 from tempfile import TemporaryDirectory
+from threading import Lock
 from typing import BinaryIO
 
 from playwright.sync_api import sync_playwright
@@ -31,9 +32,11 @@ class Counting(Quiet):
     """A server that does not compress, as `python3 -m http.server`, and counts the bytes that it sends."""
 
     sent = 0
+    lock = Lock()  # each request has its own thread
 
     def copyfile(self, source: BinaryIO, target: BinaryIO) -> None:
-        Counting.sent += Path(source.name).stat().st_size
+        with Counting.lock:
+            Counting.sent += Path(source.name).stat().st_size
         super().copyfile(source, target)
 
 
