@@ -109,7 +109,8 @@ class Grid:
 
     def hides(self, node: Node, other: Node) -> bool:
         """Return whether a state, in the place of another one, would hide a state that its graph draws as missed."""
-        if other not in self.missed.get(node.graph, []) or node.content == other.content:
+        missed = self.missed.get(node.graph, [])
+        if other not in missed or node.content == other.content:
             return False
         return not (alike(node, other) and correspond(node, other))  # unrelated states can have the same view
 

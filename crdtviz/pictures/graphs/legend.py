@@ -77,7 +77,8 @@ def _marks(drawings: Sequence[Drawing], steps: Sequence[int]) -> Iterator[Symbol
     green: list[Rect] = []
     for style in ("missed", "state goal"):
         if style in frames:
-            green.append(BOX._replace(x=len(green) * (WIDTH + 6), style=style))
+            x = len(green) * (WIDTH + 6)
+            green.append(BOX._replace(x=x, style=style))
     if green:
         yield Symbol(green, "the state that a step should have reached")
     if "wrong" in frames:

@@ -28,7 +28,9 @@ class Levels:
         first, second = self.groups[one], self.groups[other]
         if first == second:
             return True
-        if nx.has_path(self.order, first, second) or nx.has_path(self.order, second, first):
+        if nx.has_path(self.order, first, second):
+            return False
+        if nx.has_path(self.order, second, first):
             return False
         self.groups.union(first, second)
         kept = self.groups[first]
