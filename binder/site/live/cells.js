@@ -32,7 +32,8 @@ async function run(cell) {
   cell.outputArea.node.animate({ opacity: [0.2, 1] }, 600); // the same result again is also a result
   await pause(100);
   const { top } = cell.outputArea.node.getBoundingClientRect();
-  if (top < bar.offsetHeight || top > innerHeight * 0.7) notebook.outerNode.scrollBy(0, top - innerHeight / 2);
+  const isUnderBar = top < bar.offsetHeight - 1; // a page scrolls by whole pixels
+  if (isUnderBar || top > innerHeight * 0.7) notebook.outerNode.scrollBy(0, top - innerHeight / 2);
 }
 
 // A button in a result, such as "What if", has to wait for Python too.
