@@ -7,11 +7,12 @@ import pytest
 
 from crdtviz import FAMILIES, Trace
 from crdtviz.pictures.colours import replica_colours
-from crdtviz.pictures.graphs.boxes import Content
+from crdtviz.pictures.graphs.boxes import Content, replica_rows
+from crdtviz.pictures.graphs.model import StateGraph
 from crdtviz.pictures.graphs.shapes import Arrow, Rect, Text, extent
 from crdtviz.pictures.timeline_sheet import TimelineSheet
 from crdtviz.runs.states import state_of
-from crdtviz.types.notation import EMPTY
+from crdtviz.types.notation import EMPTY, Notation
 from tests.pictures.examples import NAMES, renamed
 from tests.runs.random_histories import random_history
 from tests.runs.random_schedules import at_random
@@ -92,7 +93,10 @@ def each_box_is_the_state_of_its_replica(picture, trace):
             card = picture.card(name, k)
             changed = state_of(before[name], trace.family) != state_of(after[name], trace.family)
             if changed or name == trace.parties(k)[1]:
-                rows = list(trace.family.stores.rows(after, name)) or [[EMPTY]]
+                if isinstance(trace.family.stores, Notation):
+                    rows = list(trace.family.stores.rows(after, name)) or [[EMPTY]]
+                else:  # a contributor's data type need not have one
+                    rows = replica_rows(StateGraph(trace), k, name)
                 assert card.boxes[trace.name] == words(Content(rows, whole=True).shapes)
             elif trace.screens[k][name] == trace.screens[k - 1][name]:
                 assert not card or trace.name not in card.boxes
