@@ -3,17 +3,19 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from itertools import chain
+from itertools import chain, product
 
 from .captions import action, remark
 from .column import Fault, Link, Track, within
 from .drawing import Drawing
 from .model import Move
 from .shapes import LEADING, Arrow, Rect, Shape, Text, extent, moved, shifted, shortened, text_width, wrap
-from .space import NEAR, Space, along, beside, obstacles, sides
+from .space import NEAR, Space, along, beside, sides
 
 WIDTHS = 140, 78, 54  # words wrap at a smaller one if that brings them nearer to what they describe
+EVIDENCE_WIDTHS = 140, 80  # the same for the lines below them
 TEXT_GAP, TOKEN_GAP = 16, 7  # on both sides; any nearer, a step number would be read as part of a label
+NEXT_TO_BOX = *NEAR, 16  # the last distance is just above its tokens
 Form = list[Shape]  # one way to write a label, with its top left corner at (0, 0)
 FormByStep = dict[int, Form]
 
@@ -74,15 +76,15 @@ def directions_by_step(drawing: Drawing, fault: Fault, steps: list[int], space: 
     wrong = drawing.frame(fault.missed.end)
     height = 3 * LEADING
     above = Rect(wrong.x, wrong.y - height, wrong.width, height, "")
-    space.obstacles += obstacles(above)  # there, the words would seem to mean the wrong state
     texts = {k: drawing.column.directions(fault, k) for k in steps}
     choices = []
     for width in WIDTHS:
         choices.append({text: centred_lines(text, width) for text in texts.values()})
     areas = [extent(chain(*lines.values())) for lines in choices]
-    if not any(space.free_spots(areas, anchors, NEAR)):
-        return {}
-    choice, dx, dy = space.claim(areas, anchors)
+    with space.avoiding(above):  # there, the words would seem to mean the wrong state
+        if not any(space.free_spots(areas, anchors, NEXT_TO_BOX)):
+            return {}
+        choice, dx, dy = space.claim(areas, anchors)
     chosen = choices[choice]
     return {k: moved(chosen[texts[k]], dx, dy) for k in steps}
 
@@ -177,11 +179,10 @@ def evidence_of(drawing: Drawing, k: int) -> list[str]:
 def forms(drawing: Drawing, move: Move, says: str, ink: str) -> list[Form]:
     """Return the ways to wrap the words of a move. Its evidence follows them."""
     colour = drawing.colours[move.replica] if ink == "own" else ""
-    below = []
-    for text in evidence_of(drawing, move.step):
-        below += wrap(text, WIDTHS[0])
+    evidence = evidence_of(drawing, move.step)
     found: list[Form] = []
-    for width in WIDTHS:
+    for evidence_width, width in product(EVIDENCE_WIDTHS, WIDTHS):
+        below = [line for text in evidence for line in wrap(text, evidence_width)]
         form: Form = []
         for line in wrap(shortened(says, 45), width):
             form.append(Text(0, len(form) * LEADING, line, f"bold {ink}", colour))

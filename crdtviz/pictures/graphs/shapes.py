@@ -143,6 +143,7 @@ def wrap(text: str, width: float) -> list[str]:
     if text_width(text) <= width:
         return [text] if text else []
     text = re.sub(r", (?=\d+\))", ",\xa0", text)  # a tag such as (ana, 1) stays on one line
+    text = re.sub(r": (?=\d+})", ":\xa0", text)  # and so does {ana: 1}
     lines: list[str] = []
     for word in re.findall(r"[\S\xa0]{1,24} ?", text):
         if lines and text_width((lines[-1] + word).rstrip()) <= width:

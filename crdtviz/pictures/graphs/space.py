@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
+from contextlib import contextmanager
 from itertools import chain, count, pairwise, product
 from math import dist, fsum
 from typing import NamedTuple
@@ -48,6 +49,14 @@ class Space:
     def __init__(self, shapes: Iterable[Shape], bounds: Bounds):
         self.bounds = bounds
         self.obstacles = [obstacle for shape in shapes for obstacle in obstacles(shape)]
+
+    @contextmanager
+    def avoiding(self, area: Rect) -> Iterator[None]:
+        """Keep the labels of a `with` block out of an area."""
+        (obstacle,) = obstacles(area)
+        self.obstacles.append(obstacle)
+        yield
+        self.obstacles.remove(obstacle)
 
     def place(self, forms: Forms, anchors: Points) -> list[Shape]:
         """Return the shapes of a label in a free spot near some points, in the one of its forms that gets nearest."""

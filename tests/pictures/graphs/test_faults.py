@@ -8,6 +8,8 @@ import pytest
 from crdtviz import FAMILIES, Player
 from crdtviz.pictures.graphs.shapes import Rect, Text, extent
 from crdtviz.runs.diagnosis import diagnose
+from tests.notebooks.lessons import WITH_VERSIONS
+from tests.notebooks.pictures import player_of
 from tests.pictures.graphs.examples import SEEDS, Union, compared, random_comparison
 from tests.pictures.graphs.reading import area, styled, texts
 from tests.runs.random_schedules import at_random
@@ -109,11 +111,14 @@ def test_the_box_that_a_purge_should_not_have_left_is_outlined():
 def test_every_should_label_is_at_the_only_outlined_box(family):
     checked = 0
     for drawing in random_drawings(family):
+        labels = {}  # the words of a fault change from step to step, and share one spot
         for k in drawing.steps:
-            if label := styled(drawing.picture(k), Text, "right"):
+            if lines := styled(drawing.picture(k), Text, "right"):
                 (box,) = green_boxes(drawing, k)
-                assert area(box).padded(20).overlaps(area(extent(label))), (drawing.graph.trace.schedule, k)
-                checked += 1
+                labels.setdefault((drawing.captions[k].step, box._replace(style="")), []).extend(lines)
+        for (step, box), lines in labels.items():
+            assert area(box).padded(17).overlaps(area(extent(lines))), (drawing.graph.trace.schedule, step)
+        checked += len(labels)
     assert checked
 
 
@@ -132,3 +137,10 @@ def test_the_outlined_box_of_a_users_class_has_the_received_updates_and_the_righ
             assert [*map(int, re.findall(r"\d+", updates))] == trace.received_steps(step, name)
             checked += 1
     assert checked
+
+
+@pytest.mark.parametrize("lesson", WITH_VERSIONS, ids=lambda path: path.stem)
+def test_in_a_lessons_comparison_every_outlined_box_has_its_label(lesson):
+    for drawing in compared(player_of(lesson).traces).drawings:
+        for k in drawing.steps:
+            assert bool(green_boxes(drawing, k)) == ("should" in texts(drawing, k))
