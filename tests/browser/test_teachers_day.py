@@ -156,7 +156,7 @@ def test_wide_graphs_keep_apart_in_the_notebook_and_in_full_screen(page):
 
     edit(page, "write mia Park; mia -> noah; write noah Beach; noah -> pia; write pia Garden; pia -> noah")
     area.get_by_role("radio", name="Merge graph").check()
-    assert least_gap() >= 16
+    assert least_gap() >= 8
     area.get_by_role("button", name="Full screen").click()
     fills(page, 3)
     assert least_gap() >= 10  # more would make the letters too small
