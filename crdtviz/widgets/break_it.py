@@ -14,6 +14,7 @@ from ..base.errors import ScheduleError
 from ..base.guard import Case, Outcome, Result, guarded
 from ..base.tracebacks import YOURS, describe
 from ..base.words import capitalized, series, steps
+from ..models.lww_map import MapAttempt, MapBroken
 from ..pictures.player import Player
 from ..pictures.timeline import STEPS, check_picture
 from ..runs.possible import following
@@ -25,7 +26,7 @@ from ..search.hunt import hunt
 from ..search.replay import check_copies
 from ..search.trial import Subject
 from ..search.user_classes import check_class
-from ..types import Family, find
+from ..types import FAMILIES, Family, find
 from ..types.family import Version
 from .panel import AGAIN, Panel, focus, paragraphs, touchable
 from .phones import Phones, instructions
@@ -34,6 +35,7 @@ from .solved import solved
 SECONDS = 10  # for what a user's own class does after one tap
 # for the first event of a data type, in "Add something on each phone"
 VERBS = {"add": "add", "write": "write", "set": "set", "increment": "count", "insert": "type"}
+LATER_TIMES = "Each tap gets a later time than the one before"
 
 
 def run_versions(action: Callable, versions: Sequence[Version]) -> tuple[Result, str]:
@@ -85,10 +87,23 @@ def play(
     return player(["fixed"]) if problem else result.value, problem
 
 
+def _why_unbreakable(subject: Subject) -> str:
+    """Return why no taps can make one of our wrong versions violate a law, or "" if some can."""
+    version, law = subject.version, subject.law
+    if version in (MapBroken, MapAttempt):
+        return f"{LATER_TIMES}, but this version goes wrong only with equal times. You can type those in a Playground."
+    if version is FAMILIES["tombstone_gc"].versions["attempt"] and law != "own":
+        return 'This version keeps tombstones for too long, which no screen shows. Play it with `law="own"`.'
+    if version is FAMILIES["causal_context"].versions["attempt"] and law == "agrees":
+        return 'The replicas of this version agree, even when they are wrong. Play it with `law="shows"`.'
+    return ""
+
+
 class BreakIt(Panel):
     """A game: each replica is a phone, and you tap what happens next, until a screen is wrong.
 
     Then it explains what went wrong, and says whether fewer steps would be enough. It needs a running kernel.
+    Taps never have equal times, and no state arrives late. If taps cannot break one of our versions, it says so.
 
     >>> BreakIt("or_set", "broken", ["ana", "ben"], ["milk", "eggs"])
 
@@ -209,8 +224,11 @@ class BreakIt(Panel):
 
     def verdict(self, player: Player, over: bool, problem: str) -> list[str]:
         """Return how the game is going or, at its end, what went wrong and why."""
+        reason = _why_unbreakable(self.subject)
+        if reason and not over:
+            return ["This game cannot be won.", reason]
         if not self.past:
-            return ["Tap what happens next, until a screen is wrong.", *instructions(player.family)]
+            return ["Tap what happens next, until a screen is wrong.", *instructions(player.family), *self._limits()]
         if not over:
             return [f"{steps(self.past)}, and {'every screen is right' if self.law == 'shows' else 'no fault'} so far."]
         _, what, cause = ("", f"{problem}.", "") if problem else player.verdict(player.traces[0], len(self.past))
@@ -218,6 +236,13 @@ class BreakIt(Panel):
         if cause:
             said.append(Markup("<b>Why?</b> {}.").format(capitalized(cause)))
         return said
+
+    def _limits(self) -> list[str]:
+        """Say which mistakes of a user's own class the taps cannot show."""
+        family = self.subject.family
+        if not family.timed or self.subject.version in family.versions.values():
+            return []
+        return [f"{LATER_TIMES}, so a mistake that needs equal times does not show here."]
 
     def fewest(self) -> str:
         """Return whether fewer steps would do, as far as a short search can tell; or why the win may not count."""

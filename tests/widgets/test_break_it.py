@@ -4,7 +4,12 @@ import ipywidgets.widgets.widget as live
 import pytest
 
 from crdtviz.base.errors import ScheduleError
+from crdtviz.runs.laws import LAWS
+from crdtviz.search.hunt import hunt
+from crdtviz.types import FAMILIES
 from crdtviz.widgets.break_it import BreakIt
+from tests import says
+from tests.cases import slow_except
 from tests.widgets.answers import Forgetful
 from tests.widgets.game import play, taps
 
@@ -87,3 +92,26 @@ def test_playing_for_long_leaves_no_widgets_behind():
         play(stage, "laptop merges phone's copy", "desk tries to purge")
     stage.again.click()
     assert len(live._instances) == before
+
+
+def can_be_tapped(schedule, family):
+    """Whether each time in a schedule is later than the one before."""
+    roles = map(FAMILIES[family].roles, schedule)
+    times = [found["timestamp"] for found in roles if "timestamp" in found]
+    return times == sorted(set(times))
+
+
+@pytest.mark.parametrize("family", slow_except(FAMILIES, "lww_map"))
+@pytest.mark.parametrize("version", ["broken", "attempt"])
+def test_a_game_says_so_if_it_cannot_be_won(family, version):
+    for law in LAWS:
+        schedule = hunt(family, version, law, elements=["x", "y"]).schedule
+        can_be_won = schedule is not None and can_be_tapped(schedule, family)
+        stage = BreakIt(family, version, ["a", "b"], law=law)
+        assert ("cannot be won" in stage.says.value) != can_be_won, law
+
+
+def test_a_game_with_your_own_class_says_that_taps_have_no_equal_times():
+    own = type("Own", (FAMILIES["lww_map"].versions["broken"],), {})
+    assert says(BreakIt("lww_map", own, ["a", "b"]).says.value, "equal times")
+    assert "times" not in BreakIt("or_set", Forgetful, ["a", "b"]).says.value
