@@ -40,6 +40,7 @@ from .steps_field import StepsField
 from .typed_steps import read_steps, split_steps, write_steps
 
 FIRST, EDITED = "The lesson's example", "Your own steps"  # in the list of examples
+EARLIER = "Your earlier steps"  # followed by a number
 RECORDED = "Your recording"
 COUNTEREXAMPLE = "The counterexample from your exercise"
 PROMPT, REMOVE = "add a step …", "remove the last step"  # in the menu of next steps
@@ -132,7 +133,7 @@ class Walkthrough(Panel):
         self.add_class("crdtviz-editor")
         if self.former and self.former[0] == first:
             _, former_examples = self.former
-            self._examples[EDITED] = former_examples[EDITED]
+            self._restore_own_steps(former_examples)
         self.keeps = first, self._examples
 
     def __str__(self) -> str:
@@ -174,6 +175,15 @@ class Walkthrough(Panel):
                 entries.append((isolate(text), event))
         return entries
 
+    def _restore_own_steps(self, former_examples: Mapping[str, Example]) -> None:
+        """Offer again what the reader typed before the cell ran."""
+        for label, former_example in former_examples.items():
+            if str(label).startswith((EDITED, EARLIER)):
+                self._examples[label] = former_example
+        self._busy = True
+        _set_options(self.example, list(self._examples), self.example.value)
+        self._busy = False
+
     def _ipython_display_(self) -> None:
         self._stored = _page(self.player)
         self._display_with(self._stored)
@@ -213,11 +223,25 @@ class Walkthrough(Panel):
 
     def _edit(self) -> list[str]:
         """Keep what was typed as an example of its own, and show how it ends."""
+        replaced = self._examples[EDITED]
         self._examples[EDITED] = self._chosen._replace(steps=self.steps.value, remark="")
+        kept = ""
+        if self.example.value != EDITED:
+            kept = self._keep_earlier(replaced)
         self.example.value = EDITED
         before = self.player.schedule
         remarks = self._draw()
-        return [*remarks, shifted(before, self.player.schedule, self._family)]
+        return [*remarks, shifted(before, self.player.schedule, self._family), kept]
+
+    def _keep_earlier(self, typed: Example) -> str:
+        """Add steps that the reader has typed to the examples, and say so, unless an example has them already."""
+        known = [one.steps for one in self._examples.values()]
+        if typed.steps in known or not typed.steps.strip():
+            return ""
+        earlier = [label for label in self._examples if str(label).startswith(EARLIER)]
+        label = f"{EARLIER} ({len(earlier) + 1})"
+        self._examples[label] = typed
+        return f"What you typed before is now the example “{label}”."
 
     def _use_menu(self) -> list[str]:
         """Append the chosen step to the text, or remove its last step. The others keep their wording if they can."""

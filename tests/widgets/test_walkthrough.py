@@ -317,3 +317,36 @@ def test_an_event_with_a_role_of_its_own_can_be_typed_but_is_not_offered():
     walkthrough.steps.value += "; write b blue"
     assert walkthrough.player.traces[-1].view(-1, "b") == ["blue"]
     assert {event[0] for event in offered(walkthrough)} == {"merge", "deliver", "reset"}
+
+
+def steps_of_all_examples(walkthrough):
+    found = []
+    for label in walkthrough.example.options:
+        walkthrough.example.value = label
+        found.append(walkthrough.steps.value)
+    return found
+
+
+def test_typed_steps_can_be_had_back_after_another_example_was_changed(monkeypatch):
+    walkthrough = Walkthrough(*PARTY)
+    typed = ["write mia Zoo; mia -> noah", "write noah Lake; noah dances"]
+    for steps in typed:
+        walkthrough.steps.value = steps
+        walkthrough.example.value = FIRST
+    walkthrough.then.value = ("reset", "mia")
+    assert walkthrough.example.value == EDITED and walkthrough.example.options[-1] in walkthrough.says.value
+    typed.append(walkthrough.steps.value)
+    assert set(typed) <= set(steps_of_all_examples(walkthrough))
+
+    monkeypatch.setattr(Walkthrough, "former", walkthrough.keeps)  # the cell runs again
+    again = Walkthrough(*PARTY)
+    assert again.example.value == FIRST and set(typed) <= set(steps_of_all_examples(again))
+
+
+def test_edits_of_the_same_steps_add_no_examples():
+    walkthrough = Walkthrough(*PARTY)
+    labels = walkthrough.example.options
+    walkthrough.steps.value = "write mia Zoo"
+    walkthrough.then.value = ("merge", "mia", "noah")
+    walkthrough.steps.value += "; write noah Lake"
+    assert walkthrough.example.options == labels
