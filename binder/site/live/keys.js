@@ -14,6 +14,7 @@ async function runLater(event) {
   const { altKey, ctrlKey, metaKey, shiftKey, key, target } = event;
   const node = target.closest?.(".jp-CodeCell");
   if (!node || key != "Enter" || !(altKey || ctrlKey || metaKey || shiftKey)) return;
+  if (shiftKey && target.closest("[data-answers]")) return; // a question keeps its answer, and does not run
   const session = window.jupyterapp?.shell.currentWidget?.sessionContext;
   if (session?.isReady && session.session?.kernel) return;
   event.preventDefault();
