@@ -163,6 +163,7 @@ class Timeline:
         return {
             "event": self.title(k) if k else "Start",
             "does": self.short(k) if k else ("", ""),
+            "time": self._time(event) if k else "",
             "tells": event[0] == "ack",  # no data is sent
             "source": source,
             "at": at,
@@ -223,10 +224,16 @@ class Timeline:
         if self.family.is_late(event):
             return "", "old copy"
         sign, text = self.label(event)
+        return sign, text + self._time(event)
+
+    def _time(self, event: Event) -> str:
+        """Return the end of an event's short form that has its timestamp, or "" if it has none or there is no room."""
+        sign, text = self.label(event)
         timestamp = self.family.roles(stamped(event, self.family)).get("timestamp")
-        if sign and timestamp is not None and len(timed := f"{text} t={timestamp}") <= LABEL:
-            return sign, timed
-        return sign, text
+        if not sign or timestamp is None:
+            return ""
+        time = f" t={timestamp}"
+        return time if len(text + time) <= LABEL else ""
 
     def label(self, event: Event) -> tuple[str, str]:
         """Return the sign and the text of an event. One without a sign has its kind and its element or value."""

@@ -20,25 +20,19 @@ from ...types import Family
 from ...types.family import Versions, version_list
 from ...types.roles import gone
 from ..replicas import Recorded, refuse_beside_recording, refuse_replicas
-from ..timeline import LABEL, Timeline, check_picture, neighbours
+from ..timeline import Timeline, check_picture, neighbours
 from .graph import graph_view
 from .pages import PAGES, CellOutput, render
 from .quiz import question
 from .rules import Rules
 from .screens import attributes, screen, storage, transfer
+from .signs import sign_meanings, sign_of, timeline_widths
 
 EXPLAINS = ("nothing", "convergence", "faults", "storage")
 BELOW = {"convergence": "A letter for each state: same letter, same state", "storage": "What each one stores"}
 USUAL = {"replicas": None, "versions": ("broken", "attempt", "fixed"), "explain": "storage"}
 ALONE = {"broken": "broken version", "fixed": "fixed version"}  # the label of a version that has none next to it
 STYLE, GRAPH_STYLE = ("page", "phones", "steps"), ("graph", "plot")  # the second for graphs and code
-
-
-def timeline_width(steps: Sequence[dict]) -> int:
-    """Return the pixels that the timeline needs for the words of its events. With fewer, it shows only their signs."""
-    longest = max(len(step["does"][1]) for step in steps)
-    column = 7 * min(longest, LABEL) + 32
-    return column * (len(steps) - 1) + 165
 
 
 def phone_rows(steps: Sequence[dict]) -> int:
@@ -173,7 +167,8 @@ class Player(CellOutput):
             later_sheets=["window"] if len(steps) > 9 else [],
             player=self,
             steps=steps,
-            need=timeline_width(steps),
+            need=timeline_widths(steps),
+            signs=sign_meanings(steps, self.schedule),
             rows=phone_rows(steps),
             below=BELOW.get(self.explain),
             rules=rules,
@@ -244,6 +239,7 @@ class Player(CellOutput):
             title += f"; the message to {column['missed_by']} gets lost"
         return column | {
             "title": title,
+            "sign": sign_of(column),
             "worlds": list(self.side_by_side(k, column["source"], column["at"])),
             "still": k > 0 and not changed,
         }

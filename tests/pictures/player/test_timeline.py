@@ -120,15 +120,16 @@ def test_rows_stand_in_the_order_in_which_they_were_named_even_if_one_is_called_
 def page(*items):
     """Of a page on which ana adds items: how wide it must be for texts on the timeline, and the rows of a phone."""
     html = Player("or_set", [("add", "ana", item) for item in items], PEOPLE, "fixed").html()
-    return [int(re.search(number, html)[1]) for number in (r"fit(\d+)", r"--rows:(\d+)")]
+    return [int(re.search(number, html)[1]) for number in (r"words(\d+)", r"--rows:(\d+)")]
 
 
-def test_a_timeline_has_texts_only_where_the_usual_ones_have_room_at_each_event():
-    (one, _), (two, _), (three, _), (longer, _) = page("tea"), page("tea", "x"), page("x", "tea", "x"), page("t" * 14)
+def test_a_timeline_needs_room_for_the_text_of_each_event():
+    (one, _), (two, _), (three, _), (longer, _) = page("tea"), page("tea", "jam"), page(*["tea"] * 3), page("t" * 14)
     assert longer == page("t" * 103)[0], "one long name must not hide the texts of all others"
     event = two - one
     assert three - two == event and one - event > 100, "the same for each event, and the names stand beside them"
-    assert 6 <= (longer - one) / 11 < 8 and event > 6 * len("tea") + 20, "for each letter, and around the text"
+    assert 6 <= (longer - one) / 11 <= 8 and event > 6 * len("tea") + 20, "for each letter, and around the text"
+    assert page("tea", "t" * 14)[0] == longer + event, "a long item widens only its own column"
 
 
 def test_a_phone_has_room_for_its_rows_within_limits():

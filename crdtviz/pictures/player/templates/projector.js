@@ -42,7 +42,7 @@ const project = (player, measureHeight, scale = screenScale(), mostText = TEXT.m
   const stacksColumns = () => rules.length > 1 && getComputedStyle(rules[0]).getPropertyValue("--stacked");
   const isStacked = () => view == "phones" && stacksColumns();
   const fits = () => excess() <= 0 && linesAreWhole() && !isStacked();
-  const timelineHasWords = () => player.querySelector(".does span")?.offsetParent !== null;
+  const timelineHasWords = () => [...player.querySelectorAll(".does span")].every(words => words.offsetParent);
 
   // A new value restyles all that inherits it, so the whole player gets it only if its columns need it.
   const setGraphWidth = width => {

@@ -1,0 +1,85 @@
+"""What a player's timeline shows where it has no room for all words: signs, and their meanings for the legend."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import Any, NamedTuple
+
+from ...base.words import series
+from ...schedules.events import Event
+from ..timeline import LABEL
+
+Step = dict[str, Any]  # a column of a Timeline
+
+# Estimates in pixels, for a wide font: the names with the start, and the parts of an event's label
+NAMES, PADDING, CHARACTER, SIGN, FLAG = 165, 20, 8, 14, 20
+SHORT_ITEM = 48  # a label with a sign and the first characters of its item
+ARROWS = {"down": "↓", "up": "↑"}
+SLANTED_ARROWS = {"down": "↘\ufe0e", "up": "↗\ufe0e"}  # U+FE0E: as text, not as an emoji
+OTHER = "◆"
+# By kind of event. Any other kind is its own meaning.
+MEANINGS = {
+    "rem": "remove",
+    "ack": "acknowledgement",
+    "observe": "report from outside",
+    "depart": "leave",
+    "reset": "lose all data",
+}
+
+
+class Widths(NamedTuple):
+    """The pixels that a timeline needs, from the most to the least that it can show."""
+
+    words: int  # with fewer, messages show only their arrows
+    details: int  # with fewer, updates leave out their times, and long items are shortened
+    items: int  # with fewer, all events show only their signs
+
+
+def timeline_widths(steps: Sequence[Step]) -> Widths:
+    """Return the widths for some steps, of which the first is the start."""
+    words = details = items = NAMES
+    for step in steps[1:]:
+        label = _label_width(step)
+        words += label
+        if any(mark["flag"] for mark in step["marks"]):
+            words += FLAG
+        if step["flow"]:
+            label = PADDING + SIGN
+        details += label
+        items += min(label, SHORT_ITEM)
+    return Widths(words, details, items)
+
+
+def _label_width(step: Step) -> int:
+    sign, text = step["does"]
+    width = PADDING + CHARACTER * min(len(text), LABEL)
+    if sign:
+        width += SIGN
+    return width
+
+
+def sign_of(step: Step) -> str:
+    """Return the sign that is left of an event without its words."""
+    sign: str = step["does"][0]
+    if sign:
+        return sign
+    if not step["flow"]:
+        return OTHER
+    way, _ = step["way"]
+    arrows = ARROWS if step["sent"] is None else SLANTED_ARROWS
+    return arrows[way]
+
+
+def sign_meanings(steps: Sequence[Step], schedule: Sequence[Event]) -> list[tuple[str, str]]:
+    """Return the signs of a schedule with their meanings, as in ("↓ ↑", "merge"). The first step is the start."""
+    meanings: dict[str, list[str]] = {}
+    for step, (kind, *_) in zip(steps[1:], schedule):
+        meaning = MEANINGS.get(kind, kind)
+        if kind in ("merge", "deliver"):  # their words depend on whether states or operations are sent
+            _, meaning = step["does"]
+        meanings.setdefault(sign_of(step), []).append(meaning)
+    signs: dict[str, list[str]] = {}
+    for sign, found in meanings.items():
+        text = series(sorted(set(found)), "or")
+        signs.setdefault(text, []).append(sign)
+    return [(" ".join(alike), text) for text, alike in signs.items()]
