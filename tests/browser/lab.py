@@ -194,6 +194,11 @@ class LabPage:
             self.command("application:toggle-left-area")
             expect(self.raw.locator("#jp-left-stack")).to_be_hidden()
 
+    def show_files(self) -> None:
+        """Open the list of files, as JupyterLab does at its start. That makes the notebook narrower."""
+        self.command("application:toggle-left-area")
+        expect(self.raw.locator("#jp-left-stack")).to_be_visible()
+
     def command(self, name: str, wait: bool = True) -> object:
         """A command of JupyterLab, by the name that its menus and shortcuts use."""
         # Kept in the page, so that a test can go on and ask for the end later: wait_run.

@@ -28,3 +28,15 @@ def document(players, width=1186):
 def shown(player, what):
     """The texts that a person sees of some parts."""
     return [part.inner_text() for part in player.locator(what).all() if part.is_visible()]
+
+
+def click_next(player):
+    """Click with the mouse where Next is: in the corner of the timeline or, if that is scrolled away, of the window."""
+    place = player.locator(".run").evaluate(
+        """run => {
+          const {left, top} = run.getBoundingClientRect();
+          const frame = run.closest(".jp-WindowedPanel-outer").getBoundingClientRect();
+          return [left + 85 * run.currentCSSZoom, Math.max(top, frame.top) + 15 * run.currentCSSZoom];
+        }"""
+    )
+    player.page.mouse.click(*place)

@@ -1,14 +1,16 @@
 // Fit a walkthrough to the notebook's window or to the screen, and scroll to it.
-/* global screenScale, project, isLegible, stopProjecting, jupyter, fullScreenIn, shownPlayer, choicesIn,
-   controlsHeight */
+/* global screenScale, chosenView, project, isLegible, stopProjecting, jupyter, fullScreenIn, shownPlayer, NO_ROOM,
+   noRoomNote, choicesIn, controlsHeight */
 /* exported Fitter, scrollToTop, leadLinksToPicture */
 const NARROW = 600; // below this width, the versions are below each other
 const SPARE = 10; // pixels of the notebook's window that a walkthrough leaves free
 const SMALLEST = 0.7; // if text had to shrink further to fit that window, the page scrolls instead
 
-const fitToWindow = (area, player, {width, height}) => {
-  if (width < NARROW || !height || !CSS.supports("zoom: 1")) return stopProjecting(player);
-  project(player, () => height - controlsHeight(area) - SPARE, 1, 1);
+const canFitInto = ({width, height}) => width >= NARROW && height > 0 && CSS.supports("zoom: 1");
+
+const fitToWindow = (area, player, room) => {
+  if (!canFitInto(room)) return stopProjecting(player);
+  project(player, () => room.height - controlsHeight(area) - SPARE, 1, 1);
   if (!isLegible(player, SMALLEST)) stopProjecting(player);
 };
 
@@ -22,8 +24,24 @@ const fitToScreen = (screen, player) => {
   else stopProjecting(player);
 };
 
+const showPhonesInstead = player => {
+  const note = document.createElement("p");
+  note.className = NO_ROOM;
+  note.textContent = "The graphs do not fit this window.";
+  if (player.querySelector("[name=full-screen]")) note.textContent += " Try “Full screen”.";
+  player.querySelector(".views").firstElementChild.after(note);
+  player.querySelector("[name=view]").checked = true;
+};
+
+const returnToGraphs = player => {
+  if (!noRoomNote(player)) return;
+  noRoomNote(player).remove();
+  player.querySelector("[value=graph]").checked = true;
+};
+
 class Fitter {
   #area;
+  #keepsGraphs = false; // whether the reader has chosen graphs that do not fit
   #room = {width: 0, height: 0}; // kept, because measuring it would lay out a new picture once more
   #fitted = {}; // an edit changes several widgets, but the picture should be fitted only once
 
@@ -41,9 +59,28 @@ class Fitter {
     const layout = [...size, ...choicesIn(player).options].join();
     const isSame = player == this.#fitted.player && layout == this.#fitted.layout;
     if (isSame && controlsHeight(area) == this.#fitted.controls) return;
+    returnToGraphs(player);
     if (screen) fitToScreen(screen, player);
     else fitToWindow(area, player, this.#room);
+    if (this.#areGraphsTooLarge(player) && !this.#keepsGraphs) {
+      showPhonesInstead(player);
+      fitToWindow(area, player, this.#room);
+    }
     this.#fitted = {player, layout, controls: controlsHeight(area)};
+  }
+
+  // Show the view that the reader has just chosen, even if it does not fit.
+  acceptView(player) {
+    noRoomNote(player)?.remove();
+    this.#fitted = {};
+    this.#keepsGraphs = true;
+    this.fit();
+    this.#keepsGraphs = this.#areGraphsTooLarge(player);
+  }
+
+  #areGraphsTooLarge(player) {
+    if (fullScreenIn(this.#area) || !canFitInto(this.#room)) return false;
+    return chosenView(player) == "graph" && !player.dataset.projector;
   }
 
   // Fit it now, and whenever the window changes its size.

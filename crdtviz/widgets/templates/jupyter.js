@@ -68,6 +68,11 @@ const jupyter = {
     return Boolean(area.closest(".jp-Cell.jp-mod-active"));
   },
 
+  // Shift+Enter selects the next cell. If this is never true, the reader has to scroll to a new picture.
+  isNextCellActive(area) {
+    return Boolean(area.closest(".jp-Cell")?.nextElementSibling?.matches(".jp-mod-active"));
+  },
+
   // While a notebook waits for its kernel, running a cell only removes its outputs. If this is missed, the picture
   // stays in view but is not saved, until another click runs the cell.
   isKernelComing(area) {

@@ -1,5 +1,5 @@
 // The pictures of a walkthrough, and what the reader has chosen in them: the step, the view and the checkboxes.
-/* exported PICTURES, fullScreenIn, shownPlayer, stepsOf, choicesIn, onRedraw, Choices */
+/* exported PICTURES, fullScreenIn, shownPlayer, stepsOf, NO_ROOM, noRoomNote, choicesIn, onRedraw, Choices */
 const PICTURES = ":is(.crdtviz-walkthrough, .crdtviz-live) .crdtviz";
 const OPTIONS = [".views [value=graph]", ".views [value=code]", ".views [name=view]", "[name=legend]", ".more input"];
 
@@ -11,9 +11,18 @@ const shownPlayer = area => (fullScreenIn(area) ?? area).querySelector(PICTURES)
 
 const stepsOf = player => [...player.querySelectorAll("[name=step]")];
 
+// While a picture has this note, it shows the phones only because its graphs do not fit. The graphs still count as chosen.
+const NO_ROOM = "crdtviz-no-room";
+const noRoomNote = player => player.querySelector(`.${NO_ROOM}`);
+
+const isChosen = (player, input) => {
+  if (input?.name == "view" && noRoomNote(player)) return input.value == "graph";
+  return input?.checked;
+};
+
 const choicesIn = player => ({
   step: stepsOf(player).findIndex(step => step.checked),
-  options: OPTIONS.map(option => player.querySelector(option)?.checked),
+  options: OPTIONS.map(option => isChosen(player, player.querySelector(option))),
 });
 
 // Call a function now, and whenever a picture or a widget has been replaced. Functions are called in the order given.

@@ -29,7 +29,7 @@ const runCell = () => {
   runner.run();
 };
 
-// Lessons tell the reader to click this button, so it closes the controls only in full screen.
+// Earlier lessons tell the reader to click this button in any case, so it closes the controls only in full screen.
 const whatIf = () => {
   if (mustRunCell(area)) return runCell();
   if (fullScreenIn(area) && isOpen(area)) setOpen(area, false);
@@ -75,6 +75,7 @@ const prepareNewPictures = () => {
 const afterChoiceInPicture = ({target}) => {
   const player = target.closest(PICTURES);
   if (!player) return;
+  if (target.name == "view") fitter.acceptView(player);
   choices.remember(player);
   if (area.crdtvizResume) area.crdtvizResume.chosen = choices.chosen; // the reader steps while the cell is starting
   update();
@@ -106,7 +107,6 @@ whenControlsAppear(() => {
   prepareField(area, resume?.steps);
   // Listen only from here on, because restoring the text is not an edit, and should keep the chosen step.
   area.addEventListener("change", afterChoiceInControls, {signal});
-  if (!jupyter.isActive(area)) return;
-  if (resume) showControls(area);
-  scrollToTop(area);
+  if (resume && jupyter.isActive(area)) showControls(area);
+  if (jupyter.isActive(area) || jupyter.isNextCellActive(area)) scrollToTop(area);
 });

@@ -1,6 +1,6 @@
 // Fit a player with merge graphs to a screen or a window. This needs projector.css.
 /* global setZoom, enlarge */
-/* exported screenScale, clickOnBar, pressOnSwitch, project, isLegible, stopProjecting */
+/* exported screenScale, chosenView, clickOnBar, pressOnSwitch, project, isLegible, stopProjecting */
 const SCREEN = {width: 1160, height: 652}; // the screen for which projector.css is written; others are in proportion
 const TEXT = {least: 0.45, most: 1.27}; // how far the text may shrink and grow on that screen
 const LARGEST_GRAPH = 2.35; // times the size in which it was drawn
