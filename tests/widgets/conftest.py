@@ -1,10 +1,12 @@
 """Settings for the tests of widgets."""
 
 import time
+from itertools import count
+from types import SimpleNamespace
 
 import pytest
 
-from crdtviz import Workshop, hunt
+from crdtviz import Playground, Workshop, hunt
 from tests.search.conftest import few_runs, short_hunts, small_search  # noqa: F401
 
 
@@ -18,3 +20,16 @@ def processor_time(monkeypatch):
 def no_search(monkeypatch):
     """For tests of what a Workshop does before and after its search: let that end at once, without a find."""
     monkeypatch.setattr(Workshop, "search", lambda self, *_: hunt(self.family, "fixed", max_events=1))
+
+
+@pytest.fixture
+def run_cell(monkeypatch):
+    """Create playgrounds as if a cell ran in JupyterLab."""
+    runs = count()
+
+    def run(*arguments, cell="of a playground"):
+        asked = {"header": {"msg_id": str(next(runs))}, "metadata": {"cellId": cell}}
+        monkeypatch.setattr("IPython.get_ipython", lambda: SimpleNamespace(parent_header=asked))
+        return [Playground(*each) for each in arguments]
+
+    return run

@@ -5,8 +5,6 @@ import inspect
 import json
 import re
 from base64 import b64decode
-from itertools import count
-from types import SimpleNamespace
 
 import ipywidgets.widgets.widget as live
 import pytest
@@ -201,14 +199,41 @@ def test_another_data_type_keeps_what_was_built(ground):
     ground.kind.value = "or_set"
     assert (ground.story.value, ground.names.value, ground.good) == (untimed, "ana, ben, cem", True)
     ground.kind.value = "mv_register"
-    assert ground.story.value == untimed.replace("add", "write") and not ground.good
-    assert says(ground.says.value, "3 … rem … write or merge") and ground.says.value.count("<p") == 1
+    assert ground.story.value == SCHEDULE.replace("add ana milk 1", "write ana milk") + " # the end" and not ground.good
+    assert says(ground.says.value, "3 … rem … write or merge") and ground.says.value.count("✗") == 1
     ground.kind.value = "lww_element_set"
     assert ground.story.value == f"{SCHEDULE} # the end" and ground.good
     for family in ("mv_register", "or_set", "lww_element_set"):
         press(ground, "Undo")
         assert ground.kind.value == family
     assert ground.story.value == f"{SCHEDULE} # the end"
+
+
+@pytest.mark.parametrize(
+    ("family", "schedule", "others", "lost"),
+    [
+        ("lww_element_set", "add ana milk 10\nrem ben milk 3\nben -> ana", ["or_set"], "times"),
+        ("lww_element_set", "add ana milk 10\nadd ben tea 3", ["lww_map", "mv_register", "or_set"], "times"),
+        ("lww_map", "set ana door red 5\nana -> ben", ["lww_element_set"], "values"),
+        ("lww_map", '[["set", "ana", "door", "red", 5]]', ["mv_register"], "keys and times"),
+    ],
+)
+def test_what_another_data_type_leaves_out_is_named_and_returns(family, schedule, others, lost):
+    ground = Playground(family, schedule)
+    verdict = ground.says.value
+    for other in others:
+        ground.kind.value = other
+    assert says(ground.says.value, f"leaves out the {lost}")
+    ground.kind.value = family
+    assert (ground.story.value, ground.says.value) == (schedule, verdict)
+
+
+def test_a_schedule_that_was_changed_in_another_data_type_keeps_that_change():
+    ground = Playground("lww_element_set", "add ana milk 10")
+    ground.kind.value = "or_set"
+    choose(ground, "ben adds eggs")
+    ground.kind.value = "lww_element_set"
+    assert ground.story.value == "add ana milk 1\nadd ben eggs 2"
 
 
 def test_an_unchanged_example_is_replaced_by_one_for_the_new_data_type():
@@ -220,19 +245,6 @@ def test_an_unchanged_example_is_replaced_by_one_for_the_new_data_type():
     built = ground.story.value
     ground.kind.value = "or_set"
     assert ground.story.value == translate(built, find("or_set")) != ""
-
-
-@pytest.fixture
-def run_cell(monkeypatch):
-    """Create playgrounds as if a cell ran in JupyterLab."""
-    runs = count()
-
-    def run(*arguments, cell="of a playground"):
-        asked = {"header": {"msg_id": str(next(runs))}, "metadata": {"cellId": cell}}
-        monkeypatch.setattr("IPython.get_ipython", lambda: SimpleNamespace(parent_header=asked))
-        return [Playground(*each) for each in arguments]
-
-    return run
 
 
 def test_running_the_cell_again_keeps_the_schedule_unless_its_arguments_changed(run_cell):
@@ -430,4 +442,4 @@ def test_an_unsafe_step_gets_no_tick():
     ground = Playground("tombstone_gc", "add a x; merge a b; rem a x; merge a b; ack b a; deliver b a 2", ["a", "b"])
     assert "too late to be safe" in ground.says.value and "✓" not in ground.says.value
     ground.story.value += "\npurge a\ndeliver b a 2"
-    assert "how it should be" not in ground.says.value, "the fixed version is wrong too"
+    assert says(ground.says.value, "✗ … fixed"), "the fixed version is wrong too"

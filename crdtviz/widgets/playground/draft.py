@@ -22,6 +22,7 @@ class Draft(NamedTuple):
     events: Sequence[Event] = ()  # the schedule when it was last valid
     report: Any = ""  # the public report that it is from
     offered: tuple[str, ...] = ()  # items that the user typed, for the buttons on the phones
+    translation: tuple[str, str] = ("", "")  # the schedule before and after the data type was changed
 
     @property
     def family(self) -> Family:
@@ -32,6 +33,12 @@ class Draft(NamedTuple):
     def text(self) -> str:
         """The schedule, with `merge ana ben` where the box shows `ana -> ben`."""
         return without_arrows(self.story)
+
+    @property
+    def original(self) -> str:
+        """The schedule as the user last changed it. A translation to another data type may have left out its times."""
+        before, after = self.translation
+        return before if self.text == after else self.text
 
     def listed(self) -> list[str]:
         """Return the `names`, which are separated by commas or, if there are none, by spaces."""

@@ -164,6 +164,38 @@ def translate(text: str, family: Family) -> str:
     return edit(text, change)
 
 
+def left_out(original: str, translated: str) -> str:
+    """Say which parts of its events a schedule has lost in `translate`, or return ""."""
+    lost = set()
+    for before, after in zip(_events_in(original), _events_in(translated)):
+        if _has_time(before) and not _has_time(after):
+            lost.add("times")
+        if before[0] == "set" and after[0] != "set":
+            lost.add("keys" if after[0] == "write" else "values")
+    if not lost:
+        return ""
+    parts = series(sorted(lost))
+    return f"This data type leaves out the {parts}. They return if you switch back before you change the schedule."
+
+
+def _events_in(text: str) -> list[list]:
+    """Return the events that `edit` can find in a schedule, also in an invalid one."""
+    found = []
+
+    def note(event: list) -> list:
+        found.append(event)
+        return event
+
+    edit(text, note)
+    return found
+
+
+def _has_time(event: list) -> bool:
+    """Return whether an event is an update with one more argument than it has without a time."""
+    untimed = 4 if event[0] == "set" else 3
+    return event[0] in CHANGES and len(event) > untimed
+
+
 def shifted(old: Sequence[Event], new: Sequence[Event], family: Family) -> str:
     """Return a warning if an edit has moved the step that a late state names, or else "".
 

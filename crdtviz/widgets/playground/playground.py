@@ -14,7 +14,7 @@ from markupsafe import Markup
 
 from ...base.aliases import formerly
 from ...base.errors import ScheduleError, check_name
-from ...base.guard import Outcome, guarded
+from ...base.guard import Case, guarded
 from ...base.words import isolate, steps
 from ...compat.playgrounds import FormerPlayground
 from ...pictures.player import Player
@@ -26,26 +26,28 @@ from ...schedules.events import Event, keyed
 from ...schedules.formats import is_json
 from ...schedules.reading import check_replicas, named_replicas, parse_text
 from ...schedules.writing import quoted, show_event, show_schedule
-from ...search.found import Found
+from ...search.found import Found, for_users
 from ...search.hunt import hunt
+from ...search.judge import Judge
 from ...search.shrink import endless, shrink
 from ...types import FAMILIES, Family, find
 from ...types.roles import gone
 from .. import break_it
 from ..break_it import check_own_class, play, run_versions
-from ..panel import Panel, close, paragraphs, touchable
+from ..panel import close, paragraphs
 from ..phones import Phones
 from .draft import Draft
-from .edits import as_json, misread, own_or_typed, rename, replicas_in, shifted, tidied, translate
+from .edits import as_json, left_out, misread, own_or_typed, rename, replicas_in, shifted, tidied, translate
+from .evidence import Evidence
 from .fits import data_type_of, fits, judged
+from .form import LOAD, TOOLS, Form
 from .history import History
-from .incidents import about, choices
+from .incidents import about
 
 DEFAULT_REPLICAS = ("ana", "ben")
 ITEMS = ("milk", "eggs", "tea", "bread", "rice", "soap")
 THINGS = ("door", "car", "lamp", "wall", "coat", "cup")  # for data types in which an element has a colour
 SHOWN = "kind", "report", "names", "story"  # the fields of a draft that the controls show, in their order
-WRAP = {"flex_flow": "row wrap"}
 FRAME = '<div style="opacity:{}">{}</div>'  # while a schedule is invalid, the last picture stays, but dimmed
 
 
@@ -73,12 +75,7 @@ def _default_replicas(schedule: str, family: Family) -> Sequence[str]:
     return names
 
 
-def without_find(found: Found) -> str:
-    """Describe a search that has found no counterexample."""
-    return f"✓ {found}" if found.outcome is Outcome.PASSED else str(found)
-
-
-class Playground(FormerPlayground, Panel):
+class Playground(FormerPlayground, Form):
     """A widget to build a schedule by tapping phones, or to paste one, and see how each version handles it.
 
     family: the name of a data type, such as "or_set"; or a class of your own, which is shown next to the fixed version.
@@ -94,6 +91,9 @@ class Playground(FormerPlayground, Panel):
     elements: the new items that the phones offer, one after the other. By default, those of a shopping list.
 
     For example, `Playground("or_set", "add ana milk", ["ana", "ben"])` starts with one event.
+
+    Your class gets a tick only after it has passed the search of `seek`, and only as long as no schedule of yours has
+    broken it. With a `schedule`, that search waits until the cell runs again.
 
     If the cell runs again with the same arguments, the playground keeps the schedule that was built. Raises
     ScheduleError for an unknown data type, and for a class that fits no data type or fails on the simplest schedule.
@@ -128,11 +128,14 @@ class Playground(FormerPlayground, Panel):
                 family = find(data_type).version(family)
             self.versions = [family, "fixed"]
         kind: Any = data_type or family
+        self._keeps_names = replicas is not None or bool(elements)  # a class may accept only these
         if replicas is None:
             replicas = _default_replicas(schedule, find(kind))
         replicas = check_replicas(replicas)
+        self._evidence: Evidence | None = None  # about a class of the user's
         if isinstance(family, type):
             check_own_class(find(kind), family, replicas)
+            self._evidence = Evidence(family.__name__)
         self.simple = simple
         self._elements = check_replicas(elements, "elements") if elements else ()
         self.start = tidied(schedule, find(kind))
@@ -150,30 +153,15 @@ class Playground(FormerPlayground, Panel):
         self.begin(schedule, (name, schedule, replicas, data_type, simple))
 
     def create_controls(self, kinds: Sequence[str]) -> None:
-        """Create the widgets that show the draft and its result, with a choice between some data types."""
-        fit = {"max_width": "calc(100% - 4px)"}  # for narrow pages
-        look: dict[str, Any] = {"style": {"description_width": "initial"}, "layout": fit}
-        field = {**look, "continuous_update": False}  # sent when complete, and before the next click
-        titles = [(find(kind).title, kind) for kind in dict.fromkeys(kinds)]
-        reports = [("choose one", ""), *choices(kinds)]
-        # users' programs read these controls, so `kind`, `names` and `story` keep their names
-        self.kind = w.Dropdown(options=titles, description="Data type", **look)
-        self.report = w.Dropdown(options=reports, description="A public report", **look)
-        self.names = w.Text(description="Who takes part", **field)
-        self.story = w.Textarea(description="The schedule", rows=7, **field)
-        self.controls = self.kind, self.report, self.names, self.story
+        """Create the widgets of the form, with a choice between some data types, and connect them to the actions."""
+        self._create_widgets(kinds)
         actions = self.retype, self.load, self.regroup, self.write
         for control, name, action in zip(self.controls, SHOWN, actions):
             control.observe(partial(self.edited, name, action), "value")
-        self.item = w.Text(description="A new item", placeholder="for example, oat milk", **field)
         self.item.observe(partial(self.perform, self.offer), "value")
-        self.new_item = w.HBox([self.item], layout=WRAP)
-        # each change replaces the player, and the kernel cannot see how its switch was set
-        self.graph = w.Checkbox(False, description="Keep the merge graph open", indent=False, layout=fit)
         self.graph.observe(partial(self.perform, None), "value")
         self.phones = Phones([], self.append)
-        self.says = w.HTML().add_class("jp-RenderedHTMLCommon")
-        self.page, self.picture = w.HTML(), ""
+        self.picture = ""
 
     def create_buttons(self) -> None:
         """Create the buttons, by their labels."""
@@ -189,6 +177,8 @@ class Playground(FormerPlayground, Panel):
         }
         if self.simple:
             actions = {"Undo": self.take_back, "Start again": self.start_again}
+        if self._evidence:
+            actions[LOAD] = self._load_counterexample
         self.buttons = {}
         for label, action in actions.items():
             self.buttons[label] = w.Button(description=label, layout={"width": "auto"})
@@ -199,7 +189,7 @@ class Playground(FormerPlayground, Panel):
         if self.former and self.former[0] == arguments:
             _, self.past, self.examples = self.former
             self.go(0)
-            if isinstance(self.versions[0], type):  # it may have changed
+            if self._evidence:  # the class may have changed
                 is_built = self.text.strip() and self.text not in self.examples
                 self.perform(self.search_again if is_built else self.example)
         elif schedule:
@@ -207,28 +197,6 @@ class Playground(FormerPlayground, Panel):
         else:
             self.perform(self.example)
         self.keeps = arguments, self.past, self.examples
-
-    def stage(self, beside: Sequence[w.Widget]) -> w.VBox:
-        """Return the phones, with some widgets next to them."""
-        column = w.VBox(beside).add_class("beside")
-        self.floor = w.HBox([self.phones, column]).add_class("floor")
-        return touchable(w.VBox([self.floor]))
-
-    def full_form(self) -> list[w.Widget]:
-        """Return the parts of a playground with all its controls."""
-        offer, *others = self.buttons.values()
-        self.story.layout.width, self.report.layout.width = "auto", "32em"
-        self.new_item.children += (offer,)
-        bar = w.HBox(others, layout=WRAP)
-        beside = [bar, self.says, self.story, self.new_item, self.graph]  # a long verdict must not move the buttons
-        settings = w.HBox(self.controls[:3], layout=WRAP | {"grid_gap": "0 1.5em"})
-        return [settings, self.stage(beside), self.page]
-
-    def simple_form(self) -> list[w.Widget]:
-        """Return the parts of a simple playground. It has the other controls too, but does not show them."""
-        self.unseen = *self.controls, self.new_item, self.graph
-        bar = w.HBox([*self.buttons.values()]).add_class("bar")
-        return [self.stage([bar, self.says]).add_class("simple"), self.page]
 
     # The draft, and how it is shown
 
@@ -282,7 +250,7 @@ class Playground(FormerPlayground, Panel):
         schedule, replicas = self.draft.read()
         if len(schedule) > STEPS:
             what = f"The schedule has {steps(schedule)}, but a picture has room for only {STEPS}"
-            remedy = "press Undo" if self.simple else "press Shrink to remove the steps that are not needed"
+            remedy = "press Undo" if self.simple else f"press Shrink under “{TOOLS}” to remove unneeded steps"
             raise ScheduleError(f"{what}: {remedy}.")
         graph = False if self.simple else self.graph.value or "offered"
         return play(self.draft.kind, schedule, replicas, self.versions, graph=graph)
@@ -293,16 +261,22 @@ class Playground(FormerPlayground, Panel):
         player, trouble = self.player()
         self.draft = self.draft._replace(events=player.schedule)
         self.picture = player.html() if player.schedule else ""
-        own = isinstance(self.versions[0], type) and not trouble
-        self.show_phones(player, version=0 if own else -1)
+        shows_own = self._evidence and not trouble
+        self.show_phones(player, version=0 if shows_own else -1)
         if self.simple:
             self.buttons["Undo"].disabled = not player.schedule
+        if self._evidence:
+            return self._judge_own_class(self._evidence, player, trouble)
         if not player.schedule:
             return "Tap what happens first." if self.simple else "Tap a phone, or write the first step."
-        result = judged(player.traces)
-        phones = "the fixed version" if player.traces[-1].fails() else "how it should be"
-        right = f" The phones that you tap show {phones}." if result.wrong and not own else ""
-        return f"✗ {trouble}." if trouble else f"{result}{right}"
+        return str(judged(player.traces))
+
+    def _judge_own_class(self, evidence: Evidence, player: Player, trouble: str) -> str:
+        """Return the verdict on the user's class, and offer its counterexample unless that is shown already."""
+        case = Case(player.schedule, [*player.lanes])
+        evidence.add_run(case, player, has_stopped=bool(trouble))
+        self.buttons[LOAD].layout.display = None if evidence.is_broken_by_other(case) else "none"
+        return f"✗ {trouble}." if trouble else evidence.verdict(case, player)
 
     def _items_to_offer(self) -> Sequence[str]:
         return self._elements or things(self.draft.family)
@@ -321,36 +295,61 @@ class Playground(FormerPlayground, Panel):
             self.floor.children = self.phones, *self.floor.children[1:]
             close(old)
         self.phones.show(player, able, items, version)
+        name = player.traces[version].name
+        self._show_heading(f"The {name} version" if name in family.versions else name, len(schedule))
 
     # Actions. Each may return a message.
 
     def search(self) -> Found:
-        """Search for the shortest counterexample."""
+        """Search for a short counterexample. A class of the user's gets the full search, as in an exercise."""
         version, replicas = self.versions[0], self.draft.listed()[:2]
-        elements = self._items_to_offer()[:3]
+        scope = self.draft.kind, version, "shows", replicas, self._items_to_offer()[:3]
         seconds = 2 * break_it.SECONDS
-        search = partial(hunt, self.draft.kind, version, "shows", replicas, elements, seconds=seconds)
-        return guarded(search, quiet=True).value
+        if not self._evidence:
+            return guarded(partial(hunt, *scope, seconds=seconds), quiet=True).value
+        judge = Judge(*scope, keep_names=self._keeps_names, total=seconds)
+        found = for_users(guarded(judge.verdict, quiet=True).value)
+        self._evidence.add_search(found)
+        return found
 
     def example(self) -> str:
-        """Write the shortest counterexample, and return a remark; if there is none, return a sentence that says so."""
+        """Write a short counterexample, and return a remark; if there is none, return a sentence that says so."""
         found = self.search()
-        self.text = show_schedule(found.schedule or ())
+        if not set(found.replicas) <= set(self.draft.listed()):
+            self.take_part(found.replicas)
+        self._write_example(found.schedule or ())
+        return found.note if found.schedule else str(found)
+
+    def _write_example(self, schedule: Sequence[Event]) -> None:
+        self.text = show_schedule(schedule)
         self.examples.add(self.text)
-        return found.note if found.schedule else without_find(found)
 
     def search_again(self) -> str:
         """Say whether another schedule breaks the user's class, besides the one that they built."""
         found = self.search()
-        return f"✗ This breaks it: {found}" if found.schedule else without_find(found)
+        return f"This breaks it: {found}" if found.schedule else str(found)
+
+    def _load_counterexample(self) -> str:
+        """Write the schedule that is known to break the user's class, and return the search's remark on it."""
+        if not self._evidence or not self._evidence.counterexample:
+            return ""
+        schedule, replicas = self._evidence.counterexample
+        self.change(report="")
+        self.take_part(replicas)
+        self._write_example(schedule)
+        found = self._evidence.found
+        return found.note if found and found.schedule else ""
 
     def retype(self) -> str | None:
         """Translate the schedule to the chosen data type, or replace an example by one for that data type."""
         self.change(report="")
-        if self.text in self.examples:
+        original = self.draft.original
+        if original in self.examples:
             return self.example()
-        self.text = translate(self.text, self.draft.family)
-        return self.tidy()
+        self.text = translate(original, self.draft.family)
+        warnings = [left_out(original, self.text), self.tidy()]
+        self.change(translation=(original, self.text))
+        return "\n".join(filter(None, warnings))
 
     def regroup(self) -> None:
         """Rename replicas in the schedule as under "Who takes part". To add or remove a name changes no event."""

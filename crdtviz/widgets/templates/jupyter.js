@@ -91,6 +91,16 @@ const jupyter = {
     return !widget.closest(".jupyter-widgets-disconnected");
   },
 
+  // The titles of an accordion's parts. Otherwise, a part opens only with the mouse.
+  foldsIn(area) {
+    return [...area.querySelectorAll(".crdtviz-panel .jupyter-widget-Collapse-header")];
+  },
+
+  // Otherwise, a screen reader calls an open part closed.
+  isUnfolded(fold) {
+    return fold.parentElement.matches(".jupyter-widget-Collapse-open");
+  },
+
   // JupyterLab reads its shortcuts from events that bubble up. Otherwise, the reader has to save with the menu.
   passOnKey(area, event) {
     const isUnused = area.dispatchEvent(new KeyboardEvent("keydown", event));
