@@ -13,13 +13,7 @@ QUESTION = 'Player(ask="who-sees-milk")'
 WALKTHROUGH = 'Walkthrough("or_set", "add ana milk; ana -> ben; rem ben milk")'
 # The code of a cell, and what the reader clicks in its output
 CONTROLS = [
-    everyday(QUESTION, [".ask label"], id="answer"),
-    pytest.param(QUESTION, [".ask label", ".reveal"], id="show answer"),
-    pytest.param('Quiz("later-time")', [".quiz label"], id="quiz"),
-    pytest.param("Laws()", [".designs label"], id="design"),
-    pytest.param("Dots()", [".deltas label"], id="delta"),
-    pytest.param("Dots()", ["[type=reset]"], id="start again"),
-    pytest.param(WALKTHROUGH, [".step:last-child .head b"], id="step"),
+    everyday(WALKTHROUGH, [".step:last-child .head b"], id="step"),
     pytest.param(WALKTHROUGH, ["[value=code]"], id="view"),
     pytest.param(WALKTHROUGH, ["[name=legend]"], id="legend"),
     pytest.param(WALKTHROUGH, ["[name=view]", ".more"], id="storage"),
@@ -29,6 +23,16 @@ CONTROLS = [
     pytest.param(WALKTHROUGH, [".widget-dropdown label"], id="menu"),
     pytest.param(WALKTHROUGH, [".widget-checkbox input", ".crdtviz-live .head b"], id="live picture"),
     pytest.param('Playground("or_set")', [".adds button"], id="phone"),
+    pytest.param('Playground("or_set")', [".jupyter-widget-Collapse-header"], id="fold"),
+]
+ANSWERS = [
+    everyday(QUESTION, [".ask label"], id="answer"),
+    pytest.param(QUESTION, [".ask label", ".reveal"], id="show answer"),
+    pytest.param(QUESTION, [".ask label", ".reveal", ".reply"], id="text of the reply"),
+    pytest.param('Quiz("later-time")', [".quiz label"], id="quiz"),
+    pytest.param("Laws()", [".designs label:last-of-type"], id="design"),
+    pytest.param("Dots()", [".deltas label"], id="delta"),
+    pytest.param("Dots()", ["[type=reset]"], id="start again"),
 ]
 ACTIVE = re.compile("jp-mod-active")
 
@@ -62,6 +66,37 @@ def test_ctrl_s_saves_and_shift_enter_runs_the_cell(tab, code, clicks):
     tab.raw.keyboard.press("Shift+Enter")
     expect(tab.cell(2)).to_have_class(ACTIVE)
     expect(prompt).not_to_have_text(number)
+
+
+@pytest.mark.parametrize(("code", "clicks"), ANSWERS)
+def test_after_an_answer_shift_enter_keeps_it_and_selects_the_next_cell(tab, code, clicks):
+    cell = run(tab, code)
+    for selector in clicks:
+        cell.locator(f"{selector}:visible").first.click()
+    text, chosen = cell.inner_text(), cell.locator("input:checked").count()
+    saves(tab)
+    tab.raw.keyboard.press("Shift+Enter")
+    expect(tab.cell(2)).to_have_class(ACTIVE)
+    tab.raw.keyboard.press("Shift+Enter")
+    expect(tab.cell(2).locator(".jp-InputPrompt")).to_have_text("[3]:")  # so the question has not run again
+    assert (cell.inner_text(), cell.locator("input:checked").count()) == (text, chosen)
+
+
+def test_ctrl_enter_still_runs_a_question(tab):
+    cell = run(tab, QUESTION)
+    cell.locator(".ask label").first.click()
+    tab.raw.keyboard.press("Control+Enter")
+    expect(cell.locator(".jp-InputPrompt")).to_have_text("[3]:")
+
+
+def test_the_folded_tools_of_a_playground_open_by_keyboard(tab):
+    cell = run(tab, 'Playground("or_set")')
+    cell.get_by_role("button", name="New schedule").focus()
+    for key in ("Tab", "Tab", "Enter"):
+        tab.raw.keyboard.press(key)
+    expect(cell.get_by_role("button", name="More tools")).to_have_attribute("aria-expanded", "true")
+    tab.raw.keyboard.press("Tab")
+    expect(cell.get_by_role("button", name="Shrink")).to_be_focused()
 
 
 @pytest.mark.parametrize(
