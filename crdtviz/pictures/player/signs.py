@@ -58,6 +58,11 @@ def _label_width(step: Step) -> int:
     return width
 
 
+def _arrows(step: Step) -> dict[str, str]:
+    """Return the arrows for a message, by their directions. They are slanted if it left at an earlier step."""
+    return ARROWS if step["sent"] is None else SLANTED_ARROWS
+
+
 def sign_of(step: Step) -> str:
     """Return the sign that is left of an event without its words."""
     sign: str = step["does"][0]
@@ -65,21 +70,19 @@ def sign_of(step: Step) -> str:
         return sign
     if not step["flow"]:
         return OTHER
-    way, _ = step["way"]
-    arrows = ARROWS if step["sent"] is None else SLANTED_ARROWS
-    return arrows[way]
+    direction, _ = step["way"]
+    return _arrows(step)[direction]
 
 
 def sign_meanings(steps: Sequence[Step], schedule: Sequence[Event]) -> list[tuple[str, str]]:
     """Return the signs of a schedule with their meanings, as in ("↓ ↑", "merge"). The first step is the start."""
-    meanings: dict[str, list[str]] = {}
+    meanings: dict[str, set[str]] = {}
     for step, (kind, *_) in zip(steps[1:], schedule):
+        sign = sign_of(step)
+        if sign in _arrows(step).values():  # both directions mean the same
+            sign = " ".join(_arrows(step).values())
         meaning = MEANINGS.get(kind, kind)
         if kind in ("merge", "deliver"):  # their words depend on whether states or operations are sent
             _, meaning = step["does"]
-        meanings.setdefault(sign_of(step), []).append(meaning)
-    signs: dict[str, list[str]] = {}
-    for sign, found in meanings.items():
-        text = series(sorted(set(found)), "or")
-        signs.setdefault(text, []).append(sign)
-    return [(" ".join(alike), text) for text, alike in signs.items()]
+        meanings.setdefault(sign, set()).add(meaning)
+    return [(sign, series(sorted(found), "or")) for sign, found in meanings.items()]
