@@ -24,13 +24,12 @@ const fitToScreen = (screen, player) => {
   else stopProjecting(player);
 };
 
-const showPhonesInstead = player => {
+const addNoRoomNote = player => {
   const note = document.createElement("p");
   note.className = NO_ROOM;
   note.textContent = "The graphs do not fit this window.";
   if (player.querySelector("[name=full-screen]")) note.textContent += " Try “Full screen”.";
   player.querySelector(".views").firstElementChild.after(note);
-  player.querySelector("[name=view]").checked = true;
 };
 
 const returnToGraphs = player => {
@@ -62,8 +61,9 @@ class Fitter {
     returnToGraphs(player);
     if (screen) fitToScreen(screen, player);
     else fitToWindow(area, player, this.#room);
-    if (this.#areGraphsTooLarge(player) && !this.#keepsGraphs) {
-      showPhonesInstead(player);
+    if (this.#areGraphsTooLarge(player)) addNoRoomNote(player);
+    if (noRoomNote(player) && !this.#keepsGraphs) {
+      player.querySelector("[name=view]").checked = true; // the phones
       fitToWindow(area, player, this.#room);
     }
     this.#fitted = {player, layout, controls: controlsHeight(area)};
@@ -75,7 +75,7 @@ class Fitter {
     this.#fitted = {};
     this.#keepsGraphs = true;
     this.fit();
-    this.#keepsGraphs = this.#areGraphsTooLarge(player);
+    this.#keepsGraphs = Boolean(noRoomNote(player));
   }
 
   #areGraphsTooLarge(player) {
@@ -104,9 +104,7 @@ class Fitter {
 // At the top of the window, a walkthrough has room for any later picture, so that no step or edit has to scroll the
 // page and move a button away from the pointer. The page stays where it is if the reader has moved on.
 const scrollToTop = area => {
-  const frame = jupyter.windowOf(area)?.getBoundingClientRect();
-  const {top, bottom} = area.getBoundingClientRect();
-  if (frame && top < frame.bottom && bottom > frame.top) area.scrollIntoView({block: "start"});
+  if (jupyter.isCellInView(area)) area.scrollIntoView({block: "start"});
 };
 
 // A link to the text above a walkthrough shows the whole picture, and as much of that text as there is room for.

@@ -68,9 +68,17 @@ const jupyter = {
     return Boolean(area.closest(".jp-Cell.jp-mod-active"));
   },
 
-  // Shift+Enter selects the next cell. If this is never true, the reader has to scroll to a new picture.
-  isNextCellActive(area) {
-    return Boolean(area.closest(".jp-Cell")?.nextElementSibling?.matches(".jp-mod-active"));
+  // Whether the reader may just have run this cell; Shift+Enter selects the next one. If this or the following is never
+  // true, the reader has to scroll to a new result.
+  wasJustRun(area) {
+    const next = area.closest(".jp-Cell")?.nextElementSibling;
+    return jupyter.isActive(area) || Boolean(next?.matches(".jp-mod-active"));
+  },
+
+  isCellInView(area) {
+    const frame = jupyter.windowOf(area)?.getBoundingClientRect();
+    const cell = area.closest(".jp-Cell")?.getBoundingClientRect();
+    return Boolean(frame && cell) && cell.top < frame.bottom && cell.bottom > frame.top;
   },
 
   // While a notebook waits for its kernel, running a cell only removes its outputs. If this is missed, the picture

@@ -11,7 +11,7 @@ const shownPlayer = area => (fullScreenIn(area) ?? area).querySelector(PICTURES)
 
 const stepsOf = player => [...player.querySelectorAll("[name=step]")];
 
-// While a picture has this note, it shows the phones only because its graphs do not fit. The graphs still count as chosen.
+// A picture has this note if its graphs do not fit. They still count as chosen while it shows the phones instead.
 const NO_ROOM = "crdtviz-no-room";
 const noRoomNote = player => player.querySelector(`.${NO_ROOM}`);
 

@@ -108,5 +108,5 @@ whenControlsAppear(() => {
   // Listen only from here on, because restoring the text is not an edit, and should keep the chosen step.
   area.addEventListener("change", afterChoiceInControls, {signal});
   if (resume && jupyter.isActive(area)) showControls(area);
-  if (jupyter.isActive(area) || jupyter.isNextCellActive(area)) scrollToTop(area);
+  if (jupyter.wasJustRun(area)) scrollToTop(area);
 });
