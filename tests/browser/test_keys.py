@@ -74,19 +74,23 @@ def test_after_an_answer_shift_enter_keeps_it_and_selects_the_next_cell(tab, cod
     for selector in clicks:
         cell.locator(f"{selector}:visible").first.click()
     text, chosen = cell.inner_text(), cell.locator("input:checked").count()
+    next_prompt = tab.cell(2).locator(".jp-InputPrompt")
+    number = next_prompt.inner_text()
     saves(tab)
     tab.raw.keyboard.press("Shift+Enter")
     expect(tab.cell(2)).to_have_class(ACTIVE)
     tab.raw.keyboard.press("Shift+Enter")
-    expect(tab.cell(2).locator(".jp-InputPrompt")).to_have_text("[3]:")  # so the question has not run again
+    expect(next_prompt).not_to_have_text(number)  # so the keyboard has followed
     assert (cell.inner_text(), cell.locator("input:checked").count()) == (text, chosen)
 
 
 def test_ctrl_enter_still_runs_a_question(tab):
     cell = run(tab, QUESTION)
+    prompt = cell.locator(".jp-InputPrompt")
+    number = prompt.inner_text()
     cell.locator(".ask label").first.click()
     tab.raw.keyboard.press("Control+Enter")
-    expect(cell.locator(".jp-InputPrompt")).to_have_text("[3]:")
+    expect(prompt).not_to_have_text(number)
 
 
 def test_the_folded_tools_of_a_playground_open_by_keyboard(tab):

@@ -113,7 +113,7 @@ def test_next_stays_in_sight_above_graphs_that_the_reader_has_chosen(tab, widget
         click_next(player)
         expect(player.locator("[name=step]").nth(k)).to_be_checked()
     expect(player.locator(".what:visible")).to_be_in_viewport(ratio=1)
-    tab.raw.mouse.wheel(0, -2000)  # the pointer is still over Next
+    tab.raw.mouse.wheel(0, -9000)  # the pointer is still over Next
     expect(tab.cell(1)).to_be_in_viewport()
 
 

@@ -1,17 +1,25 @@
-// The script of a panel that is not a walkthrough: its button "run the cell", and the keys of its controls.
+// The script of a panel that is not a walkthrough: its button "run the cell", the keys of its controls, and scrolling.
 /* global jupyter, handleKeysInTextFields, CellRunner */
 const stored = document.currentScript?.previousElementSibling;
 const area = jupyter.areaOf(stored);
 
+// Widgets appear some time after this script has run. Call a function now, and whenever they have changed.
+const onChange = (signal, action) => {
+  const observer = new MutationObserver(action);
+  observer.observe(area, {childList: true, subtree: true, attributeFilter: ["class"]});
+  signal.addEventListener("abort", () => observer.disconnect());
+  action();
+};
+
 // ipywidgets opens a part of an accordion only with the mouse.
 const handleKeysOnFolds = signal => {
-  const describeFolds = () => {
+  onChange(signal, () => {
     for (const fold of jupyter.foldsIn(area)) {
       fold.tabIndex = 0;
       fold.setAttribute("role", "button");
       fold.setAttribute("aria-expanded", jupyter.isUnfolded(fold));
     }
-  };
+  });
   const press = event => {
     const hasModifier = event.shiftKey || event.ctrlKey || event.metaKey;
     if (hasModifier || ![" ", "Enter"].includes(event.key)) return;
@@ -20,16 +28,27 @@ const handleKeysOnFolds = signal => {
     event.stopPropagation();
     event.target.click();
   };
-  const observer = new MutationObserver(describeFolds);
-  observer.observe(area, {childList: true, subtree: true, attributeFilter: ["class"]});
-  signal.addEventListener("abort", () => observer.disconnect());
   area.addEventListener("keydown", press, {signal});
-  describeFolds();
+};
+
+// Below a long class, nobody would see the verdict of a playground and its schedule.
+const scrollToVerdict = signal => {
+  let hasAppeared = false;
+  onChange(signal, () => {
+    const parts = [".full textarea", ".full .phone", ".full .result p"].map(part => area.querySelector(part));
+    if (hasAppeared || parts.includes(null)) return;
+    hasAppeared = true;
+    if (!jupyter.wasJustRun(area) || !jupyter.isCellInView(area)) return;
+    const [schedule, , verdict] = parts;
+    schedule.scrollIntoView({block: "nearest"});
+    verdict.scrollIntoView({block: "nearest"});
+  });
 };
 
 if (area) {
   const signal = jupyter.takeOver(area, "crdtvizPanelListeners");
   handleKeysOnFolds(signal);
+  scrollToVerdict(signal);
   if (jupyter.canRunCell(area)) {
     const runner = new CellRunner(area, stored);
     stored.querySelector("button").onclick = () => runner.run();
