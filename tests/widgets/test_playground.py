@@ -285,10 +285,11 @@ def test_a_class_of_your_own_is_shown_next_to_the_fixed_version():
 
 def test_a_class_that_was_fixed_is_searched_again_and_a_built_schedule_stays(run_cell):
     (ground,) = run_cell((Forgetful, "or_set"))
-    assert ground.story.value
+    example = ground.story.value
     fixed = type("Forgetful", (find("or_set").fixed,), {})
     (ground,) = run_cell((fixed, "or_set"))
-    assert ground.story.value == "" and says(ground.says.value, "No … 5 steps")
+    assert ground.story.value == example != "" and says(ground.says.value, "✓ … No … 5 steps")
+    press(ground, "New schedule")
     choose(ground, "ben adds milk")
     (ground,) = run_cell((Forgetful, "or_set"))
     assert ground.story.value == "add ben milk"

@@ -9,6 +9,7 @@ import ipywidgets as w
 from markupsafe import Markup
 
 from ...base.words import isolate
+from ...pictures.player import Player
 from ...types import find
 from ..panel import Panel, touchable
 from ..phones import Phones
@@ -77,11 +78,17 @@ class Form(Panel):
         buttons = [self.buttons[label] for label in labels if label in self.buttons]
         return w.HBox(buttons).add_class("bar")
 
-    def _show_heading(self, version: str, count: int) -> None:
-        """Say which version the phones show, and after how many steps. The player below may show another step."""
+    def _show_heading(self, player: Player, version: int) -> None:
+        """Say which version of a player the phones show, and when. The player itself may be at another step."""
+        name = player.traces[version].name
+        if name in player.family.versions:
+            name = f"the {name} version"
+        count = len(player.schedule)
         when = f"after the last step ({count})" if count else "before the first step"
-        heading = Markup("<b>{} {}.</b> Tap a phone to add step {}.")
-        self._heading.value = heading.format(isolate(version), when, count + 1)
+        heading = Markup("These phones show <b>{}</b> {}. Tap one to add a step.").format(isolate(name), when)
+        if count and len(player.versions) > 1:
+            heading += " The versions are compared below."
+        self._heading.value = heading
 
 
 def _accordion(parts: Mapping[str, w.Widget]) -> w.Accordion:

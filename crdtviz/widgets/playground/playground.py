@@ -14,7 +14,7 @@ from markupsafe import Markup
 
 from ...base.aliases import formerly
 from ...base.errors import ScheduleError, check_name
-from ...base.guard import Case, guarded
+from ...base.guard import Case, Outcome, guarded
 from ...base.words import isolate, steps
 from ...compat.playgrounds import FormerPlayground
 from ...pictures.player import Player
@@ -73,6 +73,13 @@ def _default_replicas(schedule: str, family: Family) -> Sequence[str]:
     if len(names) == 1:
         names.append(DEFAULT_REPLICAS[0])
     return names
+
+
+def without_find(found: Found) -> str:
+    """Describe a search that has found no counterexample. The long list of what it has tried is folded."""
+    if found.outcome is not Outcome.PASSED:
+        return str(found)
+    return Markup("<details><summary>What was tried, and what is assumed</summary>{}</details>").format(str(found))
 
 
 class Playground(FormerPlayground, Form):
@@ -295,8 +302,7 @@ class Playground(FormerPlayground, Form):
             self.floor.children = self.phones, *self.floor.children[1:]
             close(old)
         self.phones.show(player, able, items, version)
-        name = player.traces[version].name
-        self._show_heading(f"The {name} version" if name in family.versions else name, len(schedule))
+        self._show_heading(player, version)
 
     # Actions. Each may return a message.
 
@@ -317,8 +323,9 @@ class Playground(FormerPlayground, Form):
         found = self.search()
         if not set(found.replicas) <= set(self.draft.listed()):
             self.take_part(found.replicas)
-        self._write_example(found.schedule or ())
-        return found.note if found.schedule else str(found)
+        if found.schedule or not self._evidence:  # a repaired class keeps the schedule that used to break it
+            self._write_example(found.schedule or ())
+        return found.note if found.schedule else without_find(found)
 
     def _write_example(self, schedule: Sequence[Event]) -> None:
         self.text = show_schedule(schedule)
@@ -327,7 +334,7 @@ class Playground(FormerPlayground, Form):
     def search_again(self) -> str:
         """Say whether another schedule breaks the user's class, besides the one that they built."""
         found = self.search()
-        return f"This breaks it: {found}" if found.schedule else str(found)
+        return f"This breaks it: {found}" if found.schedule else without_find(found)
 
     def _load_counterexample(self) -> str:
         """Write the schedule that is known to break the user's class, and return the search's remark on it."""
