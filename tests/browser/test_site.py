@@ -336,6 +336,19 @@ def test_no_single_key_deletes_a_cell(chromium, without_python):
     window.close()
 
 
+def test_shift_enter_keeps_an_answer_while_python_is_loading(chromium, without_python):
+    window = Chromium(chromium)
+    learner, active = Visitor(window), "jupyterapp.shell.currentWidget.content.activeCellIndex"
+    window.goto(f"{without_python}live/notebooks/index.html?path=01_lww_element_set.ipynb")
+    learner.see("Reset lesson")
+    learner.tap("", ".ask label")
+    question = window.run(active)
+    window.press("Shift+Enter")
+    learner.wait(f"{active} == {question + 1}", seconds=30)
+    assert window.run("document.querySelectorAll('.ask :checked').length") == 1
+    window.close()
+
+
 def test_an_updated_lesson_says_so_and_keeps_what_was_written(chromium, without_python):
     window = Chromium(chromium)
     learner, model = Visitor(window), "jupyterapp.shell.currentWidget.content.model"
