@@ -9,6 +9,7 @@ import pytest
 from crdtviz import Playground, Trace
 from crdtviz.widgets.playground.form import LOAD
 from tests import says
+from tests.search.corpus import example
 from tests.widgets.playground import choose, press
 
 
@@ -106,6 +107,12 @@ def test_a_search_that_was_cut_short_gives_no_tick(monkeypatch):
     monkeypatch.setattr("crdtviz.search.judge.now", iter(range(0, 10**9, 100)).__next__)
     ground = Playground(Tags)
     assert marks(ground) == [] and says(ground.says.value, "did not finish")
+
+
+def test_a_class_that_the_search_rejects_is_not_called_right():
+    family, shares_its_tombstones = example("wrong_or_class_dead")
+    ground = Playground(shares_its_tombstones, family)
+    assert says(ground.says.value, "✗ … cannot be tested … class attribute") and "right so far" not in ground.says.value
 
 
 def test_a_mistake_that_no_screen_shows_gets_no_tick():

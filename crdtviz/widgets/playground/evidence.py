@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
-from ...base.guard import Case, Outcome
+from ...base.errors import ScheduleError
+from ...base.guard import Case, Outcome, guarded
 from ...pictures.player import Player
-from ...search.found import Found
+from ...search.found import Found, for_users
+from ...search.judge import Judge
 from .fits import judged
 
 
@@ -15,12 +17,19 @@ class Evidence:
         self.name = name
         self.found: Found | None = None
         self.counterexample: Case | None = None
+        self.is_rejected = False  # by the search, for example because the class gives other results each time
 
-    def add_search(self, found: Found) -> None:
-        """Record the result of a search. Its counterexample is preferred, because it is short."""
+    def search(self, judge: Judge) -> Found:
+        """Run a search, and record its result. Raises ScheduleError for a class that cannot be tested."""
+        try:
+            found = for_users(guarded(judge.verdict, quiet=True).value)
+        except ScheduleError:
+            self.is_rejected = True
+            raise
         self.found = found
-        if found.schedule is not None:
+        if found.schedule is not None:  # it is preferred to the user's, because it is short
             self.counterexample = _plain(found.case)
+        return found
 
     def add_run(self, case: Case, player: Player, has_stopped: bool) -> None:
         """Record a schedule if the class stops or goes wrong in it, and the fixed version does not."""
@@ -42,6 +51,8 @@ class Evidence:
         subject = f"{result.title}: {self.name}"
         if self.is_broken_by_other(case):
             return f"✗ {subject} still goes wrong, but in another schedule."
+        if self.is_rejected:
+            return f"✗ {subject} cannot be tested."
         if self.found is None:
             return f"{subject} is right so far, but other schedules may break it."
         if self.found.outcome is Outcome.PASSED:

@@ -26,7 +26,7 @@ from ...schedules.events import Event, keyed
 from ...schedules.formats import is_json
 from ...schedules.reading import check_replicas, named_replicas, parse_text
 from ...schedules.writing import quoted, show_event, show_schedule
-from ...search.found import Found, for_users
+from ...search.found import Found
 from ...search.hunt import hunt
 from ...search.judge import Judge
 from ...search.shrink import endless, shrink
@@ -311,12 +311,9 @@ class Playground(FormerPlayground, Form):
         version, replicas = self.versions[0], self.draft.listed()[:2]
         scope = self.draft.kind, version, "shows", replicas, self._items_to_offer()[:3]
         seconds = 2 * break_it.SECONDS
-        if not self._evidence:
-            return guarded(partial(hunt, *scope, seconds=seconds), quiet=True).value
-        judge = Judge(*scope, keep_names=self._keeps_names, total=seconds)
-        found = for_users(guarded(judge.verdict, quiet=True).value)
-        self._evidence.add_search(found)
-        return found
+        if self._evidence:
+            return self._evidence.search(Judge(*scope, keep_names=self._keeps_names, total=seconds))
+        return guarded(partial(hunt, *scope, seconds=seconds), quiet=True).value
 
     def example(self) -> str:
         """Write a short counterexample, and return a remark; if there is none, return a sentence that says so."""
