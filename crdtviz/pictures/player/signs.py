@@ -11,13 +11,13 @@ from ..timeline import LABEL
 
 Step = dict[str, Any]  # a column of a Timeline
 
-# Estimates in pixels, for a wide font: the names with the start, and the parts of an event's label
+# Estimated widths in pixels, for a wide font. NAMES includes column 0; the others are parts of an event's label.
 NAMES, PADDING, CHARACTER, SIGN, FLAG = 165, 20, 8, 14, 20
 SHORT_ITEM = 48  # a label with a sign and the first characters of its item
 ARROWS = {"down": "↓", "up": "↑"}
 SLANTED_ARROWS = {"down": "↘\ufe0e", "up": "↗\ufe0e"}  # U+FE0E: as text, not as an emoji
 OTHER = "◆"
-# By kind of event. Any other kind is its own meaning.
+# What the legend calls each kind of event, unless it uses the name of the kind
 MEANINGS = {
     "rem": "remove",
     "ack": "acknowledgement",
@@ -28,11 +28,11 @@ MEANINGS = {
 
 
 class Widths(NamedTuple):
-    """The pixels that a timeline needs, from the most to the least that it can show."""
+    """The widths in pixels below which a timeline has to leave something out."""
 
-    words: int  # with fewer, messages show only their arrows
-    details: int  # with fewer, updates leave out their times, and long items are shortened
-    items: int  # with fewer, all events show only their signs
+    words: int  # below this, messages show only their arrows
+    details: int  # below this, updates leave out their times, and long items are shortened
+    items: int  # below this, all events show only their signs
 
 
 def timeline_widths(steps: Sequence[Step]) -> Widths:
@@ -64,7 +64,7 @@ def _arrows(step: Step) -> dict[str, str]:
 
 
 def sign_of(step: Step) -> str:
-    """Return the sign that is left of an event without its words."""
+    """Return the sign that stands for an event if there is no room for its words."""
     sign: str = step["does"][0]
     if sign:
         return sign
@@ -77,12 +77,24 @@ def sign_of(step: Step) -> str:
 def sign_meanings(steps: Sequence[Step], schedule: Sequence[Event]) -> list[tuple[str, str]]:
     """Return the signs of a schedule with their meanings, as in ("↓ ↑", "merge"). The first step is the start."""
     meanings: dict[str, set[str]] = {}
-    for step, (kind, *_) in zip(steps[1:], schedule):
+    for step, event in zip(steps[1:], schedule):
         sign = sign_of(step)
-        if sign in _arrows(step).values():  # both directions mean the same
-            sign = " ".join(_arrows(step).values())
-        meaning = MEANINGS.get(kind, kind)
-        if kind in ("merge", "deliver"):  # their words depend on whether states or operations are sent
-            _, meaning = step["does"]
+        arrows = _arrows(step).values()
+        if sign in arrows:  # both directions mean the same
+            sign = " ".join(arrows)
+        meaning = _meaning(step, event)
         meanings.setdefault(sign, set()).add(meaning)
-    return [(sign, series(sorted(found), "or")) for sign, found in meanings.items()]
+    entries = []
+    for sign, words in meanings.items():
+        text = series(sorted(words), "or")
+        entries.append((sign, text))
+    return entries
+
+
+def _meaning(step: Step, event: Event) -> str:
+    """Return what the legend calls an event."""
+    kind: str = event[0]
+    if kind in ("merge", "deliver"):  # their words depend on whether states or operations are sent
+        words: str = step["does"][1]
+        return words
+    return MEANINGS.get(kind, kind)

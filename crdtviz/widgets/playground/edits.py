@@ -114,21 +114,23 @@ def rename(text: str, replicas: Mapping[str, str]) -> str:
 def replicas_in(text: str) -> list:
     """Return the replicas that `rename` can find in a schedule, also in an invalid one."""
     found = []
-
-    def note(name: Any) -> Any:
-        found.append(name)
-        return name
-
-    edit_replicas(text, note)
+    for event in _events_in(text):
+        found += [event[place] for place in _replica_places(event)]
     return found
+
+
+def _replica_places(event: list) -> list[int]:
+    """Return the positions in an event that name a replica."""
+    roles = GRAMMAR.get(event[0], ["replica"])
+    given = roles[: len(event) - 1]  # an invalid event may lack arguments
+    return [place for place, role in enumerate(given, 1) if role in REPLICA_ROLES]
 
 
 def edit_replicas(text: str, change: Callable) -> str:
     """Apply `change` to every replica in the text of a schedule."""
 
     def change_event(event: list) -> list:
-        roles = GRAMMAR.get(event[0], ["replica"])
-        places = [place for place, role in enumerate(roles, 1) if role in REPLICA_ROLES]
+        places = _replica_places(event)
         return [change(part) if place in places else part for place, part in enumerate(event)]
 
     return edit(text, change_event)
@@ -191,7 +193,7 @@ def _events_in(text: str) -> list[list]:
 
 
 def _has_time(event: list) -> bool:
-    """Return whether an event is an update with one more argument than it has without a time."""
+    """Return whether an event is an update that has a time as its last argument."""
     untimed = 4 if event[0] == "set" else 3
     return event[0] in CHANGES and len(event) > untimed
 

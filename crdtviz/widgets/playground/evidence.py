@@ -1,4 +1,4 @@
-"""The verdict on a user's own class. One schedule that ends right does not earn it a tick."""
+"""The verdict on a user's own class. It gets a tick only if it has passed the search."""
 
 from __future__ import annotations
 
@@ -13,8 +13,7 @@ from .fits import judged
 class Evidence:
     """What a playground knows about a class: the result of its search, and a schedule that breaks the class."""
 
-    def __init__(self, name: str):
-        self.name = name
+    def __init__(self) -> None:
         self.found: Found | None = None
         self.counterexample: Case | None = None
         self.is_rejected = False  # by the search, for example because the class gives other results each time
@@ -27,7 +26,7 @@ class Evidence:
             self.is_rejected = True
             raise
         self.found = found
-        if found.schedule is not None:  # it is preferred to the user's, because it is short
+        if found.schedule is not None:  # this replaces a counterexample that the user built, which may be longer
             self.counterexample = _plain(found.case)
         return found
 
@@ -48,7 +47,8 @@ class Evidence:
         result = judged(player.traces)
         if result.wrong or result.faulty or result.warning:
             return str(result)
-        subject = f"{result.title}: {self.name}"
+        own = player.traces[0]
+        subject = f"{result.title}: {own.name}"
         if self.is_broken_by_other(case):
             return f"✗ {subject} still goes wrong, but in another schedule."
         if self.is_rejected:

@@ -135,14 +135,14 @@ class Playground(FormerPlayground, Form):
                 family = find(data_type).version(family)
             self.versions = [family, "fixed"]
         kind: Any = data_type or family
-        self._keeps_names = replicas is not None or bool(elements)  # a class may accept only these
+        self._keeps_names = replicas is not None or bool(elements)  # the user's class may accept no other names
         if replicas is None:
             replicas = _default_replicas(schedule, find(kind))
         replicas = check_replicas(replicas)
-        self._evidence: Evidence | None = None  # about a class of the user's
+        self._evidence: Evidence | None = None  # only for the user's own class
         if isinstance(family, type):
             check_own_class(find(kind), family, replicas)
-            self._evidence = Evidence(family.__name__)
+            self._evidence = Evidence()
         self.simple = simple
         self._elements = check_replicas(elements, "elements") if elements else ()
         self.start = tidied(schedule, find(kind))
@@ -185,7 +185,7 @@ class Playground(FormerPlayground, Form):
         if self.simple:
             actions = {"Undo": self.take_back, "Start again": self.start_again}
         if self._evidence:
-            actions[LOAD] = self._load_counterexample
+            actions[LOAD] = partial(self._load_counterexample, self._evidence)
         self.buttons = {}
         for label, action in actions.items():
             self.buttons[label] = w.Button(description=label, layout={"width": "auto"})
@@ -307,7 +307,7 @@ class Playground(FormerPlayground, Form):
     # Actions. Each may return a message.
 
     def search(self) -> Found:
-        """Search for a short counterexample. A class of the user's gets the full search, as in an exercise."""
+        """Search for a short counterexample. The user's own class gets the full search, as in an exercise."""
         version, replicas = self.versions[0], self.draft.listed()[:2]
         scope = self.draft.kind, version, "shows", replicas, self._items_to_offer()[:3]
         seconds = 2 * break_it.SECONDS
@@ -316,7 +316,7 @@ class Playground(FormerPlayground, Form):
         return guarded(partial(hunt, *scope, seconds=seconds), quiet=True).value
 
     def example(self) -> str:
-        """Write a short counterexample, and return a remark; if there is none, return a sentence that says so."""
+        """Write a short counterexample, and return a remark on it. If there is none, return what was tried."""
         found = self.search()
         if not set(found.replicas) <= set(self.draft.listed()):
             self.take_part(found.replicas)
@@ -333,15 +333,15 @@ class Playground(FormerPlayground, Form):
         found = self.search()
         return f"This breaks it: {found}" if found.schedule else without_find(found)
 
-    def _load_counterexample(self) -> str:
+    def _load_counterexample(self, evidence: Evidence) -> str:
         """Write the schedule that is known to break the user's class, and return the search's remark on it."""
-        if not self._evidence or not self._evidence.counterexample:
+        if evidence.counterexample is None:
             return ""
-        schedule, replicas = self._evidence.counterexample
+        schedule, replicas = evidence.counterexample
         self.change(report="")
         self.take_part(replicas)
         self._write_example(schedule)
-        found = self._evidence.found
+        found = evidence.found
         return found.note if found and found.schedule else ""
 
     def retype(self) -> str | None:

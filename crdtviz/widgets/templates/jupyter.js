@@ -68,13 +68,13 @@ const jupyter = {
     return Boolean(area.closest(".jp-Cell.jp-mod-active"));
   },
 
-  // Whether the reader may just have run this cell; Shift+Enter selects the next one. If this or the following is never
-  // true, the reader has to scroll to a new result.
+  // After a run, this cell is selected or, with Shift+Enter, the next one. Otherwise, the reader has to scroll.
   wasJustRun(area) {
     const next = area.closest(".jp-Cell")?.nextElementSibling;
     return jupyter.isActive(area) || Boolean(next?.matches(".jp-mod-active"));
   },
 
+  // If this is never true, the reader has to scroll to a new result.
   isCellInView(area) {
     const frame = jupyter.windowOf(area)?.getBoundingClientRect();
     const cell = area.closest(".jp-Cell")?.getBoundingClientRect();
