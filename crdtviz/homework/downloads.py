@@ -12,7 +12,7 @@ from tempfile import mkdtemp
 
 from ..base.errors import ScheduleError
 from .archives import ARCHIVE, BY_A_TOOL, DEPTH, Allowance, is_archive, unpack, with_real_names
-from .files import CODE_ENDING, Upload, contents, is_clutter
+from .files import CODE_ENDING, Upload, contents, is_clutter, may_hold_solution
 from .systems import (
     GRADESCOPE_FOLDER,
     GRADESCOPE_LIST,
@@ -25,7 +25,7 @@ from .systems import (
 
 MEGABYTES, FILES = 4000, 200_000  # in the archives that hold the whole class
 NO_STUDENT = "it is not a program, and its name does not say whose it is"
-REPLACED = "it was handed in again later"
+REPLACED = "it was handed in again later, or has been unpacked"
 
 
 @dataclass
@@ -108,9 +108,12 @@ class Download:
                 name = bare_name(path)
                 self.add(("plain", above, name), [Student(name)], uploads[path])
         for path, reason in reasons.items():
-            owner = self.found.get(("plain", above, path.stem))
+            is_unpacked = is_archive(path) and reason not in ("", BY_A_TOOL)
+            owner = self.found.get(("plain", above, bare_name(path) if is_unpacked else path.stem))
             if reason == NO_STUDENT and owner:  # ana.pdf next to ana.py
                 owner.uploads.append(uploads[path])
+            elif is_unpacked and owner:  # ana.zip next to the folder ana, which may be older
+                owner.uploads.append(uploads[path]._replace(replaced=True))
             elif reason:
                 self.unused[above + path.name] = reason
 
@@ -119,7 +122,7 @@ class Download:
         if path.is_dir():
             if not (alone or is_download(path)):
                 return False
-            self.read(path, f"{place}/", depth)
+            self.read(path, f"{place}/", depth, wrapped=alone and _leads_to_several_solutions(path))
             return True
         if not is_archive(path) or depth == DEPTH:
             return False
@@ -151,12 +154,14 @@ class Download:
     def read_canvas(self, uploads: dict[Path, Upload]) -> None:
         """Move the uploads that Canvas has named to their submissions, the latest first."""
         matches = from_canvas(uploads)
+        names = {(match["id"], match["file"] or path.name) for path, match in matches.items()}
         seen = set()
         for path, match in sorted(matches.items(), key=lambda item: -int(item[1]["number"] or 0)):
             student = Student(match["student"] or "", match["id"])
             name = name_before_canvas(match["file"] or path.name)
-            upload = uploads.pop(path)._replace(name=name, replaced=(student, name) in seen)
-            self.add(("Canvas", *student), [student], upload)
+            # Without a task.py, the student may have chosen the names task-1.py and task-2.py.
+            replaced = (student, name) in seen and (student.id, name) in names
+            self.add(("Canvas", *student), [student], uploads.pop(path)._replace(name=name, replaced=replaced))
             seen.add((student, name))
 
     def read_gradescope(self, uploads: dict[Path, Upload], folder: Path, above: str) -> None:
@@ -179,6 +184,17 @@ class Download:
             if not submission.students:
                 self.unused |= {upload.place: REPLACED for upload in submission.uploads}
                 del self.found[key]
+
+
+def _leads_to_several_solutions(folder: Path) -> bool:
+    """Return whether the first folder with more than one submission in it, from this one down, has two solutions."""
+    try:
+        work = [path for path in contents(folder) if not why_no_submission(path)]
+    except PermissionError:  # it gets a row, with the reason
+        return False
+    if len(work) == 1 and work[0].is_dir():
+        return _leads_to_several_solutions(work[0])
+    return sum(map(may_hold_solution, work)) > 1
 
 
 def is_download(folder: Path) -> bool:

@@ -6,6 +6,7 @@ import os
 import re
 import shutil
 from collections.abc import Sequence
+from contextlib import suppress
 from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import NamedTuple
@@ -24,7 +25,7 @@ class Upload(NamedTuple):
 
     place: its path in the download, which is how the teacher knows it.
     name: the name that the student gave it.
-    replaced: whether the student handed it in again later.
+    replaced: whether the student handed it in again later, or the teacher has unpacked it.
     """
 
     path: Path
@@ -37,7 +38,20 @@ def is_clutter(path: Path) -> bool:
     """Return whether a file or folder is nobody's work: it is hidden, a cache or an environment, for example."""
     if IGNORED.match(path.name) or path.name in TOOL_FOLDERS:
         return True
-    return os.path.exists(path / "pyvenv.cfg") or os.path.exists(path / "conda-meta")
+    is_environment = os.path.exists(path / "pyvenv.cfg") or os.path.exists(path / "conda-meta")
+    # After `python -m venv .`, the work is in the folder of the environment.
+    return is_environment and not any(CODE_ENDING.search(file.name) for file in path.iterdir())
+
+
+def may_hold_solution(path: Path) -> bool:
+    """Return whether a path is an archive, a file that defines `view`, or a folder with one of these in it."""
+    for file in [path, *path.rglob("*")]:
+        if is_archive(file):
+            return True
+        with suppress(OSError):  # it gets a row, with the reason
+            if CODE_ENDING.search(file.name) and file.is_file() and b"def view" in file.read_bytes():
+                return True
+    return False
 
 
 def contents(folder: Path) -> list[Path]:
@@ -69,7 +83,10 @@ class Files:
                 target.parent.mkdir(exist_ok=True)
             else:
                 target = folder / upload.name
+            unreadable = dict(self.unreadable)
             self.copy(upload.path, target, upload.place, 0)
+            if upload.replaced:  # it is not needed
+                self.unreadable = unreadable
             for file in self.places:
                 self.uploads.setdefault(file, upload)
 

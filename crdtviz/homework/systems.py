@@ -14,6 +14,7 @@ from typing import NamedTuple
 from unicodedata import normalize
 
 from ..base.errors import ScheduleError
+from .files import may_hold_solution
 
 # smithana_LATE_101_9001_playlist.py, smithana_101_text.html or, if marking is anonymous, anon_x7Kq2_9001_playlist.py
 # The name of a group can be a number, as in 1_101_9001_playlist.py. Unlike a month, an id never begins with 0.
@@ -49,9 +50,10 @@ def from_canvas(paths: Iterable[Path]) -> dict[Path, re.Match[str]]:
     matches = {path: match for path in paths if (match := CANVAS.fullmatch(normalize("NFC", path.name)))}
     students = {(match["id"], match["student"]) for match in matches.values()}
     if len({name or user for user, name in students}) == 1:
-        programs = [path for path in matches if path.is_file() and b"def view" in path.read_bytes()]
-        if len(programs) > len(students):  # more likely a whole class, and the one name is that of the homework
-            return {}
+        programs = [match["file"] or "" for path, match in matches.items() if may_hold_solution(path)]
+        is_one_file = len({*programs}) == len(programs) and len({*map(name_before_canvas, programs)}) == 1
+        if len(programs) > len(students) and not is_one_file:
+            return {}  # more likely a whole class, and the one name is that of the homework
     uploads = {(match["number"], match["id"]) for match in matches.values() if match["number"]}
     names, owners = Counter(user for user, _ in students), Counter(number for number, _ in uploads)
     return {path: match for path, match in matches.items() if names[match["id"]] == 1 and owners[match["number"]] <= 1}

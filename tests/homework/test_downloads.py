@@ -217,6 +217,35 @@ def test_a_zipped_folder_of_students_is_a_class(tmp_path):
     assert students(tmp_path / "all.zip", tmp_path) == [("ana", ""), ("bo", "")]
 
 
+@pytest.mark.parametrize("above", ["cs/hw", "2027/cs/sheet 3/all"])
+@pytest.mark.parametrize("work", [{"ana.py": RIGHT, "ben.py": WRONG}, {"ana/a.py": RIGHT, "ben.zip": b""}])
+def test_a_class_can_be_deep_in_an_archive(above, work, tmp_path):
+    lay_out(tmp_path, {"all.zip": zipped({f"{above}/{name}": content for name, content in work.items()})})
+    assert students(tmp_path / "all.zip", tmp_path) == [("ana", ""), ("ben", "")]
+
+
+def test_the_only_student_in_an_archive_stays_one_student(tmp_path):
+    lay_out(tmp_path, {"all.zip": zipped({"hw/ana/src/myset.py": NEEDS_HELPER, "hw/ana/src/helper.py": HELPER})})
+    assert students(tmp_path / "all.zip", tmp_path) == [("ana", "")]
+
+
+@pytest.mark.parametrize("ending", ["/myset.py", "/src/a.ipynb", ".zip"])
+def test_numbers_in_the_names_of_folders_and_archives_are_not_taken_for_ids(ending, tmp_path):
+    names = ["sheet_3_4711_ana", "sheet_3_4712_ben"]
+    work = lay_out(tmp_path / "work", {name + ending: RIGHT for name in names})
+    assert students(work, tmp_path) == [(name, "") for name in names]
+
+
+def test_the_only_student_on_canvas_can_hand_in_a_file_again(tmp_path):
+    work = lay_out(tmp_path / "work", {"ana_101_9001_set.py": WRONG, "ana_101_9002_set-1.py": RIGHT})
+    assert students(work, tmp_path) == [("ana", "101")]
+
+
+def test_a_folder_with_work_and_an_environment_is_a_student(tmp_path):
+    work = lay_out(tmp_path / "work", {"ana/pyvenv.cfg": b"", "ana/myset.py": RIGHT})
+    assert students(work, tmp_path) == [("ana", "")]
+
+
 def test_only_the_marks_of_a_teacher_are_no_student(tmp_path):
     names = "ana/marks.csv ana/feedback/a.html ana/a.py bo/marks.csv old/marks.csv old/feedback/a.html venv/pyvenv.cfg"
     download = read(lay_out(tmp_path / "work", dict.fromkeys(names.split(), b"")), tmp_path)
