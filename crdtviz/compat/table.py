@@ -42,7 +42,7 @@ FORMER = {
     "hints": "widgets.hints",
     "history": "widgets.playground.history",
     "homework.feedback": "for_homework=compat.wrappers.for_homework",
-    "homework.marking": "homework.process homework.results homework.programs homework.files",
+    "homework.marking": "homework.process homework.results homework.programs homework.files homework.choices",
     "hunt": """
         astray=search.twins.shows_wrong_view watched=search.stopping.within_limits search.hunt search.found search.twins
         search.exhaustive search.random_runs search.stopping search.judge search.verify base.callbacks compat.wrappers

@@ -85,8 +85,8 @@ class Guard:
     ended: what ended earlier processes, as {what was running: sentence}.
     changed: whether a merge has changed its source. That affects nothing else while `copies` is true.
     counts: whether the lines that a method runs are limited.
-    lacking: the names that are not defined because an import failed, each with that error.
-    needed: the error of a failed import that a method has needed, or "".
+    lacking: the names that are not defined because an import or another statement failed, each with that error.
+    needed: the error of such a statement that a method has needed, or "".
     """
 
     def __init__(self, folder: Path, ended: dict[str, str]):
@@ -116,7 +116,7 @@ class Guard:
         self.running.write(what.encode(errors="replace").ljust(200))
 
     def import_behind(self, error: BaseException) -> str:
-        """Return the error of the failed import that has caused an error, or "" if it has another cause."""
+        """Return the error of the failed import or statement that has caused an error, or "" if there is none."""
         if isinstance(error, ImportError):
             return describe(error)
         if isinstance(error, NameError):

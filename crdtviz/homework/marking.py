@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import sys
-from collections.abc import Callable, Collection, Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor, as_completed
 from pathlib import Path
 from tempfile import TemporaryDirectory
@@ -14,16 +14,13 @@ from ..base.errors import ScheduleError
 from ..base.words import amount, series
 from ..compat.importer import restore_names
 from .archives import is_archive, with_real_names
-from .downloads import NO_STUDENT, REPLACED, Download, Submission, single, why_no_submission
-from .exam import SECONDS, Test, exam, not_marked, shares, total
+from .choices import mark
+from .downloads import NO_STUDENT, Download, why_no_submission
+from .exam import SECONDS, exam, shares, total
 from .feedback import write_page
-from .files import CODE, Files, contents
-from .process import mark_file
-from .programs import candidates
-from .results import EarlierRun, page_names, write_table, write_unused
-
-TRIED = 5  # files of one submission, if nothing says which is the program
-NAMED = 10  # students or files in a sentence; the tables have all
+from .files import contents
+from .namesakes import with_namesakes
+from .results import EarlierRun, page_names, some, write_table, write_unused
 
 
 def mark_folder(
@@ -79,6 +76,7 @@ def mark_folder(
             stop.set()
             pool.shutdown(cancel_futures=True)
             rows = [results[number] | each._asdict() for number in sorted(results) for each in found[number].students]
+            rows = with_namesakes(rows)
             write_table(out, rows, tests)
             write_unused(out, unused)
     earlier.drop_if_repeated()
@@ -97,106 +95,26 @@ def summary_of_one(row: dict[str, Any], out: Path) -> str:
     """Return what is said about a single file."""
     page = out / "feedback" / row["page"]
     if row.get("unmarked"):
-        return f"{row['remarks'][0]}\nSee {page}"
-    return f"{total(row)} of 100 points: see {page}"
+        return "\n".join([*row["remarks"], f"See {page}"])
+    return "\n".join([f"{total(row)} of 100 points: see {page}", *row["doubts"]])
 
 
 def summary(rows: Sequence[dict[str, Any]], unused: Mapping[str, str], out: Path) -> list[str]:
     """Return the lines that are said about a class."""
     unmarked = [row["name"] or row["id"] for row in rows if row.get("unmarked")]
+    doubtful = [row["name"] or row["id"] for row in rows if row.get("doubts") and not row.get("unmarked")]
     strays = [place for place, reason in unused.items() if reason == NO_STUDENT]
     counts = f"{len(rows) - len(unmarked)} of {amount(len(rows), 'student')} marked"
     lines = [f"{counts}: see {out / 'marks.csv'} and the pages in {out / 'feedback'}"]
     if unmarked:
         lines.append(f"{len(unmarked)} not marked, with the reason in the table: {some(unmarked)}")
+    if doubtful:
+        lines.append(f"{len(doubtful)} to check, because another choice may give other points: {series(doubtful)}")
     if unused:
         lines.append(f"The files that were not used are listed in {out / 'unused.csv'}")
     if strays:
         lines.append(f"No student was found for {some(strays)}")
     return lines
-
-
-def some(names: Sequence[str]) -> str:
-    """Return the first names of a list, and how many more there are."""
-    more = [f"{len(names) - NAMED} more"] if len(names) > NAMED else []
-    return series([*names[:NAMED], *more])
-
-
-def mark(
-    submission: Submission | Path,
-    family: str,
-    wanted: str,
-    tests: Sequence[Test],
-    stop: Event,
-    *,
-    seconds: float = SECONDS,
-) -> dict[str, Any]:
-    """Return the result for a submission: the points of each part, remarks, and what its page shows.
-
-    It also has the `file` that was marked, the `upload` with that file in it, and the files that are `unused`.
-    """
-    if isinstance(submission, Path):
-        submission = single(submission)
-    with TemporaryDirectory(prefix="crdtviz", ignore_cleanup_errors=True) as place:
-        folder = Path(place).resolve()
-        files = Files(submission.uploads, folder / "files")  # a copy, because students' code may write there
-        programs = candidates(files, family, wanted)[:TRIED]
-        if not programs:
-            return without_program(submission, files, tests)
-        code = {file: file.read_bytes() for file in programs}
-        results = {}
-        for file in programs:
-            job = {"family": family, "class": wanted, "file": str(file), "tests": tests, "seconds": seconds}
-            results[file] = mark_file(folder, job, stop)
-            if total(results[file]) == 100:
-                break
-    best = max(results, key=lambda file: (total(results[file]), not results[file].get("unmarked")))
-    result = results[best]
-    used = {best, *map(Path, result.pop("imported", []))}
-    problems = unreadable(files)
-    if problems and total(result) == 0 and not result.get("unmarked"):  # the real program may be what was left out
-        result = not_marked(tests, problems.pop(0))
-    result["remarks"] += problems
-    for file in programs:
-        if file not in used and code[file] != code[best]:
-            result["remarks"].append(other_program(files.places[file], results.get(file, {}), files.places[best]))
-    origin = {"file": files.places[best], "own_name": best.name, "upload": files.uploads[best].path}
-    return result | origin | {"unused": unused_files(files, used)}
-
-
-def other_program(place: str, result: dict[str, Any], best: str) -> str:
-    """Return the remark about a file that may also be the program. Its `result` is empty if it was not tried."""
-    if result.get("unmarked"):
-        return f"{best} counts, and {place} could not be run. {result['unmarked']}"
-    return f"{best} counts, because {place} would not earn more."
-
-
-def without_program(submission: Submission, files: Files, tests: Sequence[Test]) -> dict[str, Any]:
-    """Return the result for a submission without a Python file or a notebook."""
-    only = f", only {some([file.name for file in files.places])}" if files.places else ""
-    reason = " ".join(unreadable(files)) or f"there is no .py file and no notebook{only}."
-    first = submission.uploads[0]
-    return not_marked(tests, reason) | {"file": first.place, "upload": first.path, "unused": unused_files(files, ())}
-
-
-def unreadable(files: Files) -> list[str]:
-    """Return a sentence for each file that could not be read, and may have the program in it."""
-    return [f"{place} was left out: {reason}." for place, reason in files.unreadable.items()]
-
-
-def unused_files(files: Files, used: Collection[Path]) -> dict[str, str]:
-    """Return the files of a submission that played no part in its mark, as {path in the download: reason}."""
-    unused = dict(files.left_out)
-    for file, place in files.places.items():
-        if file in used:
-            continue
-        if files.uploads[file].replaced:
-            unused[place] = REPLACED
-        elif file.suffix in CODE:
-            unused[place] = "another file counts, which does not import it"
-        else:
-            unused[place] = "it is neither a .py file nor a notebook"
-    return unused
 
 
 def submissions(folder: Path) -> list[Path]:

@@ -1,4 +1,4 @@
-"""Find the program to mark among the files of a submission, without running any of them."""
+"""Find the programs among the files of a submission, the most likely first, without running any of them."""
 
 from __future__ import annotations
 
@@ -6,6 +6,7 @@ import ast
 import re
 import warnings
 from pathlib import Path
+from typing import NamedTuple
 
 from ..schedules.formats import decoded
 from ..search.user_classes import calls
@@ -14,35 +15,52 @@ from .cells import code_cells
 from .files import CODE, Files
 
 
-def candidates(files: Files, family: str, wanted: str) -> list[Path]:
-    """Return the files that are most likely the student's program. There are several if nothing tells them apart."""
+class Rank(NamedTuple):
+    """How likely a file is to be the student's program. An earlier field matters more than a later one."""
+
+    has_work: bool  # it has the class or one of its methods, and is not the empty outline
+    is_whole: bool  # it has the class, or all of its methods
+    is_latest: bool
+    has_class: bool
+    methods: int
+
+
+def ranked(files: Files, family: str, wanted: str) -> dict[Path, Rank]:
+    """Return the files that may be the student's program, the most likely first."""
     ranks = {}
     for file, upload in files.uploads.items():
         if file.suffix in CODE:
             has_class, methods = fit(file, family, wanted)
             has_work = (has_class or methods > 0) and not is_outline(file, family)
-            ranks[file] = has_work, has_class, not upload.replaced, methods
+            is_whole = has_class or methods == len(calls(find(family)))
+            ranks[file] = Rank(has_work, is_whole, not upload.replaced, has_class, methods)
     best = max(ranks.values(), default=None)
-    return [file for file, rank in ranks.items() if rank == best]
+    possible = [file for file, rank in ranks.items() if rank.has_work or rank == best]
+    possible.sort(key=lambda file: ranks[file], reverse=True)
+    return {file: ranks[file] for file in possible}
 
 
 def fit(file: Path, family: str, wanted: str) -> tuple[bool, int]:
     """Return whether a file defines the class to mark, and how many of its methods: the largest is the best."""
-    text = code_in(file)
-    methods = sum(bool(re.search(rf"\bdef {name}\b", text)) for name in calls(find(family)))
-    return bool(re.search(rf"\bclass {re.escape(wanted)}\b", text)), methods
+    names = {name for code in _code_in(file) for name in _defined_in(code)}
+    return wanted in names, len(names.intersection(calls(find(family))))
 
 
 def is_outline(file: Path, family: str) -> bool:
     """Return whether the methods in a file are still empty, as they were handed out."""
-    try:
-        with warnings.catch_warnings(action="ignore"):  # the teacher need not hear of a student's escape sequences
-            tree = ast.parse(code_in(file))
-    except (SyntaxError, ValueError, RecursionError, MemoryError):
+    names = calls(find(family))
+    with_methods = [code for code in _code_in(file) if not _defined_in(code).isdisjoint(names)]
+    return bool(with_methods) and all(has_only_placeholders(code, family) for code in with_methods)
+
+
+def has_only_placeholders(code: str, family: str) -> bool:
+    """Return whether some code is valid Python in which no method of a data type has been filled in."""
+    tree = _parsed(code)
+    if tree is None:
         return False
     names = calls(find(family))
     methods = [node for node in ast.walk(tree) if isinstance(node, ast.FunctionDef) and node.name in names]
-    return bool(methods) and all(is_placeholder(statement) for method in methods for statement in method.body)
+    return all(is_placeholder(statement) for method in methods for statement in method.body)
 
 
 def is_placeholder(statement: ast.stmt) -> bool:
@@ -53,13 +71,30 @@ def is_placeholder(statement: ast.stmt) -> bool:
     return isinstance(statement, (ast.Pass, ast.Raise))
 
 
-def code_in(file: Path) -> str:
-    """Return the code in a Python file or a notebook; or, if the file is damaged, whatever can be read."""
+def _defined_in(code: str) -> set[str]:
+    """Return the names of the classes, functions and methods in some code, even if it has a syntax error."""
+    tree = _parsed(code)
+    if tree is None:
+        return set(re.findall(r"(?m)^[^#\n]*?\b(?:class|def) +(\w+)", code))
+    return {node.name for node in ast.walk(tree) if isinstance(node, (ast.ClassDef, ast.FunctionDef))}
+
+
+def _parsed(code: str) -> ast.Module | None:
+    """Return the syntax tree of some code, or None if it is not valid Python."""
+    try:
+        with warnings.catch_warnings(action="ignore"):  # the teacher need not hear of a student's escape sequences
+            return ast.parse(code)
+    except (SyntaxError, ValueError, RecursionError, MemoryError):
+        return None
+
+
+def _code_in(file: Path) -> list[str]:
+    """Return the code of a Python file, or that of each cell of a notebook; or, if it is damaged, what can be read."""
     data = file.read_bytes()
     try:
         text = decoded(data).removeprefix("\ufeff")
         if file.suffix != ".ipynb":
-            return text
-        return "\n".join(code_cells(text).values())
+            return [text]
+        return list(code_cells(text).values())
     except (ValueError, LookupError, TypeError, RecursionError):
-        return data.decode("latin-1")
+        return [data.decode("latin-1")]

@@ -9,16 +9,23 @@ from itertools import count
 from pathlib import Path
 from typing import Any
 
-from ..base.words import printable
+from ..base.words import printable, series
 from .archives import with_real_names
 from .exam import Test, shares, total
 from .feedback import MADE
 from .systems import MOODLE
 
+NAMED = 10  # students or files in a sentence; the tables have all
 REMARK = 1000  # characters in the table; the page has all
 UNSAFE = r"[^\w .()-]"  # in the name of a file
 FORMULA = r'(?=[\s"]*[-+=@－＋＝＠])'  # the start of a formula; spreadsheets may ignore spaces and quotes there
 OUTPUTS = "marks.csv", "unused.csv", "feedback"
+
+
+def some(names: Sequence[str]) -> str:
+    """Return the first names of a list, and how many more there are."""
+    more = [f"{len(names) - NAMED} more"] if len(names) > NAMED else []
+    return series([*names[:NAMED], *more])
 
 
 def page_names(found: Sequence[Path]) -> dict[Path, str]:
@@ -51,14 +58,23 @@ def write_table(out: Path, rows: Sequence[dict[str, Any]], tests: Sequence[Test]
     """Write marks.csv. What could not be marked has empty cells in place of points."""
     lines: list = [["submission", "total", *shares(tests), "page", "remark", "id", "name", "status"]]
     for row in rows:
-        remark = " | ".join(row["remarks"])
-        remark = remark if len(remark) <= REMARK else f"{remark[:REMARK]}…"
+        remark = _remark(row)
         numbers, status = [total(row), *row["parts"].values()], "marked"
         if row.get("unmarked"):
             numbers, status = [""] * len(numbers), "not marked"
         words = [text(cell, "'") for cell in (remark, row.get("id", ""), row.get("name", ""))]
         lines.append([text(row["file"], "./"), *numbers, text(row["page"], "./"), *words, status])
     write_csv(out / "marks.csv", lines)
+
+
+def _remark(row: dict[str, Any]) -> str:
+    """Return the remarks of a row for one cell. Doubts about its points come first, so that they are not cut off."""
+    remarks = row["remarks"]
+    if row.get("doubts") and not row.get("unmarked"):
+        others = [remark for remark in remarks if remark not in row["doubts"]]
+        remarks = [f"Please check: {' '.join(row['doubts'])}", *others]
+    remark = " | ".join(remarks)
+    return remark if len(remark) <= REMARK else f"{remark[:REMARK]}…"
 
 
 def write_unused(out: Path, unused: Mapping[str, str]) -> None:

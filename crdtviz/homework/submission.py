@@ -16,17 +16,18 @@ from ..base import limits, messages
 from ..base.errors import ScheduleError
 from ..base.guard import guarded, users_call
 from ..base.tracebacks import describe
-from ..base.words import capitalized, listed, series
+from ..base.words import capitalized
 from ..runs.possible import first_schedule
 from ..runs.trace import Trace
 from ..schedules.formats import decoded
 from ..search.advice import other_semantics
 from ..search.loading import package_for
 from ..search.random_runs import until_wrong
-from ..search.user_classes import calls, lacking
+from ..search.user_classes import calls
 from ..types import Family, find
 from .cells import code_cells
-from .exam import CHANGED, ELEMENTS, NAMES, SECONDS, Test, not_marked, points
+from .classes import Definitions, choose, is_empty  # noqa: F401 (programs may import `choose` from here)
+from .exam import CHANGED, ELEMENTS, NAMES, SECONDS, Test, not_marked, points, total
 from .feedback import explain
 from .guard import Guard
 from .programs import is_outline
@@ -52,12 +53,15 @@ def sources(file: Path) -> Iterator[Path]:
         yield place
 
 
-def run(file: Path, guard: Guard) -> tuple[dict[str, Any], str]:
+def run(file: Path, guard: Guard, *, definitions: Definitions | None = None) -> tuple[dict[str, Any], str]:
     """Run a student's file. Return its names, and the first error or "".
 
     Statements run one by one, so that an error costs only what depends on it. Of a notebook, only imports,
     assignments, functions and classes are run. Failed imports are returned only if there is no other error.
+
+    definitions: where to note the classes, and the definitions that fail.
     """
+    definitions = definitions or Definitions()
     name = "homework" if file.stem.partition(".")[0] in sys.modules else file.stem
     module, first, failed_import = ModuleType(name), "", ""
     module.__package__ = package_for(file.parent)
@@ -66,7 +70,7 @@ def run(file: Path, guard: Guard) -> tuple[dict[str, Any], str]:
     sys.path += [str(folder) for folder in file.parents[1:] if folder.is_relative_to(Path.cwd())]  # for `import src.a`
 
     def execute(statement: ast.stmt, source: Path) -> None:
-        guard.enter(f"line {statement.lineno} of {source.name}")
+        guard.enter(_place(statement, source))
         code = ast.Module([statement], [])
         try:
             exec(compile(code, source, "exec", dont_inherit=True), vars(module))
@@ -77,9 +81,11 @@ def run(file: Path, guard: Guard) -> tuple[dict[str, Any], str]:
 
     try:
         for source in sources(file):
+            text = source.read_text(encoding="utf-8")
             try:
-                tree = ast.parse(source.read_text(encoding="utf-8"), source.name)
+                tree = ast.parse(text, source.name)
             except (SyntaxError, ValueError) as error:
+                definitions.note_failure(text, describe(error))
                 first = first or describe(error)
                 continue
             for statement in tree.body:
@@ -87,16 +93,24 @@ def run(file: Path, guard: Guard) -> tuple[dict[str, Any], str]:
                     continue
                 guard.within(30 if _imports(statement) else 5)
                 result = guarded(users_call, execute, statement, source)
+                definitions.note(vars(module), _place(statement, source))
                 if not result.failed:
                     continue
                 if cause := guard.import_behind(result.error):
-                    guard.lacking |= dict.fromkeys(defined_by(statement), cause)
                     failed_import = cause
                 else:
-                    first = first or describe(result.error)
+                    cause = describe(result.error)
+                    first = first or cause
+                guard.lacking |= dict.fromkeys(defined_by(statement), cause)
+                definitions.note_failure(ast.unparse(statement), cause)
     except Exception as error:  # no text, or no notebook
         return vars(module), describe(error)
     return vars(module), first or failed_import
+
+
+def _place(statement: ast.stmt, source: Path) -> str:
+    """Return where a statement is, as in "line 3 of cell 2"."""
+    return f"line {statement.lineno} of {source.name}"
 
 
 def _imports(statement: ast.stmt) -> bool:
@@ -115,28 +129,6 @@ def defined_by(statement: ast.stmt) -> Iterator[str]:
             yield node.name
         elif isinstance(node, ast.Name) and isinstance(node.ctx, ast.Store):
             yield node.id
-
-
-def choose(names: dict[str, Any], family: Family, wanted: str) -> type:
-    """Return the class to mark: the one with the wanted name, or else the only suitable one. Or raise ScheduleError."""
-    found = {}
-    for name, held in names.items():
-        if not isinstance(held, type):
-            continue
-        has_update = any(hasattr(held, kind) for kind in family.updates)
-        if has_update and not held.__module__.startswith("crdtviz."):
-            found[name] = held
-    for same in (str, lambda name: name.casefold().replace("_", "")):
-        if alike := [held for name, held in found.items() if same(name) == same(wanted)]:
-            return alike[-1]
-    bases = {base for held in found.values() for base in held.__mro__[1:]}
-    missing = {name: len(lacking(held, family)) for name, held in found.items() if held not in bases}
-    best = [name for name in missing if missing[name] == min(missing.values())]
-    if not best:
-        raise ScheduleError(f"There is no class with the methods {series([*calls(family).values()])}")
-    if best[1:]:
-        raise ScheduleError(f"Several classes are suitable: {listed(best)}. Rename the one to mark to {wanted}")
-    return found[best[0]]
 
 
 def take(
@@ -168,16 +160,50 @@ def take(
 
 
 def mark(job: dict[str, Any], guard: Guard) -> dict[str, Any]:
-    """Mark a student's file. Return the points of each part, and what the feedback page shows."""
-    family, tests = find(job["family"]), [Test(*test) for test in job["tests"]]
-    seconds = job.get("seconds", SECONDS)
-    patience = max(seconds / SECONDS, 1)
-    file = Path(job["file"])
-    names, error = run(file, guard)
+    """Mark a class of a student's file. Return the points of each part, and what the feedback page shows.
+
+    The job's "candidate" says which class: 0 for the one that counts, and from 1 on, one of the "other_classes".
+    """
+    tests = [Test(*test) for test in job["tests"]]
+    file, definitions = Path(job["file"]), Definitions()
+    names, error = run(file, guard, definitions=definitions)
     try:
-        version = choose(names, family, job["class"])
+        candidates = definitions.candidates(job["family"], job["class"])
     except ScheduleError as none:
         return not_marked(tests, error or str(none))
+    name, version, _ = candidates[job.get("candidate", 0)]
+    names[name] = version  # its methods may use this name, which a later class may have taken
+    empty = is_empty(version, job["family"])
+    if empty and not is_outline(file, job["family"]):
+        cause = error or "they are not in a class at the top level of the file"
+        return not_marked(tests, f"{name} is still empty, and the other methods could not be run: {cause}")
+
+    result = _mark_class(job, tests, version, guard, empty=empty)
+    result["empty"] = empty
+    result["other_classes"] = [f"the class {other.name} in {other.place}" for other in candidates[1:]]
+    failed = definitions.failed
+    if total(result) == 100:  # no other definition can have cost points
+        failed = {name: failed[name]} if name in failed else {}
+    elif name in failed:
+        return not_marked(tests, f"the last definition of {name} could not be run: {failed[name]}")
+    result["doubts"] = [f"The last definition of {each} could not be run: {why}." for each, why in failed.items()]
+    if error and error not in failed.values() and not result.get("unmarked"):
+        result["remarks"].append(f"An error outside the class, which costs no points: {error}")
+    return result
+
+
+def _mark_class(
+    job: dict[str, Any],
+    tests: Sequence[Test],
+    version: type,
+    guard: Guard,
+    *,
+    empty: bool,
+) -> dict[str, Any]:
+    """Test a class, and return its result. If it is the `empty` outline, its errors earn 0 points."""
+    family = find(job["family"])
+    seconds = job.get("seconds", SECONDS)
+    patience = max(seconds / SECONDS, 1)
     if family.for_version(family.version(version)) is not family:
         return not_marked(tests, f"{version.__name__} is operation-based, but this task needs a class with merge")
     guard.limit(version, ["__init__", "apply", *calls(family)], display=family.display)
@@ -191,7 +217,7 @@ def mark(job: dict[str, Any], guard: Guard) -> dict[str, Any]:
     examples, hint, right = explain(family, version, wrong, guard.renew, seconds=seconds)
     guard.counts = True
     parts, remarks = points(tests, earned, right), []
-    if not any(parts.values()) and not is_outline(file, job["family"]):
+    if not any(parts.values()) and not empty:
         guard.renew()
         if reason := _why_untested(family, version):
             return not_marked(tests, f"{version.__name__} could not be tested: {reason}")
@@ -211,8 +237,6 @@ def mark(job: dict[str, Any], guard: Guard) -> dict[str, Any]:
     cut_short = len(earned) < len(tests)
     if cut_short:
         remarks.append(f"The class is slow: {len(earned)} of {len(tests)} tests were run.")
-    if error:
-        remarks.append(f"An error outside the class, which costs no points: {error}")
     slow = cut_short or "slow" in messages.kinds(hint)
     return {"parts": parts, "remarks": remarks, "examples": examples, "class": version.__name__, "slow": slow}
 

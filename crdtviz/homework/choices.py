@@ -1,0 +1,184 @@
+"""Mark one submission: choose its file and its class, and say if another choice would give other points.
+
+Such a sentence is a doubt. It is one of the remarks of a result, and the summary names the student.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection, Sequence
+from pathlib import Path
+from tempfile import TemporaryDirectory
+from threading import Event
+from typing import Any
+
+from ..base.words import amount
+from .downloads import REPLACED, Submission, single
+from .exam import SECONDS, Test, not_marked, total
+from .files import CODE, Files
+from .process import mark_file
+from .programs import Rank, ranked
+from .results import some
+
+TRIED = 5  # files of one submission, and as many further classes in them
+
+Result = dict[str, Any]
+
+
+def mark(
+    submission: Submission | Path,
+    family: str,
+    wanted: str,
+    tests: Sequence[Test],
+    stop: Event,
+    *,
+    seconds: float = SECONDS,
+) -> Result:
+    """Return the result for a submission: the points of each part, remarks, doubts, and what its page shows.
+
+    It also has the `file` that was marked, the `upload` with that file in it, and the files that are `unused`.
+    """
+    if isinstance(submission, Path):
+        submission = single(submission)
+    with TemporaryDirectory(prefix="crdtviz", ignore_cleanup_errors=True) as scratch:
+        folder = Path(scratch).resolve()
+        files = Files(submission.uploads, folder / "files")  # a copy, because students' code may write there
+        programs = ranked(files, family, wanted)
+        if not programs:
+            return without_program(submission, files, tests)
+
+        def test(file: Path, candidate: int) -> Result:
+            job = {"family": family, "class": wanted, "tests": tests, "seconds": seconds}
+            return mark_file(folder, job | {"file": str(file), "candidate": candidate}, stop)
+
+        choice = Choice(files, programs, test)
+        has_id = any(student.id for student in submission.students)
+        rivals = choice.other_files(may_be_others=not has_id) + choice.other_classes()
+
+    result, place = choice.result, files.places[choice.file]
+    doubts = result.get("doubts", []) + rivals + unreadable(files)
+    if files.uploads[choice.file].replaced:
+        doubts.append(f"{place} has a later version, in which no complete class was found.")
+    if not result.get("unmarked"):
+        if doubts and total(result) == 0:
+            result = not_marked(tests, f"{result['class']} in {place} earns no points, but may not be the real work.")
+        elif rivals:
+            doubts.insert(0, f"{result['class']} in {place} counts.")
+        elif result["empty"] and (choice.file.suffix == ".ipynb" or len(files.places) > 1):
+            doubts.append(f"{result['class']} is still empty. Only .py files and code cells were searched for work.")
+    return result | {
+        "remarks": result["remarks"] + doubts,
+        "doubts": doubts,
+        "file": place,
+        "own_name": choice.file.name,
+        "upload": files.uploads[choice.file].path,
+        "unused": unused_files(files, choice.used),
+    }
+
+
+class Choice:
+    """The file that counts: of the most likely programs, the one with the most points.
+
+    test: marks a class of a file, by its number among the candidates. Number 0 is the class that counts in that file.
+    used: the file that counts, and those that it imports.
+    """
+
+    def __init__(self, files: Files, programs: dict[Path, Rank], test: Callable[[Path, int], Result]):
+        self._places = files.places
+        self._programs = programs
+        self._test = test
+        self._code = {file: file.read_bytes() for file in programs}
+        self._rank = max(programs.values())
+        likely = [file for file, rank in programs.items() if rank == self._rank]
+        self._results = {file: test(file, 0) for file in likely[:TRIED]}
+        self.file = max(self._results, key=lambda file: _points(self._results[file]))
+        self.result = self._results[self.file]
+        self.used = {self.file, *map(Path, self.result.pop("imported", []))}
+
+    def other_files(self, *, may_be_others: bool) -> list[str]:
+        """Test the other programs, and return a doubt for each one that a teacher might choose for other points.
+
+        A program that was replaced, or has only some of the methods, matters only if it earns more.
+
+        may_be_others: whether they may be the work of other students, because no system has said whose they are.
+        """
+        doubts, untried = [], []
+        for file, rank in self._programs.items():
+            is_rival = rank.has_work and (rank == self._rank or (rank.is_whole and rank.is_latest))
+            if file in self.used or (not is_rival and total(self.result) == 100):
+                continue
+            if file not in self._results:
+                if len(self._results) == TRIED:
+                    untried.append(self._places[file])
+                    continue
+                self._results[file] = self._test(file, 0)
+            gain = _points(self._results[file]) - _points(self.result)
+            outcome = _outcome(self._places[file], self._results[file])
+            if is_rival and may_be_others and self._is_separate(file):
+                doubts.append(f"{outcome} If it is another student's work, give it a folder of its own.")
+            elif gain > 0 or (is_rival and gain < 0):
+                doubts.append(outcome)
+        if untried:
+            doubts.append(f"Only {TRIED} files were tried, and not {some(untried)}.")
+        return doubts
+
+    def other_classes(self) -> list[str]:
+        """Test the other classes in the programs that were tried, and return a doubt for each one that earns more."""
+        if total(self.result) == 100:
+            return []
+        others = []
+        for file, result in self._results.items():
+            for number, name in enumerate(result.get("other_classes", []), 1):
+                others.append((file, number, f"{name} of {self._places[file]}"))
+        doubts = []
+        for file, number, name in others[:TRIED]:
+            result = self._test(file, number)
+            if _points(result) > _points(self.result):
+                doubts.append(_outcome(name, result))
+        if others[TRIED:]:
+            doubts.append(f"Only {TRIED} of {len(others)} other classes were tried.")
+        return doubts
+
+    def _is_separate(self, file: Path) -> bool:
+        """Return whether a file is neither a copy of the one that counts, nor its form as a notebook or as Python."""
+        has_same_name = file.with_suffix("") == self.file.with_suffix("")
+        return not has_same_name and self._code[file] != self._code[self.file]
+
+
+def _points(result: Result) -> int:
+    """Return the points of a result, for comparing it. What was not marked is worse than no points."""
+    return -1 if result.get("unmarked") else total(result)
+
+
+def _outcome(name: str, result: Result) -> str:
+    """Say what a file or a class that does not count would earn."""
+    if result.get("unmarked"):
+        return f"{name} could not be tested ({result['unmarked']})."
+    return f"{name} would earn {amount(total(result), 'point')}."
+
+
+def without_program(submission: Submission, files: Files, tests: Sequence[Test]) -> Result:
+    """Return the result for a submission without a Python file or a notebook."""
+    only = f", only {some([file.name for file in files.places])}" if files.places else ""
+    reason = " ".join(unreadable(files)) or f"there is no .py file and no notebook{only}."
+    first = submission.uploads[0]
+    return not_marked(tests, reason) | {"file": first.place, "upload": first.path, "unused": unused_files(files, ())}
+
+
+def unreadable(files: Files) -> list[str]:
+    """Return a sentence for each file that could not be read, and may have the program in it."""
+    return [f"{place} was left out: {reason}." for place, reason in files.unreadable.items()]
+
+
+def unused_files(files: Files, used: Collection[Path]) -> dict[str, str]:
+    """Return the files of a submission that played no part in its mark, as {path in the download: reason}."""
+    unused = dict(files.left_out)
+    for file, place in files.places.items():
+        if file in used:
+            continue
+        if files.uploads[file].replaced:
+            unused[place] = REPLACED
+        elif file.suffix in CODE:
+            unused[place] = "another file counts, which does not import it"
+        else:
+            unused[place] = "it is neither a .py file nor a notebook"
+    return unused
