@@ -80,14 +80,16 @@ def do_check(options: argparse.Namespace) -> tuple[str, int]:
     if options.table or options.version is None:
         return _table_of_cases(options)
     version = version_of(options)
+    (name,) = named(version)
     results = run_cases(options.family, version, options.variant) if law == "shows" else []
+    if options.variant and not results:
+        raise ScheduleError(f"there are no published cases for {name} as {options.family}; leave out --variant")
     cases = [observation(case, result) for case, result in results]
     parts = [] if options.variant else marks(options.family, version, options.seconds, law=law)
     passed = all(one["passed"] for one in (*cases, *parts))
     if options.json:
         return as_json({"observations": cases + parts, "passed": passed}), 0 if passed else 1
     failed = [case for case in cases if not case["passed"]]
-    (name,) = named(version)
     lines = [_verdict(name, [*cases, *parts])]
     if cases:
         lines.append(f"{'✗' if failed else '✓'} {len(cases) - len(failed)} of {len(cases)} published cases pass")

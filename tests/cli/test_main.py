@@ -359,3 +359,13 @@ def test_draw_warns_of_characters_that_the_font_lacks(tmp_path, capsys):
     assert main(["draw", "or_set", "fixed", "--schedule", str(file), "--out", str(tmp_path / "tea.png")]) == 0
     (warning,) = capsys.readouterr().err.splitlines()
     assert "茶" in warning and (tmp_path / "tea.png").exists()
+
+
+@pytest.mark.parametrize(
+    "tested", ["counter broken", "lww_element_set:remove-wins fixed", "tombstone_gc homework.py:Right"]
+)
+@pytest.mark.parametrize("form", ["", "--json"])
+def test_a_variant_without_published_cases_does_not_pass(cli, tested, form):
+    status, out, error = cli(*f"check {tested} --variant 1 {form}".split())
+    assert (status, out) == (2, "")
+    assert says(error, "no published cases … --variant")
