@@ -7,7 +7,7 @@ from typing import Any
 
 from ..base.copies import stored_size
 from ..base.errors import ScheduleError
-from ..base.guard import Case, Outcome, guarded, users_call
+from ..base.guard import Case, Outcome, Result, guarded, users_call
 from ..records.cases import RECORDS, answers
 from ..runs.laws import LAWS
 from ..runs.network import Network
@@ -23,6 +23,8 @@ from ..types.family import Version
 from ..types.operations import without_log
 
 SECONDS = 20  # for each stage
+TURN = ("add", "a", "x"), ("merge", "a", "b"), ("add", "b", "x"), ("rem", "b", "x"), ("merge", "b", "a")
+SETTLED = 10  # turns after which a replica should have stopped growing
 
 
 def marks(
@@ -93,8 +95,14 @@ def marks(
     check = f"{LAWS[law]} (random schedules)"
     part(check, right, STORIES, right, STORIES, note=note, unfinished=timed_out and right == tried)
     if data_type.bounded:
-        wrong = growth(data_type, version, seconds=seconds)
-        part("what a replica stores does not grow with each step", wrong, None, int(not wrong), 1)
+        sizes, ending = _sizes(data_type, version, seconds)
+        wrong = _growth_in(sizes)
+        unmeasured = not wrong and len(sizes) < 2 * SETTLED
+        if unmeasured:
+            cause = "The time limit was reached" if ending.timed_out else "The class stopped with an error"
+            wrong = f"{cause} before this could be measured."
+        check = "what a replica stores does not grow with each step"
+        part(check, wrong, None, int(not wrong), 1, unfinished=unmeasured and ending.timed_out)
     return report
 
 
@@ -103,21 +111,34 @@ def growth(family: Family, version: type, *, seconds: float = inf) -> str | None
 
     Counters may get longer, so a little growth is none. A program that stops is measured until then.
     """
-    names, sizes = ("a", "b"), []
-    turn = (("add", "a", "x"), ("merge", "a", "b"), ("add", "b", "x"), ("rem", "b", "x"), ("merge", "b", "a"))
+    sizes, _ = _sizes(family, version, seconds)
+    return _growth_in(sizes)
+
+
+def _sizes(family: Family, version: type, seconds: float) -> tuple[list[int], Result]:
+    """Return how many bytes a replica stores after each TURN, and how the measurement ended."""
+    sizes = []
 
     def measure() -> None:
-        network = Network(family, new_world(family.version(version), names), copies=True)
+        network = Network(family, new_world(family.version(version), ("a", "b")), copies=True)
         for _ in range(100):
-            for event in turn:
+            for event in TURN:
                 network.play(event)
             replica = without_log(network.world["a"])
             sizes.append(stored_size(replica))
 
-    guarded(users_call, measure, seconds=seconds)
-    if len(sizes) < 10 or sizes[-1] <= 1.3 * sizes[9] + 50:
+    ending = guarded(users_call, measure, seconds=seconds)
+    return sizes, ending
+
+
+def _growth_in(sizes: list[int]) -> str | None:
+    """Describe how these sizes grow, or return None if they do not, or if there are too few."""
+    if len(sizes) < SETTLED:
         return None
-    return f"it grows from {sizes[9]:,} to {sizes[-1]:,} bytes in {(len(sizes) - 10) * len(turn)} steps"
+    first, *later = sizes[SETTLED - 1 :]
+    if sizes[-1] <= 1.3 * first + 50:
+        return None
+    return f"it grows from {first:,} to {sizes[-1]:,} bytes in {len(later) * len(TURN)} steps"
 
 
 def table() -> tuple[str, int]:

@@ -29,3 +29,13 @@ def test_a_log_in_a_string_costs_half_of_the_points(tmp_path, short_exams):
     with (tmp_path / "marks" / "marks.csv").open(encoding="utf-8-sig", newline="") as file:
         (row,) = csv.DictReader(file)
     assert row["total"] == "50" and "grows" in row["remark"]
+
+
+def test_growth_that_could_not_be_measured_earns_no_point(tmp_path):
+    version = load(f"{solution(tmp_path, 'only the last step')}:MySet")
+    crashing = type("Crashing", (version,), {"rem": lambda self, song: 1 / 0})
+    stopped = marks("playlist:1", crashing, seconds=0.5)[-1]
+    too_late = marks("playlist:1", version, seconds=1e-9)[-1]
+    assert stopped["points"] == too_late["points"] == (0, 1)
+    assert not stopped["passed"] and not too_late["passed"]
+    assert "unfinished" in too_late and "unfinished" not in stopped
