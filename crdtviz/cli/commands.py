@@ -253,7 +253,8 @@ def go_on(
             longer = search(replicas, elements, seconds=seconds / 2, progress=progress, tally=tally)
             if longer.schedule is not None:
                 return longer
-            notes.append(longer.note)
+            if longer.note:
+                notes.append(longer.note)
     finally:  # also after a Ctrl+C
         known.reach(with_two.done, with_two.tried + with_three.tried)
     return found._replace(most=known.done, tried=known.tried, note=" Then ".join(notes))

@@ -56,8 +56,9 @@ def hunt(
         the one before that, or 0; where events have an element and a value, the latest so far, or the next one. With
         `max_events=None`, longer and longer schedules are tried until the time limit;
         `most` is the length up to which all passed.
-    seconds: the time limit for the search. If it is reached, `error` says so, except with `max_events=None`. Then the
-        last schedule is run alone, for at most 5 seconds, to tell a slow class from an infinite loop.
+    seconds: the time limit for the search. If it is reached, `error` says so; with `max_events=None`, only if not even
+        the schedules of one step were finished. Then the last schedule is run alone, for at most 5 seconds, to tell a
+        slow class from an infinite loop.
     progress: called as `progress(3, 20, 80)` while schedules of 3 events are tried: 20 of 80 situations are done. A
         function of four arguments also gets the number of schedules tried.
     clocks: which replicas have a wrong clock, as for `Trace`. A timestamp is then the number of its event, and what a

@@ -61,7 +61,7 @@ def within_limits(
     """Return the result of a search, or what ended it: a limit, or an error in the class.
 
     nothing: the result if nothing is found.
-    unbounded: whether the search is meant to reach a limit. Only an infinite loop is an error then.
+    unbounded: whether the search is meant to reach a limit. That is an error only if no length was finished.
     tally: where the search records how far it has come.
     copied: whether the search copies replicas between events, as a Trace does.
     """
@@ -88,7 +88,9 @@ def within_limits(
         if not copied and not ends(family, version, *case, copies=False):
             note = "It does end if the replicas are copied between steps: the objects share data."
             return stuck._replace(law="isolated", note=note)
-    return known(error="" if unbounded else Message(SLOW, "slow"))
+    if unbounded and tally.done:
+        return known()
+    return known(error=Message(SLOW, "slow"))
 
 
 def ends(

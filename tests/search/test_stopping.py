@@ -6,7 +6,7 @@ import time
 
 import pytest
 
-from crdtviz import FAMILIES, hunt, seek
+from crdtviz import FAMILIES, Outcome, hunt, seek
 from crdtviz.cli.entry import main
 from crdtviz.search.stopping import ends
 from tests import says
@@ -229,3 +229,12 @@ def test_a_loop_before_the_first_step_is_a_loop_too():
             time.sleep(99)
 
     assert not ends(FAMILY, NeverStarts, [], ["a"])
+
+
+def test_a_hunt_without_a_limit_on_steps_does_not_pass_if_it_has_tried_nothing():
+    def wait(*_):
+        time.sleep(1)
+
+    found = hunt("or_set", "broken", max_events=None, seconds=0.05, progress=wait)
+    assert found.most == 0
+    assert found.outcome is Outcome.UNFINISHED
