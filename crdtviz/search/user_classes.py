@@ -5,10 +5,11 @@ from __future__ import annotations
 import inspect
 from collections.abc import Sequence
 from functools import partial
+from typing import Any
 
 from ..base.copies import Freezer
 from ..base.errors import ScheduleError
-from ..base.guard import Case, guarded
+from ..base.guard import Case, guarded, users_call
 from ..base.messages import Message, combined
 from ..base.tracebacks import describe
 from ..base.words import capitalized
@@ -163,7 +164,7 @@ def likely_cause(trace: Trace, k: int, name: str) -> str:
         return SHARED
     if k and trace.view(k, name) == trace.view(k - 1, name):
         if issubclass(trace.version, Logged):
-            return OPERATIONS
+            return OPERATIONS if _operation_is_lost(trace, k, name) else ""
         changed = changes(trace.family, trace.version, trace.case)
         if changed[k - 1 :] and name not in changed[k - 1]:
             method = trace.schedule[k - 1][0]
@@ -175,6 +176,26 @@ def likely_cause(trace: Trace, k: int, name: str) -> str:
     if len({type(item) for item in plain(seen + right)}) > 1:
         return "Let view return the items as the methods got them"
     return ""
+
+
+def _operation_is_lost(trace: Trace, k: int, name: str) -> bool:
+    """Return whether event k leaves an operation-based replica as it was, or the replica has not applied its own one.
+
+    If not, the operation has arrived and is held back, for example.
+    """
+    freezer = Freezer()
+    before: Any = trace.worlds[k - 1][name]
+    after: Any = trace.worlds[k][name]
+    if freezer.freeze(before.replica) == freezer.freeze(after.replica):
+        return True
+
+    def helps_to_apply() -> bool:
+        replica = freezer.copy(after.replica)
+        for key in after.log.keys() - before.log.keys():
+            replica.apply(after.freezer.thaw(after.log[key]))
+        return trace.family.view(replica) != trace.view(k, name)
+
+    return bool(guarded(users_call, helps_to_apply, seconds=1, quiet=True).value)
 
 
 def stores_element(trace: Trace, k: int, name: str) -> bool:

@@ -11,6 +11,8 @@ from crdtviz.homework.score import growth
 from crdtviz.types import find
 from tests import says
 from tests.cases import slow
+from tests.notebooks.cells import code_cell_with, variables
+from tests.notebooks.lessons import NOTEBOOKS
 from tests.runs.random_histories import random_history
 from tests.runs.random_schedules import NAMES
 from tests.search.corpus import FOLDER, example
@@ -117,6 +119,28 @@ def test_an_update_that_does_not_return_or_apply_its_operation_is_told_so(method
     with pytest.raises(ScheduleError) as caught:
         hunt("counter", type("Forgets", (Sum,), methods))
     assert says(str(caught.value), "shows 0 instead of 1 … change self and return its operation")
+
+
+def test_an_update_that_only_numbers_its_operation_is_told_so():
+    class OnlyPrepares(Sum):
+        def increment(self):
+            self.sent = getattr(self, "sent", 0) + 1
+            return 1
+
+    with pytest.raises(ScheduleError, match="return its operation"):
+        hunt("counter", OnlyPrepares)
+
+
+@pytest.mark.parametrize(
+    "answer",
+    ["all(clock[n] <= applied[n] for n in clock)", "None", "clock[sender] == applied[sender]", "sender == 'nobody'"],
+)
+def test_a_class_that_holds_an_operation_back_is_not_told_to_return_it(answer):
+    cell = code_cell_with(NOTEBOOKS / "07_counter.ipynb", "class WaitingSet").source
+    code, _, _ = cell.replace("clock[sender] == applied[sender] + 1", answer).rpartition("Workshop(")
+    workshop = Workshop("or_set:reordered", variables(code)["WaitingSet"], ["ana", "ben", "cleo"], ["milk"])
+    assert says(workshop.reason, "ana shows nothing instead of milk")
+    assert "return its operation" not in " ".join(workshop.said)
 
 
 def test_a_class_with_neither_merge_nor_apply_is_told_about_both():
