@@ -78,7 +78,8 @@ class Recording:
         self._freezer = Freezer()
         self._sent: dict[int, Sent] = {}  # by the id of the message
         self._world = new_world(self._version, self._names)
-        self._views = {0: self._present_views()}  # by step
+        self._views = {0: self._present_views()}  # after each step
+        self._later_views: dict[int, dict[str, list]] = {}  # the same, but just before the next step
         self._data = {0: self._present_data()}
         self.replicas = list(self._world.values())
         recorded = self._recorded_class()
@@ -98,9 +99,12 @@ class Recording:
         """
         trace = Replay(self._family, self._quiet_version, self.schedule, self._names)
         trace.name = self._label
+        later_views = self._later_views | {len(trace): self._present_views()}
         for step, views in self._views.items():
-            _compare(views, trace, step)
-        _compare(self._present_views(), trace, len(trace))
+            _compare(
+                views, trace, step, "a field set by hand, data that objects share, or a result that depends on chance"
+            )
+            _compare(later_views[step], trace, step, self._changes_outside_steps())
         trace.recorded_versions = self._given_version, self._version
         trace.other_data = self._other_data(trace)
         return trace
@@ -180,6 +184,11 @@ class Recording:
                     views[name] += self._family.beside(state)
         return views
 
+    def _changes_outside_steps(self) -> str:
+        """Say how a replica can change without a step."""
+        recorded = [kind for kind in self._family.events if callable(getattr(self._version, kind, None))]
+        return f"a field that was set by hand, or a call of a method other than the recorded ones: {series(recorded)}"
+
     def _present_data(self) -> dict[str, str]:
         """Return what each replica stores, or nothing if no timeline would draw that."""
         if len(self.schedule) > MOST_STEPS or not self._family.knows(self._version):
@@ -210,6 +219,7 @@ class Recording:
             raise located(where, reason)
         bounded([*self.schedule, event], EVENTS, "steps", where)
 
+        views_before = self._present_views()
         called, _, _ = call_parts(event, self._world, self._family)
         for name in called:
             result = getattr(self._world[name], kind)(*arguments, **named)
@@ -221,6 +231,7 @@ class Recording:
         if sent := self._sent.get(id(source)):  # a wrong merge can change a message, which may still arrive again
             self._remember(sent.message, sent.kind, sent.sender, sent.number)
         self._model.play(event)
+        self._later_views[step - 1] = views_before
         self._views[step] = self._present_views()
         self._data[step] = self._present_data()
         return result
@@ -311,14 +322,13 @@ def _data_of(replica: Any) -> str:
         return ""
 
 
-def _compare(views: dict[str, list], trace: Trace, step: int) -> None:
-    """Raise ScheduleError unless a replay has these views after a step."""
+def _compare(views: dict[str, list], trace: Trace, step: int, causes: str) -> None:
+    """Raise ScheduleError, with the possible causes, unless a replay has these views after a step."""
     for name, view in views.items():
         replayed = trace.drawn(step, name)
         if view != replayed:
             when = f"after step {step} ({sentence(trace.schedule[step - 1])})" if step else "at the start"
             difference = f"{name} showed {shown(view)}, but a replay shows {shown(replayed)}"
-            causes = "a field that was set outside a step, data that objects share, or a result that depends on chance"
             raise ScheduleError(f"the recording cannot be drawn: {when}, {difference}; look for {causes}")
 
 

@@ -366,6 +366,38 @@ def test_a_field_that_was_set_after_the_last_step_is_noticed(picture):
     assert says(str(error.value), "step 4 … ben … nothing … eggs … field")
 
 
+class Plain:
+    def __init__(self, me, members):
+        self.items = set()
+
+    def add(self, element):
+        self.items.add(element)
+
+    def remove(self, element):
+        self.items.discard(element)
+
+    rem = remove
+
+    def merge(self, source):
+        self.items |= source.items
+
+    def view(self):
+        return self.items
+
+
+@pytest.mark.parametrize("change", ["a.remove('x')", "a.items.clear()", "b.items = set(); b.merge(a)"])
+def test_a_change_between_two_steps_is_noticed_although_the_next_step_undoes_it(change):
+    story = Recording("or_set", Plain, ["a", "b"])
+    a, b = story.replicas
+    a.add("x")
+    b.merge(a)
+    exec(change, {"a": a, "b": b})
+    a.merge(b)
+    with pytest.raises(ScheduleError) as error:
+        Player(story)
+    assert says(str(error.value), "step 2 … nothing … x … add, rem and merge")
+
+
 def test_a_tombstone_that_was_dropped_by_hand_is_not_drawn():
     story = Recording("tombstone_gc", "fixed", ["door"])
     (door,) = story.replicas
