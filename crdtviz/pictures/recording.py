@@ -14,7 +14,7 @@ from functools import wraps
 from typing import Any, NamedTuple
 
 from ..base.copies import Freezer
-from ..base.errors import ScheduleError, bounded, located
+from ..base.errors import ScheduleError, bounded, located, warn
 from ..base.limits import captured
 from ..base.words import series, short, shown, steps
 from ..models.common import fields_of
@@ -95,19 +95,23 @@ class Recording:
         """Run the steps again with new replicas, without printing, and return the Trace that pictures draw.
 
         Raises ScheduleError if its views or tombstones differ from those of the replicas. If only other data differs,
-        such as random tags, a timeline leaves out the states.
+        a timeline leaves out the states. That also issues a ScheduleWarning, unless it is chance, as with random tags.
         """
-        trace = Replay(self._family, self._quiet_version, self.schedule, self._names)
+        trace = self._new_replay()
         trace.name = self._label
         later_views = self._later_views | {len(trace): self._present_views()}
         for step, views in self._views.items():
-            _compare(
-                views, trace, step, "a field set by hand, data that objects share, or a result that depends on chance"
-            )
-            _compare(later_views[step], trace, step, self._changes_outside_steps())
+            _compare(views, trace, step, f"a result that depends on chance, {self._other_changes()}")
+            _compare(later_views[step], trace, step, self._other_changes())
         trace.recorded_versions = self._given_version, self._version
         trace.other_data = self._other_data(trace)
+        if trace.other_data and _have_the_same_data(trace, self._new_replay()):
+            difference = f"the picture shows a replay, whose data differs from the recorded data {trace.other_data}"
+            warn(f"{difference}; look for {self._other_changes()}")
         return trace
+
+    def _new_replay(self) -> Replay:
+        return Replay(self._family, self._quiet_version, self.schedule, self._names)
 
     def __repr__(self) -> str:
         return f"<Recording of {self._label}: {steps(self.schedule)} with {series(self._names)}>"
@@ -184,14 +188,15 @@ class Recording:
                     views[name] += self._family.beside(state)
         return views
 
-    def _changes_outside_steps(self) -> str:
+    def _other_changes(self) -> str:
         """Say how a replica can change without a step."""
         recorded = [kind for kind in self._family.events if callable(getattr(self._version, kind, None))]
-        return f"a field that was set by hand, or a call of a method other than the recorded ones: {series(recorded)}"
+        causes = "a field that was set by hand, data that objects share, or a call that is not recorded"
+        return f"{causes} (only {series(recorded)} are)"
 
     def _present_data(self) -> dict[str, str]:
-        """Return what each replica stores, or nothing if no timeline would draw that."""
-        if len(self.schedule) > MOST_STEPS or not self._family.knows(self._version):
+        """Return what each replica stores, or nothing if no picture would draw that."""
+        if not self._family.knows(self._version):
             return {}
         return {name: _data_of(replica) for name, replica in self._world.items()}
 
@@ -233,7 +238,8 @@ class Recording:
         self._model.play(event)
         self._later_views[step - 1] = views_before
         self._views[step] = self._present_views()
-        self._data[step] = self._present_data()
+        if step <= MOST_STEPS:  # in a longer story, this would take long
+            self._data[step] = self._present_data()
         return result
 
     def _values_by_role(
@@ -320,6 +326,14 @@ def _data_of(replica: Any) -> str:
         return shown(fields_of(replica))
     except RecursionError:  # no picture draws data that contains itself
         return ""
+
+
+def _have_the_same_data(one: Trace, other: Trace) -> bool:
+    """Return whether the replicas of two runs store the same after each step."""
+    for world, other_world in zip(one.worlds, other.worlds):
+        if any(_data_of(world[name]) != _data_of(other_world[name]) for name in one.replicas):
+            return False
+    return True
 
 
 def _compare(views: dict[str, list], trace: Trace, step: int, causes: str) -> None:

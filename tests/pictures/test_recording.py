@@ -16,6 +16,7 @@ from crdtviz import (
     Player,
     Recording,
     ScheduleError,
+    ScheduleWarning,
     Trace,
     Walkthrough,
     draw_merge_graph,
@@ -396,6 +397,27 @@ def test_a_change_between_two_steps_is_noticed_although_the_next_step_undoes_it(
     with pytest.raises(ScheduleError) as error:
         Player(story)
     assert says(str(error.value), "step 2 … nothing … x … add, rem and merge")
+
+
+@pytest.mark.parametrize("picture", PICTURES)
+def test_a_picture_warns_if_its_tags_are_not_those_of_the_replicas(picture):
+    story = Recording("or_set", "broken", ["ana", "ben"])
+    ana, ben = story.replicas
+    ben.count = 100
+    ana.add("x")
+    ben.add("y")
+    with pytest.warns(ScheduleWarning, match="replay.* ben"):
+        PICTURES[picture](story)
+
+
+def test_other_data_is_also_noticed_late_in_a_long_story():
+    story = Recording("counter", "fixed", ["ana", "ben"])
+    ana, _ = story.replicas
+    for _ in range(40):
+        ana.increment()
+    ana.down["ben"] = 0
+    with pytest.warns(ScheduleWarning, match="ana after step 40"):
+        story.replay()
 
 
 def test_a_tombstone_that_was_dropped_by_hand_is_not_drawn():

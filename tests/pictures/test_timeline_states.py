@@ -7,7 +7,7 @@ from itertools import combinations, count
 import pytest
 
 import crdtviz
-from crdtviz import FAMILIES, Player, Recording, ScheduleError, Trace, draw_merge_graph, timeline
+from crdtviz import FAMILIES, Player, Recording, ScheduleError, ScheduleWarning, Trace, draw_merge_graph, timeline
 from crdtviz.pictures.graphs.shapes import Text
 from crdtviz.pictures.timeline_sheet import TimelineSheet
 from crdtviz.pictures.timeline_states import StateTimeline
@@ -174,7 +174,8 @@ def test_a_collision_that_only_the_replay_has_is_not_blamed():
     ben.count = 100
     ana.add("x")
     ben.add("y")
-    text = written(story.replay())
+    with pytest.warns(ScheduleWarning):
+        text = written(story.replay())
     assert "tag" not in text and "!" not in text and "only views" in text
 
 
