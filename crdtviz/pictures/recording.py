@@ -177,6 +177,11 @@ class Recording:
         frozen = self._freezer.freeze(message)
         self._sent[id(message)] = Sent(message, kind, sender, number, frozen)
 
+    def _remember_again(self, source: Any) -> None:
+        """Note the content of a message after it was merged. A wrong merge can change it, and it may arrive again."""
+        if sent := self._sent.get(id(source)):
+            self._remember(sent.message, sent.kind, sent.sender, sent.number)
+
     def _present_views(self) -> dict[str, list]:
         """Return what each replica shows, and what a timeline draws beside that, such as tombstones."""
         views = {}
@@ -220,6 +225,8 @@ class Recording:
         event = check_event(event, step, frozenset(self._names), self._family.events, where)
         if "leaver" in values and event in self.schedule:  # the first call has told all replicas
             return None
+        if kind in ("merge", "delta") and event[1] == me:
+            return self._merge_own(me, kind, values["source"], where)
         if reason := refusal(event, self._model.world, self._family, from_departed=True):
             raise located(where, reason)
         bounded([*self.schedule, event], EVENTS, "steps", where)
@@ -232,15 +239,40 @@ class Recording:
         if self._family.has_deltas and self._family.is_update(event) and result is not None:
             _, number = next_delta(self._model.world, me)
             self._remember(result, "delta", me, number)
-        source = values.get("source")
-        if sent := self._sent.get(id(source)):  # a wrong merge can change a message, which may still arrive again
-            self._remember(sent.message, sent.kind, sent.sender, sent.number)
+        self._remember_again(values.get("source"))
         self._model.play(event)
         self._later_views[step - 1] = views_before
         self._views[step] = self._present_views()
         if step <= MOST_STEPS:  # in a longer story, this would take long
             self._data[step] = self._present_data()
         return result
+
+    def _merge_own(self, me: str, kind: str, source: Any, where: str) -> Any:
+        """Let a replica merge itself, or its own copy or delta. That is no step, so it must change nothing."""
+        replica = self._world[me]
+        before = self._freezer.copy(replica)
+        after, message = self._freezer.copy((replica, source))
+        with captured():
+            getattr(after, kind)(message)
+            change = self._change(before, after)
+        if change:
+            remedy = "a step needs two replicas, so try this on a copy.deepcopy of the replica"
+            raise located(where, f"merging its own data would change {change}; {remedy}")
+        result = getattr(replica, kind)(source)
+        self._remember_again(source)
+        return result
+
+    def _change(self, before: Any, after: Any) -> str:
+        """Say how two states of a replica differ, or return ""."""
+        old, new = fields_of(before), fields_of(after)
+        for field in old | new:
+            was, now = shown(old.get(field)), shown(new.get(field))
+            if was != now and old.get(field) != new.get(field):
+                return f"{field} from {was} to {now}"
+        old_view, new_view = self._family.view(before), self._family.view(after)
+        if old_view != new_view:
+            return f"its view from {shown(old_view)} to {shown(new_view)}"
+        return ""
 
     def _values_by_role(
         self,

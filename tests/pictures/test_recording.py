@@ -202,7 +202,7 @@ def test_a_copy_that_a_wrong_merge_has_changed_can_arrive_again():
     ("family", "call", "message"),
     [
         ("or_set", "ana.add(1)", "element … string"),
-        ("or_set", "ana.merge(ana)", "same"),
+        ("tombstone_gc", "ana.ack(ana)", "same"),
         ("or_set", "ana.merge('ben')", "replicas … deepcopy"),
         ("or_set", "ana.merge(stranger)", "this recording"),
         ("or_set", "ana.merge(copy.copy(ben))", "deepcopy"),
@@ -234,6 +234,30 @@ def test_a_call_that_cannot_be_a_step_is_refused_and_changes_nothing(family, cal
     assert repr(story.replicas) == before
     ben.merge(ana)
     assert story.replay().schedule == [("merge", "ana", "ben")]
+
+
+@pytest.mark.parametrize("family", ["or_set", "causal_context", "tombstone_gc"])
+def test_a_replica_can_merge_its_own_data_if_that_changes_nothing(family):
+    story = Recording(family, "fixed", ["ana", "ben"])
+    ana, ben = story.replicas
+    delta = ana.add("x")
+    old = copy.deepcopy(ana)
+    ana.rem("x")
+    for own in filter(None, [ana, old, delta]):
+        ana.merge(own)
+    ben.merge(old)
+    assert story.replay().schedule == [("add", "ana", "x"), ("rem", "ana", "x"), ("deliver", "ana", "ben", 1)]
+
+
+def test_a_merge_of_own_data_that_would_change_a_replica_is_refused_with_that_change():
+    (ana,) = Recording("counter", "attempt", ["ana"]).replicas
+    ana.increment()
+    old = copy.deepcopy(ana)
+    ana.decrement()
+    with pytest.raises(ScheduleError) as error:
+        ana.merge(old)
+    assert says(str(error.value), "step 3 … up … ana: 0 … ana: 1")
+    assert ana.view() == 0
 
 
 def test_a_joined_delta_is_not_drawn_as_its_first_part():
