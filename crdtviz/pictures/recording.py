@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import copy
 import inspect
+import operator
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 from functools import wraps
@@ -31,6 +32,8 @@ from ..types.roles import IMPLICIT, refusal
 from .graphs.drawing import MOST_STEPS
 from .player import Player
 from .replicas import Replay
+
+COMPARISONS = "__eq__", "__ne__", "__lt__", "__le__", "__gt__", "__ge__"
 
 
 class Sent(NamedTuple):
@@ -58,8 +61,9 @@ class Recording:
         operation-based.
     replicas: their names, as a list or a tuple. The attribute `replicas` has an object for each, in the same order.
 
-    A delta, or a `copy.deepcopy` of a replica, is a message: `merge` can receive it late, twice or never. `ack` takes
-    only a replica. The first call of `depart` tells all replicas, and repeating it adds no step.
+    A delta, or a `copy.deepcopy` of a replica, is a message: `merge` can receive it late, twice or never. Calls on such
+    a copy are not recorded. `ack` takes only a replica.
+    The first call of `depart` tells all replicas, and repeating it adds no step.
 
     Pass a recording to `timeline`, `draw_merge_graph`, `merge_graph`, `Player` or `Walkthrough`. As the last line of a
     cell, it shows its player. A call that cannot be a step of a schedule raises ScheduleError, and changes nothing.
@@ -142,10 +146,25 @@ class Recording:
             return copy.copy, (plain,)  # pickle needs a function that restores the object, and its arguments
 
         methods: dict[str, Any] = {"__copy__": shallow_copy, "__deepcopy__": deep_copy, "__reduce_ex__": for_pickle}
-        for kind in self._family.events:
-            if callable(getattr(self._version, kind, None)):
-                methods[kind] = self._recorded_method(kind)
+        for kind in self._recorded_kinds():
+            methods[kind] = self._recorded_method(kind)
+        for name in COMPARISONS:
+            if inspect.isfunction(getattr(self._version, name)):
+                methods[name] = self._comparison(name)
+        methods["__hash__"] = self._version.__hash__  # a class with `__eq__` does not inherit it
         return _subclass(self._version, methods)
+
+    def _recorded_kinds(self) -> list[str]:
+        return [kind for kind in self._family.events if callable(getattr(self._version, kind, None))]
+
+    def _comparison(self, name: str) -> Callable:
+        """Return a method such as `__eq__` for plain objects. A dataclass compares only objects of the same class."""
+
+        def compare(replica: Any, other: Any) -> Any:
+            with self._unrecorded(replica):
+                return getattr(operator, name)(replica, other)
+
+        return compare
 
     def _recorded_method(self, kind: str) -> Callable:
         @wraps(getattr(self._version, kind))
@@ -195,9 +214,9 @@ class Recording:
 
     def _other_changes(self) -> str:
         """Say how a replica can change without a step."""
-        recorded = [kind for kind in self._family.events if callable(getattr(self._version, kind, None))]
+        recorded = series(self._recorded_kinds())
         causes = "a field that was set by hand, data that objects share, or a call that is not recorded"
-        return f"{causes} (only {series(recorded)} are)"
+        return f"{causes} (only {recorded} are)"
 
     def _present_data(self) -> dict[str, str]:
         """Return what each replica stores, or nothing if no picture would draw that."""

@@ -328,6 +328,29 @@ class TwoPhase:
         return self.added - self.removed
 
 
+def test_a_recorded_dataclass_compares_like_a_plain_one():
+    @dataclass(order=True, unsafe_hash=True)
+    class Tally:
+        me: str
+        members: tuple
+        total: int = 0
+
+        def increment(self):
+            self.total += 1
+
+        def view(self):
+            return self.total
+
+    story = Recording("counter", Tally, ["ana", "ben"])
+    ana, ben = story.replicas
+    twin, _ = Recording("counter", Tally, ["ana", "ben"]).replicas
+    old = copy.deepcopy(ana)
+    assert ana == old == ana == twin and hash(ana) == hash(old)
+    ana.increment()
+    assert old < ana != old and ana != ben and ana != 1
+    assert story.schedule == [("increment", "ana")]
+
+
 def random_tag(self, replica, element, counter):
     print("tagging")
     return uuid4().hex
