@@ -119,11 +119,11 @@ def _no_such_change(name: str, world: World) -> str:
 def _unseen(name: str, element: str, world: World, family: Family) -> str:
     """Return why a replica cannot remove an element that it does not show in the fixed version."""
     if Tombstone(element) in family.beside(world[name]):
-        reason = f"{element} was removed at {name} before, and this model removes an element only once"
-        return f"{reason}; choose another element"
+        reason = f"in the fixed version, {element} was removed at {name} before"
+        return f"{reason}, and this model removes an element only once; choose another element"
     if "new element" in family.all_roles and not any(element in ever_added(one) for one in world.values()):
         return f"{name} does not see {element}, because nobody has added it; add it first"
-    return f"{name} does not see {element}; let it arrive there first"
+    return f"{name} does not see {element} in the fixed version; let it arrive there first"
 
 
 def wrong_edit(roles: dict, length: int) -> str | None:

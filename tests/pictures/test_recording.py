@@ -23,7 +23,7 @@ from crdtviz import (
     merge_graph,
     timeline,
 )
-from crdtviz.models import DeltaBroken, DeltaFixed, MvFixed, OrBroken, OrFixed
+from crdtviz.models import DeltaBroken, DeltaFixed, GcFixed, MvFixed, OrBroken, OrFixed
 from crdtviz.pictures import recording
 from tests import says
 from tests.meaning import History, possible
@@ -258,6 +258,22 @@ def test_a_merge_of_own_data_that_would_change_a_replica_is_refused_with_that_ch
         ana.merge(old)
     assert says(str(error.value), "step 3 … up … ana: 0 … ana: 1")
     assert ana.view() == 0
+
+
+def test_a_refused_remove_of_an_element_that_came_back_speaks_of_the_fixed_version():
+    class Forgets(GcFixed):
+        def merge(self, source):
+            self.tombstones.clear()
+            super().merge(source)
+
+    door, laptop = Recording("tombstone_gc", Forgets, ["door", "laptop"]).replicas
+    door.add("tom")
+    laptop.merge(door)
+    laptop.rem("tom")
+    laptop.merge(door)
+    assert laptop.view() == ["tom"]
+    with pytest.raises(ScheduleError, match="in the fixed version"):
+        laptop.rem("tom")
 
 
 def test_a_joined_delta_is_not_drawn_as_its_first_part():
