@@ -54,4 +54,4 @@ class _InOrder(Repr):
         self.maxdict = self.maxlist = self.maxtuple = self.maxset = self.maxfrozenset = 300  # items
         self.maxstring = self.maxother = 300  # characters
 
-    repr_defaultdict = Repr.repr_dict
+    repr_defaultdict = repr_Entries = Repr.repr_dict  # `Repr` chooses a method by the name of the class

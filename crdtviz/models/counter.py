@@ -24,10 +24,16 @@ from .common import Printable
 class Counter(Printable):
     """A counter that shows the sum of the entries in `up` minus the sum of those in `down`."""
 
+    class Entries(defaultdict):
+        """A dictionary in which a missing entry reads as 0. Reading it does not store it."""
+
+        def __missing__(self, name):
+            return 0
+
     def __init__(self, me, members=()):
         self.me = me
-        self.up = defaultdict(int)  # when this replica first changes an entry, it starts at 0
-        self.down = defaultdict(int)
+        self.up = self.Entries(int)  # when this replica first changes an entry, it starts at 0
+        self.down = self.Entries(int)
 
     def increment(self):
         """Add 1."""

@@ -13,7 +13,7 @@ from pathlib import Path
 import pytest
 
 from crdtviz import FAMILIES, ScheduleError, load, models
-from crdtviz.models import DeltaFixed, DeltaSet, OrFixed, OrSet
+from crdtviz.models import CounterAttempt, DeltaFixed, DeltaSet, OrFixed, OrSet
 from crdtviz.types.subclasses import Kind, kind_of
 
 FOLDER = Path(models.__file__).parent
@@ -129,6 +129,16 @@ def test_a_subclass_of_the_delta_set_still_needs_its_rule():
 
     with pytest.raises(AttributeError, match="absorbs"):
         Unfinished("ana").add("x")
+
+
+@pytest.mark.parametrize("table", ["up", "down"])
+def test_reading_an_entry_of_a_counter_changes_nothing(table):
+    ana, ben = CounterAttempt("ana"), CounterAttempt("ben")
+    assert getattr(ben, table)["ana"] == 0
+    assert repr(ben) == repr(CounterAttempt("ben"))
+    ana.decrement()
+    ben.merge(ana)
+    assert ben.view() == -1
 
 
 def test_a_replica_that_contains_itself_can_be_printed():
