@@ -299,7 +299,8 @@ def read(options: argparse.Namespace) -> tuple[list[Event], tuple[str, ...]]:
     reading = parse_with_doubts(text, family.events)
     with warnings_on(options.terminal, ScheduleWarning):
         replicas = replicas_of(options, reading)
-        schedule, names = read_schedule(reading, replicas, family.events, has_clocks=bool(options.clocks))
+        has_clocks = bool(options.clocks or reading.parsed.clocks)
+        schedule, names = read_schedule(reading, replicas, family.events, has_clocks=has_clocks)
     times = times_in(schedule, family.events)
     options.ticks = reading.ticks or unix_ticks(times)
     if options.clocks:

@@ -369,3 +369,12 @@ def test_a_variant_without_published_cases_does_not_pass(cli, tested, form):
     status, out, error = cli(*f"check {tested} --variant 1 {form}".split())
     assert (status, out) == (2, "")
     assert says(error, "no published cases … --variant")
+
+
+@pytest.mark.parametrize("clocks", ["a=-5", "b=+7"])
+def test_a_wrong_clock_in_the_json_of_a_hunt_is_applied_without_a_warning(cli, clocks):
+    _, found, _ = cli(*f"hunt lww_element_set fixed --clocks {clocks} --json".split())
+    Path("found.json").write_text(found, encoding="utf-8")
+    status, out, error = cli(*"run lww_element_set fixed found.json".split())
+    assert (status, error) == (0, "")
+    assert says(out, "its clock says … Should be")
