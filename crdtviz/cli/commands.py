@@ -6,6 +6,7 @@ import argparse
 import json
 import os
 import sys
+from collections.abc import Callable
 from functools import partial
 from itertools import islice
 from pathlib import Path
@@ -157,17 +158,22 @@ def when(result: Result) -> str:
     return f"after {plot(schedule)}" if schedule else "before the first event"
 
 
-def do_run(options: argparse.Namespace) -> tuple[str, int]:
-    version = version_of(options)
-    schedule, names = read(options)
+def _in_time(run: Callable[[], Any], schedule: list[Event]) -> Any:
+    """Return the result of a function that runs a schedule. Raises ScheduleError if it does not end."""
     seconds = SECONDS + len(schedule)  # a long schedule may take longer
-    run = partial(Player, options.family, schedule, names, named(version), clocks=options.clocks)
     result = guarded(run, seconds=seconds)
     if result.timed_out:
         raise ScheduleError(f"no answer in {seconds} seconds, {when(result)}: look for an infinite loop")
     if result.failed:
         raise result.error
-    player = result.value
+    return result.value
+
+
+def do_run(options: argparse.Namespace) -> tuple[str, int]:
+    version = version_of(options)
+    schedule, names = read(options)
+    run = partial(Player, options.family, schedule, names, named(version), clocks=options.clocks)
+    player = _in_time(run, schedule)
     if not options.json:
         return str(player), 0
     trace = player.traces[0]
@@ -275,14 +281,18 @@ def do_draw(options: argparse.Namespace) -> tuple[str, int]:
     versions = [version_of(options)] if options.version else list(find(options.family).versions)
     schedule, names = read(options)
     if options.out.lower().endswith(".html"):
-        player = Player(options.family, schedule, names, versions, clocks=options.clocks, graph=options.graph)
+        run = partial(Player, options.family, schedule, names, versions, clocks=options.clocks, graph=options.graph)
+        player = _in_time(run, schedule)
         player.save_html(options.out)
         traces = player.traces
     else:
         from ..pictures.canvas import MissingCharacters
         from ..pictures.figures import draw_merge_graph, save, timeline
 
-        traces = [Trace(options.family, version, schedule, names, options.clocks) for version in versions]
+        traces = []
+        for version in versions:
+            run_version = partial(Trace, options.family, version, schedule, names, options.clocks)
+            traces.append(_in_time(run_version, schedule))
         with warnings_on(options.terminal, MissingCharacters):
             save(draw_merge_graph(traces) if options.graph else timeline(traces), options.out)
     if options.graph and (message := why_not_drawn([StateGraph(trace) for trace in traces])):

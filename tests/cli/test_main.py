@@ -378,3 +378,14 @@ def test_a_wrong_clock_in_the_json_of_a_hunt_is_applied_without_a_warning(cli, c
     status, out, error = cli(*"run lww_element_set fixed found.json".split())
     assert (status, error) == (0, "")
     assert says(out, "its clock says … Should be")
+
+
+@pytest.mark.parametrize("method", ["merge", "add"])
+@pytest.mark.parametrize("out", ["a.svg", "a.html"])
+def test_draw_stops_an_infinite_loop_as_run_does(cli, monkeypatch, method, out):
+    monkeypatch.setattr("crdtviz.cli.commands.SECONDS", -1)
+    loops = f"\nclass Loops(Right):\n    def {method}(self, other):\n        while True:\n            pass\n"
+    Path("loops.py").write_text(HOMEWORK + loops, encoding="utf-8")
+    status, _, error = cli(*f"draw or_set loops.py:Loops --schedule sets.txt --out {out}".split())
+    assert status == 2 and "infinite loop" in error
+    assert not Path(out).exists()
