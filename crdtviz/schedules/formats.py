@@ -124,8 +124,20 @@ def parse_with_doubts(text: str, grammar: Grammar) -> Reading:
     if unreadable(parsed.events):
         return Reading(parsed, [])  # without these lines, names would seem to occur nowhere else
     found = doubts(reader.used, reader.skipped, reader.grammar)
+    if found and _is_own_with_semicolons(text, parsed, grammar):
+        return Reading(parsed, [])
     found += _rows_taken_for_comments(plain, lines, reader)
     return Reading(parsed, found + _wrong_clock(lines), reader.calendar.ticks)
+
+
+def _is_own_with_semicolons(text: str, parsed: Parsed, grammar: Grammar) -> bool:
+    """Return whether a text, with a new line for each semicolon, has the same events in our own format."""
+    lines = []
+    for line in map(without_comment, text.splitlines()):
+        lines += between_semicolons(line) or [line]
+    separate = "\n".join(lines)
+    own = own_lines(separate, grammar)
+    return own is not None and own.events == parsed.events and not name_called_at(own, separate, grammar)
 
 
 def _rows_taken_for_comments(text: str, lines: Lines, reader: Reader) -> Iterator[Doubt]:
@@ -406,7 +418,8 @@ def line_steps(code: str, reader: Reader) -> list[Step]:
     steps = reader.steps(code)
     if not steps and own and "'\"" in code:
         steps = [*map(Step, own.events)]
-    return [step._replace(own=bool(own)) for step in steps]
+    own_parts = {part for part in between_semicolons(code) if own_lines(part, reader.grammar)}
+    return [step._replace(own=bool(own) or step.text in own_parts) for step in steps]
 
 
 def malformed(code: str, row: Row, reader: Reader) -> list:

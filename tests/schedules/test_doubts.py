@@ -224,3 +224,20 @@ def test_a_time_in_scientific_notation_is_read_only_if_it_is_exact(cell, time):
     else:
         assert events is None
         assert cell in messages[0]
+
+
+@pytest.mark.parametrize(
+    "line",
+    [
+        "add ana x; add cleo y; merge ana ben",
+        "add ana x; add cleo y; ana -> ben",
+        "add ana x; rem cleo y; merge ana ben;",
+        "add ana x; cleo adds y; ana -> ben",
+        "add ana x; ana pushes later",
+    ],
+)
+def test_steps_with_semicolons_get_as_many_warnings_as_separate_lines(line):
+    events, messages = read(line)
+    separate_events, separate_messages = read(line.replace(";", "\n"))
+    assert events == separate_events
+    assert len(messages) == len(separate_messages)
