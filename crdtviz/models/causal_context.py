@@ -53,6 +53,8 @@ class DeltaSet(Printable):
 
     def delta(self, change):
         """Merge a delta into this replica, and return that delta."""
+        if not hasattr(self, "absorbs"):  # without compaction, `add` would use the same dot again
+            raise AttributeError("a replica needs the method `absorbs`; define it, or use a version such as DeltaFixed")
         self.merge(change)
         return change
 
@@ -79,7 +81,7 @@ class DeltaSet(Printable):
         self.vector = joined(self.vector, source.vector)
         self.cloud = self.cloud | source.cloud
 
-        if type(self) is DeltaSet:  # a delta has no `absorbs`, so only its receiver compacts
+        if not hasattr(self, "absorbs"):  # a delta has no rule, so only its receiver compacts
             return
 
         # Compaction: the vector advances, and the dots that it covers leave the cloud.

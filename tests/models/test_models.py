@@ -123,12 +123,20 @@ def test_joined_deltas_have_the_same_effect_as_one_after_the_other():
     assert vars(at_once) == vars(one_by_one) and at_once.view() == ["y"]
 
 
-def test_a_subclass_of_the_delta_set_still_needs_its_rule():
-    class Unfinished(DeltaSet):
-        pass
+def test_deltas_can_be_collected_in_an_empty_one():
+    ana, ben, batch = DeltaFixed("ana"), DeltaFixed("ben"), DeltaSet("ana")
+    batch.merge(ana.add("x"))
+    batch.merge(ana.add("y"))
+    ben.merge(batch)
+    assert ben.view() == ["x", "y"]
 
+
+@pytest.mark.parametrize("version", [DeltaSet, type("Unfinished", (DeltaSet,), {})])
+def test_a_delta_set_without_a_rule_makes_no_updates(version):
+    replica = version("ana")
     with pytest.raises(AttributeError, match="absorbs"):
-        Unfinished("ana").add("x")
+        replica.add("x")
+    assert replica.view() == []
 
 
 @pytest.mark.parametrize("table", ["up", "down"])
