@@ -13,7 +13,7 @@ from ..base.words import listed, short
 from . import tables
 from .amounts import COUNTING, is_delete, single_steps
 from .dates import Calendar
-from .doubts import Step
+from .doubts import VAGUE, Step
 from .events import COUNT_ROLES, EVENTS, REPLICA_ROLES, Grammar, keyed, with_common
 from .forms import (
     AT_ONCE,
@@ -22,6 +22,7 @@ from .forms import (
     NO_NAMES,
     SYNONYMS,
     VERBS,
+    WHICH_ITEM,
     Form,
     Name,
     Sentence,
@@ -44,6 +45,7 @@ OUR_REMARK = re.compile(  # in our own output for an operation-based class, a pu
 OUR_VIEW = re.compile(r"(?:.*: )?(?:\S+ shows|.+ and \S+ show|Should be:) .+")
 OUR_VERDICT = re.compile(r".*: (?:The screens are right|Correct for this data type|Still wrong)")
 OUR_EXPLANATION = re.compile(rf"Because |The tombstone of |There is no tombstone|{OUR_VERDICT.pattern}")
+NO_NOUNS = VAGUE | NO_NAMES | {*"first next last later once instead offline online locally concurrently".split()}
 LONGEST = 500  # most tokens in a sentence; a name such as x=1 has several
 POSITION = re.compile(r"\d{1,8}")  # a longer number is a time
 NEXT_TO_AN_ARROW = Form("merge", ("source",), ("{0}!",))
@@ -223,6 +225,8 @@ class Reader:
             steps = self.row(text, tokens, time) or self.sentences(text, tokens, time)
         else:
             steps = self.sentences(text, tokens, time) or self.row(text, tokens, time)
+        if any(_takes_item_for_article(step, text) for step in steps):
+            return []
         if not call:
             return steps
         receiver, _method, _arguments = call.groups()
@@ -423,6 +427,15 @@ def as_call(step: Step) -> Step:
         return step
     lowered = [Trust.GUESS if trust == Trust.LITERAL else trust for trust in step.trust]
     return step._replace(trust=lowered)
+
+
+def _takes_item_for_article(step: Step, text: str) -> bool:
+    """Return whether `a` was read as an article where it cannot be one: `ana adds a, b` or `ana adds a again`."""
+    if WHICH_ITEM not in step.doubt:
+        return False
+    item = step.event[2]
+    is_no_noun = step.trust[1] != Trust.LITERAL and item.lower() in NO_NOUNS
+    return is_no_noun or bool(re.search(rf"""\ban?\s*[,|]\s*["'`]?{re.escape(item)}""", text, re.IGNORECASE))
 
 
 def _with_doubt_about_ack(step: Step) -> Step:

@@ -241,3 +241,10 @@ def test_steps_with_semicolons_get_as_many_warnings_as_separate_lines(line):
     separate_events, separate_messages = read(line.replace(";", "\n"))
     assert events == separate_events
     assert len(messages) == len(separate_messages)
+
+
+@pytest.mark.parametrize("line", ["ana adds a, b", "ana adds a again", "ana removes a,'b'", "ana deleted a twice"])
+def test_an_item_called_a_is_not_taken_for_an_article(line):
+    events, (message,) = read(f"add ana a\n{line}")
+    assert events is None
+    assert "event 2" in message
