@@ -53,9 +53,21 @@ def version_of(options: argparse.Namespace) -> Version:
     family, version = find(options.family), options.version
     if ":" not in version:
         return str(pick(version, family.versions, "version", f", or {OWN}"))
-    if not sys.flags.safe_path and os.getcwd() not in sys.path:
-        sys.path.insert(0, os.getcwd())  # `python -m crdtviz` does that by itself, but the command `crdtviz` does not
-    loaded: Version = load(version)
+    return _load_from_here(version)
+
+
+def _load_from_here(name: str) -> Version:
+    """Load a class, which may be in a module of the current folder.
+
+    Afterwards, the user's folders are searched last. A timeit.py in one of them must not replace what matplotlib needs.
+    """
+    here = os.getcwd()
+    libraries = [folder for folder in sys.path if folder != here]
+    if not sys.flags.safe_path and here not in sys.path:  # `python -m crdtviz` adds it, but the command does not
+        is_file = name.rpartition(":")[0].endswith(".py")
+        sys.path.insert(len(sys.path) if is_file else 0, here)
+    loaded: Version = load(name)
+    sys.path.sort(key=lambda folder: folder not in libraries)
     return loaded
 
 

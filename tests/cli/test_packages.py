@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from tests import REPOSITORY, says
-from tests.homework.mocks import RIGHT
+from tests.homework.mocks import RIGHT, lay_out
 
 COMMAND = Path(sys.executable).with_name("crdtviz")
 
@@ -59,3 +59,18 @@ def test_the_regression_test_for_a_file_in_a_package_can_import_it(folder):
     test = run(folder, COMMAND, "hunt", "or_set", "models/or_set.py:OrBroken", "--as-test").stdout
     assert "OrBroken" in test
     assert run(folder, sys.executable, "-c", test).returncode == 0
+
+
+@pytest.mark.parametrize("place", ["../hw.py", "hw.py", "hw"])
+@pytest.mark.parametrize("options", [["--out", "a.svg"], ["--out", "a.html", "--graph"]], ids=["timeline", "graph"])
+def test_a_file_in_the_current_folder_does_not_replace_a_library(place, options, tmp_path):
+    files = {f"here/{name}.py": b"1 / 0" for name in ("timeit", "networkx", "gzip")}
+    lay_out(tmp_path, files | {"hw.py": RIGHT, "here/hw.py": RIGHT})
+    done = run(tmp_path / "here", COMMAND, "draw", "or_set", f"{place}:MySet", "--schedule", "-", *options)
+    assert (done.returncode, done.stdout, done.stderr) == (0, "", "")
+
+
+def test_a_file_elsewhere_gets_the_standard_library_and_then_the_current_folder(tmp_path):
+    program = b"import timeit\nimport helper\n" + RIGHT
+    lay_out(tmp_path, {"hw.py": program, "here/timeit.py": b"1 / 0", "here/helper.py": b""})
+    assert "a shows milk" in run(tmp_path / "here", COMMAND, "run", "or_set", "../hw.py:MySet", "-").stdout
