@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 import sys
+from collections.abc import Sequence
 from importlib import import_module
+from importlib.machinery import ModuleSpec, PathFinder, SourceFileLoader
 from importlib.util import module_from_spec, spec_from_file_location
 from inspect import isfunction, signature
 from itertools import count
@@ -74,6 +76,8 @@ def package_for(folder: Path) -> str:
 
     The package's `__init__.py` runs only if the file imports something from that package.
     """
+    if _TheirPackages not in sys.meta_path:
+        sys.meta_path.insert(0, _TheirPackages)
     names: list[str] = []
     while folder.name.isidentifier() and (folder / "__init__.py").exists():
         names.insert(0, folder.name)
@@ -84,6 +88,28 @@ def package_for(folder: Path) -> str:
     root.__path__ = [str(folder)]
     sys.modules[root.__name__] = root
     return ".".join([root.__name__, *names])
+
+
+class _TheirPackages(SourceFileLoader):
+    """Imports the packages around a user's file. If an `__init__.py` fails, that is an ImportError.
+
+    A file that tries a relative import and then a plain one thus works as it does with `python homework.py`.
+    """
+
+    @classmethod
+    def find_spec(cls, name: str, path: Sequence[str] | None, target: Any = None) -> ModuleSpec | None:
+        spec = PathFinder.find_spec(name, path) if name.startswith(THEIRS) else None
+        if spec and spec.origin and spec.origin.endswith("__init__.py"):
+            spec.loader = cls(name, spec.origin)
+        return spec
+
+    def exec_module(self, module: ModuleType) -> None:
+        try:
+            super().exec_module(module)
+        except ImportError:
+            raise
+        except (Exception, SystemExit) as error:
+            raise ImportError(f"{type(error).__name__}: {error}").with_traceback(error.__traceback__) from None
 
 
 def _forget_other_neighbours(folder: Path) -> None:

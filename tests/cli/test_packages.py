@@ -74,3 +74,17 @@ def test_a_file_elsewhere_gets_the_standard_library_and_then_the_current_folder(
     program = b"import timeit\nimport helper\n" + RIGHT
     lay_out(tmp_path, {"hw.py": program, "here/timeit.py": b"1 / 0", "here/helper.py": b""})
     assert "a shows milk" in run(tmp_path / "here", COMMAND, "run", "or_set", "../hw.py:MySet", "-").stdout
+
+
+@pytest.mark.parametrize("init", ["1 / 0", "raise SystemExit(1)", "def ("])
+def test_a_file_can_fall_back_on_a_plain_import_if_its_package_fails(init, tmp_path):
+    imports = b"try:\n    from .util import x\nexcept ImportError:\n    from util import x\n"
+    files = {
+        "__init__.py": init.encode(),
+        "util.py": b"x = 1",
+        "hw.py": imports + RIGHT,
+        "only.py": b"from .hw import *",
+    }
+    package = lay_out(tmp_path / "sets", files)
+    assert "a shows milk" in run(tmp_path, COMMAND, "run", "or_set", "sets/hw.py:MySet", "-").stdout
+    assert "__init__.py" in run(package, COMMAND, "run", "or_set", "only.py:MySet", "-").stderr
