@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator
+from collections import deque
+from collections.abc import Callable, Iterable, Iterator
 from contextlib import suppress
 from copy import deepcopy
-from itertools import product
+from itertools import chain, product
 from typing import Any, NamedTuple
 
 from ..base.errors import is_integer, pick
@@ -73,6 +74,23 @@ def _small_pairs() -> Iterator[Check]:
             yield Check((a, b), covers(a, b), ONE_BY_ONE)
 
 
+def _suspect_pairs(answer: Any, seconds: float) -> Iterator[Check]:
+    """Yield the checks of small pairs on which a function is wrong, fails, or is running when the time is up.
+
+    The others share one time limit, because each limit needs a thread.
+    """
+    remaining = deque(_small_pairs())
+
+    def drop_right_ones() -> None:
+        while remaining and answer(*deepcopy(remaining[0].given)) == remaining[0].right:
+            remaining.popleft()
+
+    while remaining:
+        guarded(users_call, drop_right_ones, seconds=seconds, quiet=True)
+        if remaining:
+            yield remaining.popleft()
+
+
 def as_table(answer: Any, names: list[str]) -> dict[str, int] | None:
     """Return an answer as {name: number}, or None if it is no such table. Capitals and initials are accepted."""
     if not isinstance(answer, dict):
@@ -117,9 +135,9 @@ class Exercise:
     """
 
     def __init__(self, name: str, answer: Callable | dict, seconds: float = 5):
-        checks = EXERCISES[pick(name, EXERCISES, "exercise")]
+        checks: Iterable[Check] = EXERCISES[pick(name, EXERCISES, "exercise")]
         if name == "covers":
-            checks = [*checks, *_small_pairs()]
+            checks = chain(checks, _suspect_pairs(answer, seconds))
         self._printed: list[str] = []  # by the last call
         mistakes = (self.mistake(name, answer, check, seconds) for check in checks)
         untouched = isinstance(answer, dict) and not any(answer.values())  # as after "Run All Cells"

@@ -1,5 +1,8 @@
 """The small exercises: a right answer passes, and each typical mistake gets its own hint."""
 
+import time
+from threading import Thread
+
 import pytest
 
 from crdtviz.types.mv_register import covers
@@ -77,3 +80,23 @@ def test_an_answer_need_not_expect_an_entry_of_0():
 def test_an_error_gets_its_call_and_no_guess(answer):
     _error, call = Exercise("covers", answer).said
     assert "covers({" in call
+
+
+def test_the_pairs_of_small_vectors_do_not_need_a_thread_each(monkeypatch):
+    started = []
+    start = Thread.start
+    monkeypatch.setattr(Thread, "start", lambda thread: started.append(start(thread)))
+    assert Exercise("covers", covers).solved
+    assert len(started) < 20
+
+
+def test_the_time_limit_is_for_each_call_also_among_the_small_pairs():
+    def slow(a, b):
+        time.sleep(0.001)
+        return covers(a, b)
+
+    def loops_late(a, b):
+        return forever(a, b) if a.get("mia") == 9 else covers(a, b)
+
+    assert Exercise("covers", slow, seconds=0.5).solved
+    assert says(Exercise("covers", loops_late, seconds=0.5).reason, "'mia': 9 … does not finish")
