@@ -63,7 +63,7 @@ def mark(
             result = not_marked(tests, f"{result['class']} in {place} earns no points, but may not be the real work.")
         elif rivals:
             doubts.insert(0, f"{result['class']} in {place} counts.")
-        elif result["empty"] and (choice.file.suffix == ".ipynb" or len(files.places) > 1):
+        elif result["empty"]:
             doubts.append(f"{result['class']} is still empty. Only .py files and code cells were searched for work.")
     return result | {
         "remarks": result["remarks"] + doubts,

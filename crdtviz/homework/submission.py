@@ -16,14 +16,14 @@ from ..base import limits, messages
 from ..base.errors import ScheduleError
 from ..base.guard import guarded, users_call
 from ..base.tracebacks import describe
-from ..base.words import capitalized
+from ..base.words import capitalized, series
 from ..runs.possible import first_schedule
 from ..runs.trace import Trace
 from ..schedules.formats import decoded
 from ..search.advice import other_semantics
 from ..search.loading import package_for
 from ..search.random_runs import until_wrong
-from ..search.user_classes import calls
+from ..search.user_classes import calls, lacking
 from ..types import Family, find
 from .cells import code_cells
 from .classes import Definitions, choose, is_empty  # noqa: F401 (programs may import `choose` from here)
@@ -187,6 +187,9 @@ def mark(job: dict[str, Any], guard: Guard) -> dict[str, Any]:
     elif name in failed:
         return not_marked(tests, f"the last definition of {name} could not be run: {failed[name]}")
     result["doubts"] = [f"The last definition of {each} could not be run: {why}." for each, why in failed.items()]
+    missing = lacking(version, find(job["family"]))
+    if missing and not empty and total(result) < 100:
+        result["doubts"].append(f"{name} lacks {series(missing)}, which may only have another name or other arguments.")
     if error and error not in failed.values() and not result.get("unmarked"):
         result["remarks"].append(f"An error outside the class, which costs no points: {error}")
     return result

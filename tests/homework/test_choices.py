@@ -65,6 +65,9 @@ CLASSES = {
     "a wrong class, then a right one": Case(cells(WRONG, RIGHT), "all"),
     "a function that cannot be defined": Case(cells(b"def join(a, b)\n  return a | b", NEEDS_JOIN), "some", "join"),
     "an assignment that fails": Case(cells(b"join = sets.union", NEEDS_JOIN), "none", "'sets'"),
+    "another name for a method": Case({"ana.py": RIGHT.replace(b"def rem(", b"def remove(")}, "some", "rem(element)"),
+    "another argument": Case({"ana.py": RIGHT.replace(b"source):", b"source, time):")}, "some", "merge(source)"),
+    "only the outline": Case({"ana.py": STARTER}, "0", "empty"),
     "the outline, and a typo elsewhere": Case(cells(STARTER, b"1 +"), "0", "empty"),
 }
 FILES = {
