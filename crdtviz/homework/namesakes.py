@@ -4,9 +4,11 @@ from __future__ import annotations
 
 import re
 from collections.abc import Sequence
+from pathlib import PurePosixPath
 from typing import Any
 
 from .exam import total
+from .files import CODE_ENDING
 from .results import some
 
 WORD = re.compile(r"[^\W_]+")
@@ -14,20 +16,37 @@ VERSION = re.compile(r"v\d+|old|new|final|copy|late")  # a word that is no part 
 
 
 def with_namesakes(rows: Sequence[dict[str, Any]]) -> list[dict[str, Any]]:
-    """Return the rows, with a doubt in each one that has a namesake with other points."""
-    words = [_words(row["name"]) for row in rows]
+    """Return the rows, with a doubt in each one whose student may also have work in another row."""
+    names = [_names_in(row) for row in rows]
     checked = []
-    for row, own_words in zip(rows, words):
-        namesakes = []
-        for other, other_words in zip(rows, words):
-            is_known = row["id"] and other["id"]  # a system says that they are two students
-            if not is_known and _begin_alike(own_words, other_words) and total(other) != total(row):
-                namesakes.append(other["file"])
-        if namesakes:
-            doubt = f"This student may also have handed in {some(namesakes)}, with another result."
+    for row in rows:
+        own_name = _words(row["name"])
+        places = []
+        for other, other_names in zip(rows, names):
+            if other is row or (row["id"] and other["id"]):  # a system says that they are two students
+                continue
+            for place, name in other_names:
+                is_same_result = place == other["file"] and total(other) == total(row)
+                if _begin_alike(name, own_name) and not is_same_result and place not in places:
+                    places.append(place)
+        if places:
+            doubt = f"This student may also have handed in {some(places)}, which belongs to another row."
             row = row | {"remarks": [*row["remarks"], doubt], "doubts": [*row.get("doubts", []), doubt]}
         checked.append(row)
     return checked
+
+
+def _names_in(row: dict[str, Any]) -> list[tuple[str, list[str]]]:
+    """Return the programs of a row, each with the words of a name that may be its student's.
+
+    In a plain folder, that can be the name of the file, as in late/ana.py.
+    """
+    names = [(row["file"], _words(row["name"]))]
+    if not row["id"]:
+        for place in [row["file"], *row["unused"]]:
+            if CODE_ENDING.search(place):
+                names.append((place, _words(CODE_ENDING.sub("", PurePosixPath(place).name))))
+    return names
 
 
 def _words(name: str) -> list[str]:

@@ -106,6 +106,8 @@ STUDENTS = {
     "a folder of two students": Case({"ana/a.py": RIGHT, "ana/ben.py": CHECKS_TYPE}, "all", "ben.py … another student"),
     "a second file": Case({"ana.py": WRONG, "Ana_final (2).py": RIGHT}, "some", "Ana_final (2).py"),
     "a file that came by email": Case(canvas({"a.py": WRONG}) | {"ana v2.py": RIGHT}, "some", "ana v2.py"),
+    "a late file in a folder": Case({"ana.py": WRONG, "late/ana.py": RIGHT}, "some", "late/ana.py"),
+    "two late files in a folder": Case({"ana.py": WRONG, "late/a.py": RIGHT, "late/ana.py": RIGHT}, "some", "ana.py"),
     "a similar name": Case({"ana.py": WRONG, "anabel.py": RIGHT}, "some"),
 }
 CASES = CLASSES | FILES | STUDENTS
