@@ -59,10 +59,11 @@ def mark(
     if files.uploads[choice.file].replaced:
         doubts.append(f"{place} has a later version, in which no complete class was found.")
     if not result.get("unmarked"):
+        chosen = _in_file(result["class"], result["defined_at"], place)
         if doubts and total(result) == 0:
-            result = not_marked(tests, f"{result['class']} in {place} earns no points, but may not be the real work.")
+            result = not_marked(tests, f"{chosen} earns no points, but may not be the real work.")
         elif rivals:
-            doubts.insert(0, f"{result['class']} in {place} counts.")
+            doubts.insert(0, f"{chosen} counts.")
         elif result["empty"]:
             doubts.append(f"{result['class']} is still empty. Only .py files and code cells were searched for work.")
     return result | {
@@ -127,8 +128,8 @@ class Choice:
             return []
         others = []
         for file, result in self._results.items():
-            for number, name in enumerate(result.get("other_classes", []), 1):
-                others.append((file, number, f"{name} of {self._places[file]}"))
+            for number, (name, line) in enumerate(result.get("other_classes", []), 1):
+                others.append((file, number, _in_file(name, line, self._places[file])))
         doubts = []
         for file, number, name in others[:TRIED]:
             result = self._test(file, number)
@@ -147,6 +148,12 @@ class Choice:
 def _points(result: Result) -> int:
     """Return the points of a result, for comparing it. What was not marked is worse than no points."""
     return -1 if result.get("unmarked") else total(result)
+
+
+def _in_file(name: str, line: str, place: str) -> str:
+    """Name a class with its file, and with its line or, in a notebook, its cell."""
+    number, _, source = line.partition(" of ")
+    return f"{name} in {place} ({source if source.startswith('cell ') else number})"
 
 
 def _outcome(name: str, result: Result) -> str:

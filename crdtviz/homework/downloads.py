@@ -25,7 +25,7 @@ from .systems import (
 
 MEGABYTES, FILES = 4000, 200_000  # in the archives that hold the whole class
 NO_STUDENT = "it is not a program, and its name does not say whose it is"
-REPLACED = "it was handed in again later, or has been unpacked"
+REPLACED = "a later upload of it counts, or the folder of the same name"
 
 
 @dataclass

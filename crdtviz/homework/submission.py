@@ -171,7 +171,7 @@ def mark(job: dict[str, Any], guard: Guard) -> dict[str, Any]:
         candidates = definitions.candidates(job["family"], job["class"])
     except ScheduleError as none:
         return not_marked(tests, error or str(none))
-    name, version, _ = candidates[job.get("candidate", 0)]
+    name, version, place = candidates[job.get("candidate", 0)]
     names[name] = version  # its methods may use this name, which a later class may have taken
     empty = is_empty(version, job["family"])
     if empty and not is_outline(file, job["family"]):
@@ -180,7 +180,8 @@ def mark(job: dict[str, Any], guard: Guard) -> dict[str, Any]:
 
     result = _mark_class(job, tests, version, guard, empty=empty)
     result["empty"] = empty
-    result["other_classes"] = [f"the class {other.name} in {other.place}" for other in candidates[1:]]
+    result["defined_at"] = place
+    result["other_classes"] = [(other.name, other.place) for other in candidates[1:]]
     failed = definitions.failed
     if total(result) == 100:  # no other definition can have cost points
         failed = {name: failed[name]} if name in failed else {}
