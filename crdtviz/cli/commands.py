@@ -53,21 +53,11 @@ def version_of(options: argparse.Namespace) -> Version:
     family, version = find(options.family), options.version
     if ":" not in version:
         return str(pick(version, family.versions, "version", f", or {OWN}"))
-    return _load_from_here(version)
-
-
-def _load_from_here(name: str) -> Version:
-    """Load a class, which may be in a module of the current folder.
-
-    Afterwards, the user's folders are searched last. A timeit.py in one of them must not replace what matplotlib needs.
-    """
-    here = os.getcwd()
-    libraries = [folder for folder in sys.path if folder != here]
-    if not sys.flags.safe_path and here not in sys.path:  # `python -m crdtviz` adds it, but the command does not
-        is_file = name.rpartition(":")[0].endswith(".py")
-        sys.path.insert(len(sys.path) if is_file else 0, here)
-    loaded: Version = load(name)
-    sys.path.sort(key=lambda folder: folder not in libraries)
+    if not sys.flags.safe_path and os.getcwd() not in sys.path:
+        # `python -m crdtviz` adds the current folder, but the command does not. For a file, it is only a last resort.
+        is_file = version.rpartition(":")[0].endswith(".py")
+        sys.path.insert(len(sys.path) if is_file else 0, os.getcwd())
+    loaded: Version = load(version)
     return loaded
 
 
@@ -290,21 +280,23 @@ def do_marks(options: argparse.Namespace) -> tuple[str, int]:
 
 
 def do_draw(options: argparse.Namespace) -> tuple[str, int]:
+    libraries = [folder for folder in sys.path if folder != os.getcwd()]
     versions = [version_of(options)] if options.version else list(find(options.family).versions)
     schedule, names = read(options)
+    traces = []
+    for version in versions:
+        run = partial(Trace, options.family, version, schedule, names, options.clocks)
+        traces.append(_in_time(run, schedule))
+
+    # The user's folders are now searched last, so that a timeit.py there does not replace what matplotlib imports.
+    sys.path.sort(key=lambda folder: folder not in libraries)
     if options.out.lower().endswith(".html"):
-        run = partial(Player, options.family, schedule, names, versions, clocks=options.clocks, graph=options.graph)
-        player = _in_time(run, schedule)
+        player = Player(options.family, schedule, names, versions, clocks=options.clocks, graph=options.graph)
         player.save_html(options.out)
-        traces = player.traces
     else:
         from ..pictures.canvas import MissingCharacters
         from ..pictures.figures import draw_merge_graph, save, timeline
 
-        traces = []
-        for version in versions:
-            run_version = partial(Trace, options.family, version, schedule, names, options.clocks)
-            traces.append(_in_time(run_version, schedule))
         with warnings_on(options.terminal, MissingCharacters):
             save(draw_merge_graph(traces) if options.graph else timeline(traces), options.out)
     if options.graph and (message := why_not_drawn([StateGraph(trace) for trace in traces])):

@@ -88,3 +88,12 @@ def test_a_file_can_fall_back_on_a_plain_import_if_its_package_fails(init, tmp_p
     package = lay_out(tmp_path / "sets", files)
     assert "a shows milk" in run(tmp_path, COMMAND, "run", "or_set", "sets/hw.py:MySet", "-").stdout
     assert "__init__.py" in run(package, COMMAND, "run", "or_set", "only.py:MySet", "-").stderr
+
+
+@pytest.mark.parametrize(
+    "command", ["run or_set sets/hw.py:MySet -", "draw or_set sets/hw.py:MySet --schedule - --out a.html"]
+)
+def test_a_method_can_import_a_neighbour_that_is_named_like_a_library(command, tmp_path):
+    program = RIGHT.replace(b"self.counter += 1", b"from mailbox import STEP; self.counter += STEP")
+    lay_out(tmp_path, {"sets/hw.py": program, "sets/mailbox.py": b"STEP = 1"})
+    assert run(tmp_path, COMMAND, *command.split()).returncode == 0
