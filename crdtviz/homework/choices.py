@@ -102,10 +102,11 @@ class Choice:
 
         may_be_others: whether they may be the work of other students, because no system has said whose they are.
         """
-        doubts, untried = [], []
+        doubts, untried, has_separate = [], [], False
         for file, rank in self._programs.items():
             is_rival = rank.has_work and (rank == self._rank or (rank.is_whole and rank.is_latest))
-            if file in self.used or (not is_rival and total(self.result) == 100):
+            is_part = file == self.file or str(file) in self.result.get("sources", [])  # it has the class, or a base
+            if is_part or (not is_rival and total(self.result) == 100):
                 continue
             if file not in self._results:
                 if len(self._results) == TRIED:
@@ -113,11 +114,12 @@ class Choice:
                     continue
                 self._results[file] = self._test(file, 0)
             gain = _points(self._results[file]) - _points(self.result)
-            outcome = _outcome(self._places[file], self._results[file])
-            if is_rival and may_be_others and self._is_separate(file):
-                doubts.append(f"{outcome} If it is another student's work, give it a folder of its own.")
-            elif gain > 0 or (is_rival and gain < 0):
-                doubts.append(outcome)
+            is_separate = is_rival and may_be_others and self._is_separate(file)
+            if gain > 0 or (is_rival and gain < 0) or is_separate:
+                doubts.append(_outcome(self._places[file], self._results[file]))
+            has_separate = has_separate or is_separate
+        if has_separate:
+            doubts.append("If this folder or archive is the work of several students, move all its files out of it.")
         if untried:
             doubts.append(f"Only {TRIED} files were tried, and not {some(untried)}.")
         return doubts
@@ -140,9 +142,9 @@ class Choice:
         return doubts
 
     def _is_separate(self, file: Path) -> bool:
-        """Return whether a file is neither a copy of the one that counts, nor its form as a notebook or as Python."""
+        """Return whether the file that counts does not import a file, and is not its copy or its export."""
         has_same_name = file.with_suffix("") == self.file.with_suffix("")
-        return not has_same_name and self._code[file] != self._code[self.file]
+        return file not in self.used and not has_same_name and self._code[file] != self._code[self.file]
 
 
 def _points(result: Result) -> int:

@@ -181,6 +181,7 @@ def mark(job: dict[str, Any], guard: Guard) -> dict[str, Any]:
     result = _mark_class(job, tests, version, guard, empty=empty)
     result["empty"] = empty
     result["defined_at"] = place
+    result["sources"] = [getattr(sys.modules.get(base.__module__), "__file__", None) for base in version.__mro__]
     result["other_classes"] = [(other.name, other.place) for other in candidates[1:]]
     failed = definitions.failed
     if total(result) == 100:  # no other definition can have cost points

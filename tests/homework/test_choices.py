@@ -88,6 +88,13 @@ FILES = {
         "some",
         "z.py … 100",
     ),
+    "a test file with a class to compare with": Case(
+        canvas({"orset.py": RENAMED_WRONG, "fuzz.py": b"from orset import ORSet\n" + RIGHT}), "all", "orset.py"
+    ),
+    "a base class in another file": Case(
+        {"ana/base.py": RENAMED_WRONG, "ana/a.py": b"import base\n" + RIGHT.replace(b"MySet", b"MySet(base.ORSet)")},
+        "all",
+    ),
     "a copy, a notebook and a helper": Case(
         {"ana/a.py": WRONG, "ana/a (1).py": WRONG, "ana/helper.py": HELPER, "ana/b.ipynb": notebook(STARTER)}, "some"
     ),
@@ -103,7 +110,9 @@ FILES = {
     "the outline, and a document": Case({"ana.py": STARTER, "ana.pdf": PDF}, "0", "empty"),
 }
 STUDENTS = {
-    "a folder of two students": Case({"ana/a.py": RIGHT, "ana/ben.py": CHECKS_TYPE}, "all", "ben.py … another student"),
+    "a folder of two students": Case(
+        {"ana/a.py": RIGHT, "ana/ben.py": CHECKS_TYPE}, "all", "ben.py … several students"
+    ),
     "a second file": Case({"ana.py": WRONG, "Ana_final (2).py": RIGHT}, "some", "Ana_final (2).py"),
     "a file that came by email": Case(canvas({"a.py": WRONG}) | {"ana v2.py": RIGHT}, "some", "ana v2.py"),
     "a late file in a folder": Case({"ana.py": WRONG, "late/ana.py": RIGHT}, "some", "late/ana.py"),
