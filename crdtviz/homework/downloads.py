@@ -24,8 +24,8 @@ from .systems import (
 )
 
 MEGABYTES, FILES = 4000, 200_000  # in the archives that hold the whole class
-NO_STUDENT = "it is not a program, and its name does not say whose it is"
-REPLACED = "a later upload of it counts, or the folder of the same name"
+NO_STUDENT = "it is not a program, and no submission has the same name"
+REPLACED = "another version of it counts"
 
 
 @dataclass

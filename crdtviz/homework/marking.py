@@ -84,7 +84,7 @@ def mark_folder(
         lines = [summary_of_one(rows[0], out)]
     else:
         lines = summary(rows, unused, out)
-    if slow := [row["name"] or row["id"] for row in rows if row.get("slow")]:
+    if slow := [_student(row, rows) for row in rows if row.get("slow")]:
         lines.append(f"Testing was cut short for {some(slow)}: to give it more time, add --seconds {4 * seconds:g}")
     if earlier.places():
         lines.append(f"The earlier marks are in {series(earlier.places())}")
@@ -101,8 +101,8 @@ def summary_of_one(row: dict[str, Any], out: Path) -> str:
 
 def summary(rows: Sequence[dict[str, Any]], unused: Mapping[str, str], out: Path) -> list[str]:
     """Return the lines that are said about a class."""
-    unmarked = [row["name"] or row["id"] for row in rows if row.get("unmarked")]
-    doubtful = [row["name"] or row["id"] for row in rows if row.get("doubts") and not row.get("unmarked")]
+    unmarked = [_student(row, rows) for row in rows if row.get("unmarked")]
+    doubtful = [_student(row, rows) for row in rows if row.get("doubts") and not row.get("unmarked")]
     strays = [place for place, reason in unused.items() if reason == NO_STUDENT]
     counts = f"{len(rows) - len(unmarked)} of {amount(len(rows), 'student')} marked"
     lines = [f"{counts}: see {out / 'marks.csv'} and the pages in {out / 'feedback'}"]
@@ -115,6 +115,14 @@ def summary(rows: Sequence[dict[str, Any]], unused: Mapping[str, str], out: Path
     if strays:
         lines.append(f"No student was found for {some(strays)}")
     return lines
+
+
+def _student(row: dict[str, Any], rows: Sequence[dict[str, Any]]) -> str:
+    """Return the name of a student, with the id if another one has the same name."""
+    is_shared = sum(other["name"] == row["name"] for other in rows) > 1
+    if row["name"] and row["id"] and is_shared:
+        return f"{row['name']} ({row['id']})"
+    return str(row["name"] or row["id"])
 
 
 def submissions(folder: Path) -> list[Path]:

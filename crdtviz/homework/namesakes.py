@@ -20,7 +20,7 @@ def with_namesakes(rows: Sequence[dict[str, Any]]) -> list[dict[str, Any]]:
     names = [_names_in(row) for row in rows]
     checked = []
     for row in rows:
-        own_name = _words(row["name"])
+        own_name = [] if row.get("empty") else _words(row["name"])  # an outline may be the teacher's own file
         places = []
         for other, other_names in zip(rows, names):
             if other is row or (row["id"] and other["id"]):  # a system says that they are two students

@@ -139,3 +139,9 @@ def test_a_choice_is_made_rightly_or_announced(name, tmp_path):
     assert says(row["remark"], case.said)
     if case.points == "none":
         assert "costs no points" not in row["remark"]
+
+
+def test_the_summary_tells_students_of_the_same_name_apart(tmp_path):
+    files = {"Ana_11_assignsubmission_file/a.pdf": PDF, "Ana_12_assignsubmission_file/a.pdf": PDF}
+    summary = mark_folder("or_set", lay_out(tmp_path / "work", files), tmp_path / "marks", "MySet", 1, lambda *_: None)
+    assert says(summary, "Ana (11) … Ana (12)")
