@@ -16,7 +16,7 @@ from .downloads import REPLACED, Submission, single
 from .exam import SECONDS, Test, not_marked, total
 from .files import CODE, Files
 from .process import mark_file
-from .programs import Rank, ranked
+from .programs import Rank, has_stray_methods, ranked
 from .results import some
 
 TRIED = 5  # files of one submission, and as many further classes in them
@@ -50,6 +50,7 @@ def mark(
             job = {"family": family, "class": wanted, "tests": tests, "seconds": seconds}
             return mark_file(folder, job | {"file": str(file), "candidate": candidate}, stop)
 
+        strays = [place for file, place in files.places.items() if has_stray_methods(file, family)]
         choice = Choice(files, programs, test)
         has_id = any(student.id for student in submission.students)
         rivals = choice.other_files(may_be_others=not has_id) + choice.other_classes()
@@ -58,6 +59,8 @@ def mark(
     doubts = result.get("doubts", []) + rivals + unreadable(files)
     if files.uploads[choice.file].replaced:
         doubts.append(f"{place} has a later version, in which no complete class was found.")
+    if strays and total(result) < 100:
+        doubts.append(f"In {some(strays)}, a method stands outside the class, in a block or in text.")
     if not result.get("unmarked"):
         chosen = _in_file(result["class"], result["defined_at"], place)
         if doubts and total(result) == 0:
@@ -65,7 +68,7 @@ def mark(
         elif rivals:
             doubts.insert(0, f"{chosen} counts.")
         elif result["empty"]:
-            doubts.append(f"{result['class']} is still empty. Only .py files and code cells were searched for work.")
+            doubts.append(f"{result['class']} is still empty. Only programs and code cells are tested.")
     return result | {
         "remarks": result["remarks"] + doubts,
         "doubts": doubts,

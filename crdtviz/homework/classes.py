@@ -76,7 +76,7 @@ def choose(names: dict[str, Any], family: Family, wanted: str) -> type:
     missing = {name: len(lacking(held, family)) for name, held in found.items() if held not in bases}
     best = [name for name in missing if missing[name] == min(missing.values())]
     if not best:
-        raise ScheduleError(f"There is no class with the methods {series([*calls(family).values()])}")
+        raise ScheduleError(f"There is no class with the methods {series([*calls(family).values()])} at the top level")
     if best[1:]:
         raise ScheduleError(f"Several classes are suitable: {listed(best)}. Rename the one to mark to {wanted}")
     return found[best[0]]

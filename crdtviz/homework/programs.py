@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import ast
+import json
 import re
 import warnings
 from pathlib import Path
@@ -51,6 +52,40 @@ def is_outline(file: Path, family: str) -> bool:
     names = calls(find(family))
     with_methods = [code for code in _code_in(file) if not _defined_in(code).isdisjoint(names)]
     return bool(with_methods) and all(has_only_placeholders(code, family) for code in with_methods)
+
+
+def has_stray_methods(file: Path, family: str) -> bool:
+    """Return whether a file has a method that is not in a class at its top level, but in a block or in text."""
+    names = calls(find(family))
+    code = _code_in(file) if file.suffix in CODE else []
+    for tree in filter(None, map(_parsed, code)):
+        in_classes = [member for node in tree.body if isinstance(node, ast.ClassDef) for member in node.body]
+        for node in ast.walk(tree):
+            if isinstance(node, ast.FunctionDef) and node.name in names and node not in in_classes:
+                return True
+            if isinstance(node, ast.Attribute) and node.attr in names and _is_set_on_a_class(node):
+                return True
+    text = _text_in(file)
+    return "self." in text and any(f"def {name}(" in text for name in names)  # an outline does not use `self.`
+
+
+def _is_set_on_a_class(attribute: ast.Attribute) -> bool:
+    """Return whether an attribute is assigned as in `MySet.merge = …`."""
+    return isinstance(attribute.ctx, ast.Store) and ast.unparse(attribute.value) != "self"
+
+
+def _text_in(file: Path) -> str:
+    """Return what is never run in a file: the text cells of a notebook, or all of a file that is no program."""
+    if file.suffix == ".py":
+        return ""
+    data = file.read_bytes()
+    if file.suffix != ".ipynb":
+        return data.decode("latin-1")
+    try:
+        cells = json.loads(data)["cells"]
+        return "\n".join("".join(cell["source"]) for cell in cells if cell["cell_type"] != "code")
+    except (ValueError, LookupError, TypeError, RecursionError):
+        return ""
 
 
 def has_only_placeholders(code: str, family: str) -> bool:

@@ -1,6 +1,7 @@
 """Marking chooses a student, a file and a class. If another choice would give other points, it says so."""
 
 import csv
+import json
 from typing import NamedTuple
 
 import pytest
@@ -34,6 +35,13 @@ def cells(*code):
     return {"ana.ipynb": notebook(*code)}
 
 
+def with_text(code, text):
+    """A notebook with a code cell and a text cell."""
+    content = json.loads(notebook(code, text))
+    content["cells"][1]["cell_type"] = "markdown"
+    return json.dumps(content).encode()
+
+
 def canvas(files):
     """Ana's uploads in the order in which she made them, next to those of another student."""
     uploads = {f"ana_101_{number}_{name}": files[name] for number, name in enumerate(files, 9001)}
@@ -65,6 +73,13 @@ CLASSES = {
     "a wrong class, then a right one": Case(cells(WRONG, RIGHT), "all"),
     "a function that cannot be defined": Case(cells(b"def join(a, b)\n  return a | b", NEEDS_JOIN), "some", "join"),
     "an assignment that fails": Case(cells(b"join = sets.union", NEEDS_JOIN), "none", "'sets'"),
+    "a draft, then a class in a block": Case({"ana.py": WRONG + INDENTED}, "some", "block"),
+    "a method that is replaced later": Case(cells(RIGHT, b"MySet.merge = lambda *_: None"), "some", "outside"),
+    "a method that is not indented": Case(
+        {"ana.py": WRONG + b"def rem(self, x):\n    self.x = x\n"}, "some", "outside"
+    ),
+    "a draft, and the answer in a text cell": Case({"ana.ipynb": with_text(WRONG, RIGHT)}, "some", "text"),
+    "the outline in a text cell": Case({"ana.ipynb": with_text(WRONG, STARTER)}, "some"),
     "another name for a method": Case({"ana.py": RIGHT.replace(b"def rem(", b"def remove(")}, "some", "rem(element)"),
     "another argument": Case({"ana.py": RIGHT.replace(b"source):", b"source, time):")}, "some", "merge(source)"),
     "only the outline": Case({"ana.py": STARTER}, "0", "empty"),
@@ -107,6 +122,7 @@ FILES = {
     "an archive next to an older folder": Case(
         {"ana/a.py": WRONG, "ana.zip": zipped({"a.py": RIGHT})}, "some", "ana.zip … 100"
     ),
+    "a correction as online text": Case({"ana/a.py": WRONG, "ana/text.html": RIGHT}, "some", "text.html"),
     "the outline, and a document": Case({"ana.py": STARTER, "ana.pdf": PDF}, "0", "empty"),
 }
 STUDENTS = {
