@@ -37,6 +37,7 @@ class Definitions:
 
     def note(self, names: Mapping[str, Any], place: str) -> None:
         """Note what the statement at a place has changed in the names of the file."""
+        self.classes = [each for each in self.classes if each.name in names]  # not those that were deleted
         for name, held in list(names.items()):
             if name in self._seen and self._seen[name] is held:
                 continue
@@ -56,7 +57,7 @@ class Definitions:
         An empty outline is chosen only if there is nothing else.
         """
         data_type = find(family)
-        suitable = [each for each in self.classes if _is_suitable(each.name, each.version, data_type, wanted)]
+        suitable = [each for each in self.classes if _is_suitable(each.version, data_type)]
         written = [each for each in suitable if not is_empty(each.version, family)]
         latest = {each.name: each.version for each in written or suitable}
         chosen = choose(latest, data_type, wanted)
@@ -68,7 +69,7 @@ class Definitions:
 
 def choose(names: dict[str, Any], family: Family, wanted: str) -> type:
     """Return the class to mark: the one with the wanted name, or else the only suitable one. Or raise ScheduleError."""
-    found: dict[str, type] = {name: held for name, held in names.items() if _is_suitable(name, held, family, wanted)}
+    found: dict[str, type] = {name: held for name, held in names.items() if _is_suitable(held, family)}
     for same in (str, lambda name: name.casefold().replace("_", "")):
         if alike := [held for name, held in found.items() if same(name) == same(wanted)]:
             return alike[-1]
@@ -82,12 +83,11 @@ def choose(names: dict[str, Any], family: Family, wanted: str) -> type:
     return found[best[0]]
 
 
-def _is_suitable(name: str, held: Any, family: Family, wanted: str) -> bool:
-    """Return whether something is a student's class that has an update, or else the wanted name and another method."""
+def _is_suitable(held: Any, family: Family) -> bool:
+    """Return whether something is a student's class that has an update."""
     if not isinstance(held, type) or held.__module__.startswith("crdtviz."):
         return False
-    methods = calls(family) if name == wanted else family.updates
-    return any(hasattr(held, method) for method in methods)
+    return any(hasattr(held, kind) for kind in family.updates)
 
 
 def is_empty(version: type, family: str) -> bool:

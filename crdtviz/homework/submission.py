@@ -189,12 +189,22 @@ def mark(job: dict[str, Any], guard: Guard) -> dict[str, Any]:
     elif name in failed:
         return not_marked(tests, f"the last definition of {name} could not be run: {failed[name]}")
     result["doubts"] = [f"The last definition of {each} could not be run: {why}." for each, why in failed.items()]
-    missing = lacking(version, find(job["family"]))
-    if missing and not empty and total(result) < 100:
-        result["doubts"].append(f"{name} lacks {series(missing)}, which may only have another name or other arguments.")
+    if not empty and total(result) < 100:
+        result["doubts"] += _lacks(version, job["family"])
+    named = names.get(job["class"])
+    if isinstance(named, type) and named is not version and not is_empty(named, job["family"]):
+        result["doubts"] += _lacks(named, job["family"])
     if error and error not in failed.values() and not result.get("unmarked"):
         result["remarks"].append(f"An error outside the class, which costs no points: {error}")
     return result
+
+
+def _lacks(version: type, family: str) -> list[str]:
+    """Return a doubt if a class lacks methods, or else an empty list."""
+    missing = lacking(version, find(family))
+    if not missing:
+        return []
+    return [f"{version.__name__} lacks {series(missing)}, which may only have another name or other arguments."]
 
 
 def _mark_class(

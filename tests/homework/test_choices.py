@@ -20,7 +20,7 @@ CHECKS_TYPE = RIGHT.replace(b"source):\n", b"source):\n        assert isinstance
 NEEDS_JOIN = RIGHT.replace(b"self.added | source.added", b"join(self.added, source.added)")
 COUNTER = b"class Counter:\n    def merge(self, source):\n        self.n = source.n\n"
 TESTS = b'"""Usage:\n\nclass MySet:\n    ...\n"""\n# tests for the class MySet\nfrom solution import ORSet\n'
-INDENTED = b"if True:\n" + b"".join(b"    " + line for line in RIGHT.splitlines(keepends=True))
+INDENTED = b"if __name__ == '__main__':\n" + b"".join(b"    " + line for line in RIGHT.splitlines(keepends=True))
 
 
 class Case(NamedTuple):
@@ -82,6 +82,12 @@ CLASSES = {
     "the outline in a text cell": Case({"ana.ipynb": with_text(WRONG, STARTER)}, "some"),
     "another name for a method": Case({"ana.py": RIGHT.replace(b"def rem(", b"def remove(")}, "some", "rem(element)"),
     "another argument": Case({"ana.py": RIGHT.replace(b"source):", b"source, time):")}, "some", "merge(source)"),
+    "a class that is deleted": Case({"ana.py": WRONG + b"del MySet\n" + RENAMED}, "all"),
+    "other names for all updates, and another class": Case(
+        {"ana.py": RIGHT.replace(b"def add", b"def put").replace(b"def rem", b"def cut") + RENAMED_WRONG},
+        "some",
+        "MySet … add(element)",
+    ),
     "only the outline": Case({"ana.py": STARTER}, "0", "empty"),
     "the outline, and a typo elsewhere": Case(cells(STARTER, b"1 +"), "0", "empty"),
 }
