@@ -194,7 +194,16 @@ def _leads_to_several_solutions(folder: Path) -> bool:
         return False
     if len(work) == 1 and work[0].is_dir():
         return _leads_to_several_solutions(work[0])
-    return sum(map(may_hold_solution, work)) > 1
+    solutions = [path for path in work if may_hold_solution(path)]
+    return len(solutions) > 1 and not any(_imports_one_of(path, work) for path in solutions)
+
+
+def _imports_one_of(path: Path, neighbours: Sequence[Path]) -> bool:
+    """Return whether a Python file imports one of its neighbours, which makes them the work of one student."""
+    if path.suffix != ".py" or not path.is_file():
+        return False
+    imported = re.findall(r"(?m)^\s*(?:from|import) \.?(\w+)", path.read_text(encoding="latin-1"))
+    return any(neighbour.stem in imported for neighbour in neighbours)
 
 
 def is_download(folder: Path) -> bool:

@@ -6,13 +6,12 @@ import os
 import re
 import shutil
 from collections.abc import Sequence
-from contextlib import suppress
 from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import NamedTuple
 
 from ..base.errors import ScheduleError
-from .archives import BY_A_TOOL, BY_HAND, DEPTH, TOOL_FOLDERS, Allowance, is_archive, unpack
+from .archives import BY_A_TOOL, BY_HAND, DAMAGE, DEPTH, TOOL_FOLDERS, Allowance, is_archive, members, unpack
 
 CODE = ".py", ".ipynb"
 CODE_ENDING = re.compile(r"(\.py|\.ipynb)(\.txt|\.json)?$", re.IGNORECASE)  # editors and browsers add the second
@@ -40,17 +39,19 @@ def is_clutter(path: Path) -> bool:
         return True
     is_environment = os.path.exists(path / "pyvenv.cfg") or os.path.exists(path / "conda-meta")
     # After `python -m venv .`, the work is in the folder of the environment.
-    return is_environment and not any(CODE_ENDING.search(file.name) for file in path.iterdir())
+    return is_environment and not any(file.is_file() and may_hold_solution(file) for file in path.iterdir())
 
 
 def may_hold_solution(path: Path) -> bool:
-    """Return whether a path is an archive, a file that defines `view`, or a folder with one of these in it."""
+    """Return whether a path is a program that defines `view`, an archive with a program, or a folder with either."""
     for file in [path, *path.rglob("*")]:
-        if is_archive(file):
-            return True
-        with suppress(OSError):  # it gets a row, with the reason
+        try:
+            if is_archive(file) and any(CODE_ENDING.search(member.name) for member in members(file)):
+                return True
             if CODE_ENDING.search(file.name) and file.is_file() and b"def view" in file.read_bytes():
                 return True
+        except (ScheduleError, OSError, *DAMAGE):  # it needs a row, with the reason
+            return True
     return False
 
 

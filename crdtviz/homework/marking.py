@@ -15,10 +15,10 @@ from ..base.words import amount, series
 from ..compat.importer import restore_names
 from .archives import is_archive, with_real_names
 from .choices import mark
-from .downloads import NO_STUDENT, Download, why_no_submission
+from .downloads import NO_STUDENT, Download, Submission, why_no_submission
 from .exam import SECONDS, exam, shares, total
 from .feedback import write_page
-from .files import contents
+from .files import CODE_ENDING, contents
 from .namesakes import with_namesakes
 from .results import EarlierRun, page_names, some, write_table, write_unused
 
@@ -83,7 +83,7 @@ def mark_folder(
     if folder.is_file() and not is_archive(folder):
         lines = [summary_of_one(rows[0], out)]
     else:
-        lines = summary(rows, unused, out)
+        lines = summary(rows, unused, out) + _layout(found, unused)
     if slow := [_student(row, rows) for row in rows if row.get("slow")]:
         lines.append(f"Testing was cut short for {some(slow)}: to give it more time, add --seconds {4 * seconds:g}")
     if earlier.places():
@@ -115,6 +115,20 @@ def summary(rows: Sequence[dict[str, Any]], unused: Mapping[str, str], out: Path
     if strays:
         lines.append(f"No student was found for {some(strays)}")
     return lines
+
+
+def _layout(found: Sequence[Submission], unused: Mapping[str, str]) -> list[str]:
+    """Say how a folder was read, if it may hold the work of one student or that of several."""
+    first = found[0].uploads[0]
+    if any(student.id for each in found for student in each.students):
+        return []
+    has_other_programs = any(CODE_ENDING.search(place) for place in unused)
+    if len(found) == 1 and has_other_programs:
+        return [f"All of {first.place} was taken as one student's work. If it holds several, mark that folder"]
+    above, _, _ = first.place.rpartition("/")
+    if above and len(found) > 1:
+        return [f"Each file or folder in {above} was taken as one student's work"]
+    return []
 
 
 def _student(row: dict[str, Any], rows: Sequence[dict[str, Any]]) -> str:

@@ -224,15 +224,24 @@ def test_a_class_can_be_deep_in_an_archive(above, work, tmp_path):
     assert students(tmp_path / "all.zip", tmp_path) == [("ana", ""), ("ben", "")]
 
 
-def test_the_only_student_in_an_archive_stays_one_student(tmp_path):
-    lay_out(tmp_path, {"all.zip": zipped({"hw/ana/src/myset.py": NEEDS_HELPER, "hw/ana/src/helper.py": HELPER})})
+@pytest.mark.parametrize("helper", [HELPER, HELPER + WRONG], ids=["functions", "a class"])
+def test_the_only_student_in_an_archive_stays_one_student(helper, tmp_path):
+    lay_out(tmp_path, {"all.zip": zipped({"hw/ana/src/myset.py": NEEDS_HELPER, "hw/ana/src/helper.py": helper})})
     assert students(tmp_path / "all.zip", tmp_path) == [("ana", "")]
+
+
+@pytest.mark.parametrize("other", [WRONG, b"print('to do')"], ids=["two students", "one student"])
+def test_the_summary_says_how_an_inner_folder_was_read(other, tmp_path):
+    lay_out(tmp_path, {"all.zip": zipped({"cs/hw/ana.py": WRONG, "cs/hw/ben.py": other})})
+    summary = mark_folder("or_set", tmp_path / "all.zip", tmp_path / "marks", "MySet", 2, lambda *_: None)
+    assert says(summary, "cs/hw … one student")
 
 
 @pytest.mark.parametrize("ending", ["/myset.py", "/src/a.ipynb", ".zip"])
 def test_numbers_in_the_names_of_folders_and_archives_are_not_taken_for_ids(ending, tmp_path):
     names = ["sheet_3_4711_ana", "sheet_3_4712_ben"]
-    work = lay_out(tmp_path / "work", {name + ending: RIGHT for name in names})
+    content = zipped({"a.py": RIGHT}) if ending == ".zip" else RIGHT
+    work = lay_out(tmp_path / "work", {name + ending: content for name in names})
     assert students(work, tmp_path) == [(name, "") for name in names]
 
 
@@ -241,8 +250,16 @@ def test_the_only_student_on_canvas_can_hand_in_a_file_again(tmp_path):
     assert students(work, tmp_path) == [("ana", "101")]
 
 
+def test_the_only_student_on_canvas_can_hand_in_an_archive_of_data(tmp_path):
+    work = lay_out(tmp_path / "work", {"ana_101_9001_set.py": RIGHT, "ana_101_9002_data.zip": zipped({"a.txt": b""})})
+    assert students(work, tmp_path) == [("ana", "101")]
+
+
 def test_a_folder_with_work_and_an_environment_is_a_student(tmp_path):
-    work = lay_out(tmp_path / "work", {"ana/pyvenv.cfg": b"", "ana/myset.py": RIGHT})
+    work = lay_out(
+        tmp_path / "work",
+        {"ana/pyvenv.cfg": b"", "ana/myset.py": RIGHT, "venv/pyvenv.cfg": b"", "venv/get-pip.py": b""},
+    )
     assert students(work, tmp_path) == [("ana", "")]
 
 
