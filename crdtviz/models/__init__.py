@@ -35,7 +35,7 @@ or values of a replica must be comparable with each other: `view` fails for a mi
 These classes are simplified for teaching. Do not use them in production.
 """
 
-from .causal_context import DeltaAttempt, DeltaBroken, DeltaFixed, DeltaSet
+from .causal_context import Delta, DeltaAttempt, DeltaBroken, DeltaFixed, DeltaSet
 from .common import Printable, covers, joined
 from .counter import Counter, CounterAttempt, CounterBroken, CounterFixed
 from .lww_element_set import LwwAttempt, LwwBroken, LwwFixed, LwwSet
@@ -50,6 +50,7 @@ __all__ = [
     "CounterAttempt",
     "CounterBroken",
     "CounterFixed",
+    "Delta",
     "DeltaAttempt",
     "DeltaBroken",
     "DeltaFixed",

@@ -40,21 +40,19 @@ class DeltaSet(Printable):
     def add(self, element):
         """Add an element with a new dot, and return the delta."""
         counter = self.vector.get(self.me, 0) + 1
-        change = DeltaSet(self.me)
+        change = Delta(self.me)
         change.dots = {(element, self.me, counter)}
         change.cloud = {(self.me, counter)}
         return self.delta(change)
 
     def rem(self, element):
         """Remove an element, and return a delta that has its dots only in the cloud."""
-        change = DeltaSet(self.me)
+        change = Delta(self.me)
         change.cloud = {(replica, counter) for name, replica, counter in self.dots if name == element}
         return self.delta(change)
 
     def delta(self, change):
         """Merge a delta into this replica, and return that delta."""
-        if not hasattr(self, "absorbs"):  # without compaction, `add` would use the same dot again
-            raise AttributeError("a replica needs the method `absorbs`; define it, or use a version such as DeltaFixed")
         self.merge(change)
         return change
 
@@ -81,9 +79,6 @@ class DeltaSet(Printable):
         self.vector = joined(self.vector, source.vector)
         self.cloud = self.cloud | source.cloud
 
-        if not hasattr(self, "absorbs"):  # a delta has no rule, so only its receiver compacts
-            return
-
         # Compaction: the vector advances, and the dots that it covers leave the cloud.
         for replica, counter in sorted(self.cloud):
             if self.absorbs(counter, self.vector.get(replica)):
@@ -95,6 +90,16 @@ class DeltaSet(Printable):
     def view(self):
         """Return the visible elements."""
         return sorted({element for element, _replica, _counter in self.dots})
+
+
+class Delta(DeltaSet):
+    """A small state that has only some changes. It can merge other deltas, but it is not a replica."""
+
+    def absorbs(self, counter, known):
+        return False  # only its receiver compacts
+
+    def add(self, element):
+        raise TypeError("only a replica can add; make one from a version, such as DeltaFixed")
 
 
 # The vector jumps over a gap. It then claims dots that never arrived, so their elements look removed.

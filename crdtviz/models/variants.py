@@ -9,7 +9,7 @@ For example, a last-writer-wins set can let the remove win a tie:
 []
 """
 
-from .causal_context import DeltaFixed, DeltaSet
+from .causal_context import Delta, DeltaFixed
 from .counter import CounterFixed
 from .lww_element_set import LwwFixed
 from .lww_map import LwwMap
@@ -38,7 +38,7 @@ class DeltaAddReplaces(DeltaFixed):
     def add(self, element):
         counter = self.vector.get(self.me, 0) + 1
         older = {(replica, number) for name, replica, number in self.dots if name == element}
-        change = DeltaSet(self.me)
+        change = Delta(self.me)
         change.dots = {(element, self.me, counter)}
         change.cloud = older | {(self.me, counter)}
         return self.delta(change)

@@ -13,7 +13,7 @@ from pathlib import Path
 import pytest
 
 from crdtviz import FAMILIES, ScheduleError, load, models
-from crdtviz.models import CounterAttempt, DeltaFixed, DeltaSet, OrFixed, OrSet
+from crdtviz.models import CounterAttempt, Delta, DeltaFixed, DeltaSet, OrFixed, OrSet
 from crdtviz.types.subclasses import Kind, kind_of
 
 FOLDER = Path(models.__file__).parent
@@ -123,20 +123,33 @@ def test_joined_deltas_have_the_same_effect_as_one_after_the_other():
     assert vars(at_once) == vars(one_by_one) and at_once.view() == ["y"]
 
 
-def test_deltas_can_be_collected_in_an_empty_one():
-    ana, ben, batch = DeltaFixed("ana"), DeltaFixed("ben"), DeltaSet("ana")
+@pytest.mark.parametrize("empty", [Delta, DeltaSet], ids=["as today", "as in earlier lessons"])
+def test_deltas_can_be_collected_in_an_empty_one(empty):
+    ana, ben, batch = DeltaFixed("ana"), DeltaFixed("ben"), empty("ana")
     batch.merge(ana.add("x"))
     batch.merge(ana.add("y"))
     ben.merge(batch)
     assert ben.view() == ["x", "y"]
 
 
-@pytest.mark.parametrize("version", [DeltaSet, type("Unfinished", (DeltaSet,), {})])
-def test_a_delta_set_without_a_rule_makes_no_updates(version):
-    replica = version("ana")
+@pytest.mark.parametrize("state", [DeltaSet("ana"), DeltaFixed("ana").add("x")], ids=["no version", "a delta"])
+def test_only_a_replica_can_add(state):
+    with pytest.raises(TypeError, match="DeltaFixed"):
+        state.add("y")
+    assert "y" not in state.view()
+
+
+def test_a_subclass_of_the_delta_set_needs_its_rule_or_a_merge_of_its_own():
+    class Unfinished(DeltaSet):
+        pass
+
+    class OwnMerge(DeltaSet):
+        def merge(self, source):
+            self.dots |= source.dots
+
     with pytest.raises(AttributeError, match="absorbs"):
-        replica.add("x")
-    assert replica.view() == []
+        Unfinished("ana").add("x")
+    assert OwnMerge("ana").add("x").view() == ["x"]
 
 
 @pytest.mark.parametrize("table", ["up", "down"])
