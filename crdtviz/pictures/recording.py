@@ -62,8 +62,8 @@ class Recording:
     replicas: their names, as a list or a tuple. The attribute `replicas` has an object for each, in the same order.
 
     A delta, or a `copy.deepcopy` of a replica, is a message: `merge` can receive it late, twice or never. Calls on such
-    a copy are not recorded. `ack` takes only a replica.
-    The first call of `depart` tells all replicas, and repeating it adds no step.
+    a copy are not recorded. `ack` takes only a replica. The first call of `depart` tells all replicas, and repeating it
+    adds no step. Nor does a merge of a replica's own data, which must change nothing.
 
     Pass a recording to `timeline`, `draw_merge_graph`, `merge_graph`, `Player` or `Walkthrough`. As the last line of a
     cell, it shows its player. A call that cannot be a step of a schedule raises ScheduleError, and changes nothing.
@@ -99,7 +99,7 @@ class Recording:
         """Run the steps again with new replicas, without printing, and return the Trace that pictures draw.
 
         Raises ScheduleError if its views or tombstones differ from those of the replicas. If only other data differs,
-        a timeline leaves out the states. That also issues a ScheduleWarning, unless it is chance, as with random tags.
+        a timeline leaves out the states. That also issues a ScheduleWarning, unless the data is random.
         """
         trace = self._new_replay()
         trace.name = self._label
