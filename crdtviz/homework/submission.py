@@ -36,6 +36,7 @@ from .score import growth
 TIME = 10  # seconds of computing after which a slow class is given no more tests, unless the search gets more time too
 BUSY = 10  # on a busy machine, computing may take so many times as long
 IMPORTS, DEFINITIONS = (ast.Import, ast.ImportFrom), (ast.FunctionDef, ast.ClassDef, ast.Assign, ast.AnnAssign)
+BLOCKS = ast.If, ast.For, ast.While, ast.With, ast.Try
 ANNOTATED = ast.FunctionDef, ast.ClassDef, ast.AnnAssign
 UNEVALUATED = annotations.compiler_flag  # for a second try: annotations may name what does not exist
 
@@ -89,6 +90,8 @@ def run(file: Path, guard: Guard, *, definitions: Definitions | None = None) -> 
                 first = first or describe(error)
                 continue
             for statement in tree.body:
+                if isinstance(statement, BLOCKS):  # in a notebook or under `if __name__`, it is not run
+                    guard.lacking |= _needs_block(statement, source)
                 if file.suffix == ".ipynb" and not (_imports(statement) or isinstance(statement, DEFINITIONS)):
                     continue
                 guard.within(30 if _imports(statement) else 5)
@@ -111,6 +114,12 @@ def run(file: Path, guard: Guard, *, definitions: Definitions | None = None) -> 
 def _place(statement: ast.stmt, source: Path) -> str:
     """Return where a statement is, as in "line 3 of cell 2"."""
     return f"line {statement.lineno} of {source.name}"
+
+
+def _needs_block(block: ast.stmt, source: Path) -> dict[str, str]:
+    """Return the names that a block defines, each with what to say if a method needs it and does not find it."""
+    where = _place(block, source)
+    return {name: f"`{name}` is defined only in the block at {where}, which was not run" for name in defined_by(block)}
 
 
 def _imports(statement: ast.stmt) -> bool:

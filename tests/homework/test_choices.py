@@ -72,6 +72,11 @@ CLASSES = {
     "a right class, then a wrong one": Case(cells(CHECKS_TYPE, WRONG), "some", "MySet … cell 1 … 100"),
     "a wrong class, then a right one": Case(cells(WRONG, RIGHT), "all"),
     "a function that cannot be defined": Case(cells(b"def join(a, b)\n  return a | b", NEEDS_JOIN), "some", "join"),
+    "a name from the main block": Case(
+        {"ana.py": NEEDS_JOIN + b"if __name__ == '__main__':\n    join = set.union\n"}, "none", "join … not run"
+    ),
+    "a name from a block of a notebook": Case(cells(b"if 1:\n  join = set.union", NEEDS_JOIN), "none", "join … cell 1"),
+    "a name from a block that runs": Case({"ana.py": b"if 1:\n  join = set.union\n" + NEEDS_JOIN}, "all"),
     "an assignment that fails": Case(cells(b"join = sets.union", NEEDS_JOIN), "none", "'sets'"),
     "a draft, then a class in a block": Case({"ana.py": WRONG + INDENTED}, "some", "block"),
     "a method that is replaced later": Case(cells(RIGHT, b"MySet.merge = lambda *_: None"), "some", "outside"),
