@@ -60,7 +60,7 @@ def mark(
     if files.uploads[choice.file].replaced:
         doubts.append(f"{place} has a later version, in which no complete class was found.")
     if strays and total(result) < 100:
-        doubts.append(f"In {some(strays)}, a method stands outside the class, in a block or in text.")
+        doubts.append(f"There are more methods in {some(strays)}: outside the class, in a block, or in untested text.")
     if not result.get("unmarked"):
         chosen = _in_file(result["class"], result["defined_at"], place)
         if doubts and total(result) == 0:
