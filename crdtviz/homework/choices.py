@@ -1,6 +1,6 @@
 """Mark one submission: choose its file and its class, and say if another choice would give other points.
 
-Such a sentence is a doubt. It is one of the remarks of a result, and the summary names the student.
+A sentence that says so is called a doubt. It is one of the remarks of a result, and the summary names the student.
 """
 
 from __future__ import annotations
@@ -62,7 +62,7 @@ def mark(
     if strays and total(result) < 100:
         doubts.append(f"There are more methods in {some(strays)}: outside the class, in a block, or in untested text.")
     if not result.get("unmarked"):
-        chosen = _in_file(result["class"], result["defined_at"], place)
+        chosen = f"{result['class']} in {place} ({result['defined_at']})"
         if doubts and total(result) == 0:
             result = not_marked(tests, f"{chosen} earns no points, but may not be the real work.")
         elif rivals:
@@ -83,20 +83,33 @@ class Choice:
     """The file that counts: of the most likely programs, the one with the most points.
 
     test: marks a class of a file, by its number among the candidates. Number 0 is the class that counts in that file.
-    used: the file that counts, and those that it imports.
     """
 
-    def __init__(self, files: Files, programs: dict[Path, Rank], test: Callable[[Path, int], Result]):
+    def __init__(
+        self,
+        files: Files,
+        programs: dict[Path, Rank],
+        test: Callable[[Path, int], Result],
+    ):
         self._places = files.places
         self._programs = programs
         self._test = test
-        self._code = {file: file.read_bytes() for file in programs}
-        self._rank = max(programs.values())
-        likely = [file for file, rank in programs.items() if rank == self._rank]
+        self._code = {file: file.read_bytes() for file in programs}  # now, because a program may change the files
+        best_rank = max(programs.values())
+        likely = [file for file, rank in programs.items() if rank == best_rank]
         self._results = {file: test(file, 0) for file in likely[:TRIED]}
         self.file = max(self._results, key=lambda file: _points(self._results[file]))
-        self.result = self._results[self.file]
-        self.used = {self.file, *map(Path, self.result.pop("imported", []))}
+
+    @property
+    def result(self) -> Result:
+        """The result of the file that counts."""
+        return self._results[self.file]
+
+    @property
+    def used(self) -> set[Path]:
+        """The file that counts, and those that it imports."""
+        imported = self.result.get("imported", [])
+        return {self.file, *map(Path, imported)}
 
     def other_files(self, *, may_be_others: bool) -> list[str]:
         """Test the other programs, and return a doubt for each one that a teacher might choose for other points.
@@ -107,9 +120,11 @@ class Choice:
         """
         doubts, untried, has_separate = [], [], False
         for file, rank in self._programs.items():
-            is_rival = rank.has_work and (rank == self._rank or (rank.is_whole and rank.is_latest))
-            is_part = file == self.file or str(file) in self.result.get("sources", [])  # it has the class, or a base
-            if is_part or (not is_rival and total(self.result) == 100):
+            if file == self.file or str(file) in self.result.get("sources", []):  # it defines the class, or a base
+                continue
+            is_as_likely = rank == self._programs[self.file]
+            is_rival = rank.has_work and (is_as_likely or (rank.is_whole and rank.is_latest))
+            if not is_rival and total(self.result) == 100:
                 continue
             if file not in self._results:
                 if len(self._results) == TRIED:
@@ -124,7 +139,7 @@ class Choice:
         if has_separate:
             doubts.append("If this folder or archive is the work of several students, move all its files out of it.")
         if untried:
-            doubts.append(f"Only {TRIED} files were tried, and not {some(untried)}.")
+            doubts.append(f"Only {TRIED} files are tried, so this leaves out {some(untried)}.")
         return doubts
 
     def other_classes(self) -> list[str]:
@@ -133,8 +148,8 @@ class Choice:
             return []
         others = []
         for file, result in self._results.items():
-            for number, (name, line) in enumerate(result.get("other_classes", []), 1):
-                others.append((file, number, _in_file(name, line, self._places[file])))
+            for number, (name, defined_at) in enumerate(result.get("other_classes", []), 1):
+                others.append((file, number, f"{name} in {self._places[file]} ({defined_at})"))
         doubts = []
         for file, number, name in others[:TRIED]:
             result = self._test(file, number)
@@ -145,20 +160,15 @@ class Choice:
         return doubts
 
     def _is_separate(self, file: Path) -> bool:
-        """Return whether the file that counts does not import a file, and is not its copy or its export."""
-        has_same_name = file.with_suffix("") == self.file.with_suffix("")
-        return file not in self.used and not has_same_name and self._code[file] != self._code[self.file]
+        """Return whether a file is independent of the one that counts: not a module that it imports, nor a copy."""
+        is_export = file.with_suffix("") == self.file.with_suffix("")
+        is_copy = self._code[file] == self._code[self.file]
+        return not (is_export or is_copy or file in self.used)
 
 
 def _points(result: Result) -> int:
     """Return the points of a result, for comparing it. What was not marked is worse than no points."""
     return -1 if result.get("unmarked") else total(result)
-
-
-def _in_file(name: str, line: str, place: str) -> str:
-    """Name a class with its file, and with its line or, in a notebook, its cell."""
-    number, _, source = line.partition(" of ")
-    return f"{name} in {place} ({source if source.startswith('cell ') else number})"
 
 
 def _outcome(name: str, result: Result) -> str:

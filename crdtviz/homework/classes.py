@@ -16,7 +16,7 @@ from .programs import has_only_placeholders
 
 
 class Definition(NamedTuple):
-    """A class, with the name that it was given and the place where that happened, such as "line 3 of cell 2"."""
+    """A class, with the name that it was given and the place where that happened, such as "line 3" or "cell 2"."""
 
     name: str
     version: type
@@ -69,7 +69,10 @@ class Definitions:
 
 def choose(names: dict[str, Any], family: Family, wanted: str) -> type:
     """Return the class to mark: the one with the wanted name, or else the only suitable one. Or raise ScheduleError."""
-    found: dict[str, type] = {name: held for name, held in names.items() if _is_suitable(held, family)}
+    found: dict[str, type] = {}
+    for name, held in names.items():
+        if _is_suitable(held, family):
+            found[name] = held
     for same in (str, lambda name: name.casefold().replace("_", "")):
         if alike := [held for name, held in found.items() if same(name) == same(wanted)]:
             return alike[-1]

@@ -154,14 +154,15 @@ class Download:
     def read_canvas(self, uploads: dict[Path, Upload]) -> None:
         """Move the uploads that Canvas has named to their submissions, the latest first."""
         matches = from_canvas(uploads)
-        names = {(match["id"], match["file"] or path.name) for path, match in matches.items()}
+        names = {(match["id"], match["file"]) for match in matches.values()}
         seen = set()
         for path, match in sorted(matches.items(), key=lambda item: -int(item[1]["number"] or 0)):
             student = Student(match["student"] or "", match["id"])
             name = name_before_canvas(match["file"] or path.name)
             # Without a task.py, the student may have chosen the names task-1.py and task-2.py.
             replaced = (student, name) in seen and (student.id, name) in names
-            self.add(("Canvas", *student), [student], uploads.pop(path)._replace(name=name, replaced=replaced))
+            upload = uploads.pop(path)._replace(name=name, replaced=replaced)
+            self.add(("Canvas", *student), [student], upload)
             seen.add((student, name))
 
     def read_gradescope(self, uploads: dict[Path, Upload], folder: Path, above: str) -> None:
@@ -187,7 +188,7 @@ class Download:
 
 
 def _leads_to_several_solutions(folder: Path) -> bool:
-    """Return whether the first folder with more than one submission in it, from this one down, has two solutions."""
+    """Return whether a folder has several independent solutions. If it holds only another folder, look into that."""
     try:
         work = [path for path in contents(folder) if not why_no_submission(path)]
     except PermissionError:  # it gets a row, with the reason

@@ -20,7 +20,7 @@ from .exam import SECONDS, exam, shares, total
 from .feedback import write_page
 from .files import CODE_ENDING, contents
 from .namesakes import with_namesakes
-from .results import EarlierRun, page_names, some, write_table, write_unused
+from .results import EarlierRun, Row, page_names, some, write_table, write_unused
 
 
 def mark_folder(
@@ -102,9 +102,10 @@ def summary_of_one(row: dict[str, Any], out: Path) -> str:
 def summary(rows: Sequence[dict[str, Any]], unused: Mapping[str, str], out: Path) -> list[str]:
     """Return the lines that are said about a class."""
     unmarked = [_student(row, rows) for row in rows if row.get("unmarked")]
-    doubtful = [_student(row, rows) for row in rows if row.get("doubts") and not row.get("unmarked")]
+    marked = [row for row in rows if not row.get("unmarked")]
+    doubtful = [_student(row, rows) for row in marked if row.get("doubts")]
     strays = [place for place, reason in unused.items() if reason == NO_STUDENT]
-    counts = f"{len(rows) - len(unmarked)} of {amount(len(rows), 'student')} marked"
+    counts = f"{len(marked)} of {amount(len(rows), 'student')} marked"
     lines = [f"{counts}: see {out / 'marks.csv'} and the pages in {out / 'feedback'}"]
     if unmarked:
         lines.append(f"{len(unmarked)} not marked, with the reason in the table: {some(unmarked)}")
@@ -131,7 +132,7 @@ def _layout(found: Sequence[Submission], unused: Mapping[str, str]) -> list[str]
     return []
 
 
-def _student(row: dict[str, Any], rows: Sequence[dict[str, Any]]) -> str:
+def _student(row: Row, rows: Sequence[Row]) -> str:
     """Return the name of a student, with the id if another one has the same name."""
     is_shared = sum(other["name"] == row["name"] for other in rows) > 1
     if row["name"] and row["id"] and is_shared:

@@ -5,17 +5,16 @@ from __future__ import annotations
 import re
 from collections.abc import Sequence
 from pathlib import PurePosixPath
-from typing import Any
 
 from .exam import total
 from .files import CODE_ENDING
-from .results import some
+from .results import Row, some
 
 WORD = re.compile(r"[^\W_]+")
-VERSION = re.compile(r"v\d+|old|new|final|copy|late")  # a word that is no part of a student's name
+VERSION = re.compile(r"v\d+|old|new|final|copy|late")  # a word that is not part of a student's name
 
 
-def with_namesakes(rows: Sequence[dict[str, Any]]) -> list[dict[str, Any]]:
+def with_namesakes(rows: Sequence[Row]) -> list[Row]:
     """Return the rows, with a doubt in each one whose student may also have work in another row."""
     names = [_names_in(row) for row in rows]
     checked = []
@@ -30,13 +29,15 @@ def with_namesakes(rows: Sequence[dict[str, Any]]) -> list[dict[str, Any]]:
                 if _begin_alike(name, own_name) and not is_same_result and place not in places:
                     places.append(place)
         if places:
-            doubt = f"This student may also have handed in {some(places)}, which belongs to another row."
-            row = row | {"remarks": [*row["remarks"], doubt], "doubts": [*row.get("doubts", []), doubt]}
+            doubt = f"This student may also have handed in {some(places)}, but that is counted in another row."
+            remarks = [*row["remarks"], doubt]
+            doubts = [*row.get("doubts", []), doubt]
+            row = row | {"remarks": remarks, "doubts": doubts}
         checked.append(row)
     return checked
 
 
-def _names_in(row: dict[str, Any]) -> list[tuple[str, list[str]]]:
+def _names_in(row: Row) -> list[tuple[str, list[str]]]:
     """Return the programs of a row, each with the words of a name that may be its student's.
 
     In a plain folder, that can be the name of the file, as in late/ana.py.

@@ -59,7 +59,8 @@ def has_stray_methods(file: Path, family: str) -> bool:
     names = calls(find(family))
     code = _code_in(file) if file.suffix in CODE else []
     for tree in filter(None, map(_parsed, code)):
-        in_classes = [member for node in tree.body if isinstance(node, ast.ClassDef) for member in node.body]
+        classes = [node for node in tree.body if isinstance(node, ast.ClassDef)]
+        in_classes = [member for node in classes for member in node.body]
         for node in ast.walk(tree):
             if isinstance(node, ast.FunctionDef) and node.name in names and node not in in_classes:
                 return True
@@ -75,7 +76,7 @@ def _is_set_on_a_class(attribute: ast.Attribute) -> bool:
 
 
 def _text_in(file: Path) -> str:
-    """Return what is never run in a file: the text cells of a notebook, or all of a file that is no program."""
+    """Return what is never run in a file: the text cells of a notebook, or all of a file that is not a program."""
     if file.suffix == ".py":
         return ""
     data = file.read_bytes()
@@ -111,7 +112,8 @@ def _defined_in(code: str) -> set[str]:
     tree = _parsed(code)
     if tree is None:
         return set(re.findall(r"(?m)^[^#\n]*?\b(?:class|def) +(\w+)", code))
-    return {node.name for node in ast.walk(tree) if isinstance(node, (ast.ClassDef, ast.FunctionDef))}
+    kinds = ast.ClassDef, ast.FunctionDef
+    return {node.name for node in ast.walk(tree) if isinstance(node, kinds)}
 
 
 def _parsed(code: str) -> ast.Module | None:

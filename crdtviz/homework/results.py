@@ -21,6 +21,8 @@ UNSAFE = r"[^\w .()-]"  # in the name of a file
 FORMULA = r'(?=[\s"]*[-+=@－＋＝＠])'  # the start of a formula; spreadsheets may ignore spaces and quotes there
 OUTPUTS = "marks.csv", "unused.csv", "feedback"
 
+Row = dict[str, Any]  # the result of a submission, with the "name" and "id" of one student
+
 
 def some(names: Sequence[str]) -> str:
     """Return the first names of a list, and how many more there are."""
@@ -67,7 +69,7 @@ def write_table(out: Path, rows: Sequence[dict[str, Any]], tests: Sequence[Test]
     write_csv(out / "marks.csv", lines)
 
 
-def _remark(row: dict[str, Any]) -> str:
+def _remark(row: Row) -> str:
     """Return the remarks of a row for one cell. Doubts about its points come first, so that they are not cut off."""
     remarks = row["remarks"]
     if row.get("doubts") and not row.get("unmarked"):

@@ -23,7 +23,13 @@ from ..types.family import Version
 from ..types.operations import without_log
 
 SECONDS = 20  # for each stage
-TURN = ("add", "a", "x"), ("merge", "a", "b"), ("add", "b", "x"), ("rem", "b", "x"), ("merge", "b", "a")
+TURN = (  # the steps that are repeated to measure growth
+    ("add", "a", "x"),
+    ("merge", "a", "b"),
+    ("add", "b", "x"),
+    ("rem", "b", "x"),
+    ("merge", "b", "a"),
+)
 SETTLED = 10  # turns after which a replica should have stopped growing
 
 
@@ -115,7 +121,11 @@ def growth(family: Family, version: type, *, seconds: float = inf) -> str | None
     return _growth_in(sizes)
 
 
-def _sizes(family: Family, version: type, seconds: float) -> tuple[list[int], Result]:
+def _sizes(
+    family: Family,
+    version: type,
+    seconds: float,
+) -> tuple[list[int], Result]:
     """Return how many bytes a replica stores after each TURN, and how the measurement ended."""
     sizes = []
 

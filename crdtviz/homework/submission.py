@@ -54,7 +54,12 @@ def sources(file: Path) -> Iterator[Path]:
         yield place
 
 
-def run(file: Path, guard: Guard, *, definitions: Definitions | None = None) -> tuple[dict[str, Any], str]:
+def run(
+    file: Path,
+    guard: Guard,
+    *,
+    definitions: Definitions | None = None,
+) -> tuple[dict[str, Any], str]:
     """Run a student's file. Return its names, and the first error or "".
 
     Statements run one by one, so that an error costs only what depends on it. Of a notebook, only imports,
@@ -96,7 +101,8 @@ def run(file: Path, guard: Guard, *, definitions: Definitions | None = None) -> 
                     continue
                 guard.within(30 if _imports(statement) else 5)
                 result = guarded(users_call, execute, statement, source)
-                definitions.note(vars(module), _place(statement, source))
+                defined_at = source.name if file.suffix == ".ipynb" else f"line {statement.lineno}"
+                definitions.note(vars(module), defined_at)
                 if not result.failed:
                     continue
                 if cause := guard.import_behind(result.error):
@@ -190,7 +196,8 @@ def mark(job: dict[str, Any], guard: Guard) -> dict[str, Any]:
     result = _mark_class(job, tests, version, guard, empty=empty)
     result["empty"] = empty
     result["defined_at"] = place
-    result["sources"] = [getattr(sys.modules.get(base.__module__), "__file__", None) for base in version.__mro__]
+    modules = [sys.modules.get(base.__module__) for base in version.__mro__]
+    result["sources"] = [getattr(module, "__file__", None) for module in modules]
     result["other_classes"] = [(other.name, other.place) for other in candidates[1:]]
     failed = definitions.failed
     if total(result) == 100:  # no other definition can have cost points
@@ -213,7 +220,7 @@ def _lacks(version: type, family: str) -> list[str]:
     missing = lacking(version, find(family))
     if not missing:
         return []
-    return [f"{version.__name__} lacks {series(missing)}, which may only have another name or other arguments."]
+    return [f"{version.__name__} lacks {series(missing)}. Look for another name or other arguments."]
 
 
 def _mark_class(
@@ -224,7 +231,7 @@ def _mark_class(
     *,
     empty: bool,
 ) -> dict[str, Any]:
-    """Test a class, and return its result. If it is the `empty` outline, its errors earn 0 points."""
+    """Test a class, and return its result. The `empty` outline gets 0 points even if it only raises errors."""
     family = find(job["family"])
     seconds = job.get("seconds", SECONDS)
     patience = max(seconds / SECONDS, 1)

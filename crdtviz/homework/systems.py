@@ -51,7 +51,8 @@ def from_canvas(paths: Iterable[Path]) -> dict[Path, re.Match[str]]:
     students = {(match["id"], match["student"]) for match in matches.values()}
     if len({name or user for user, name in students}) == 1:
         programs = [match["file"] or "" for path, match in matches.items() if may_hold_solution(path)]
-        is_one_file = len({*programs}) == len(programs) and len({*map(name_before_canvas, programs)}) == 1
+        own_names = {name_before_canvas(program) for program in programs}
+        is_one_file = len(own_names) == 1 and len(set(programs)) == len(programs)  # as with set.py and set-1.py
         if len(programs) > len(students) and not is_one_file:
             return {}  # more likely a whole class, and the one name is that of the homework
     uploads = {(match["number"], match["id"]) for match in matches.values() if match["number"]}

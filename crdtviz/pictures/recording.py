@@ -155,7 +155,8 @@ class Recording:
         return _subclass(self._version, methods)
 
     def _recorded_kinds(self) -> list[str]:
-        return [kind for kind in self._family.events if callable(getattr(self._version, kind, None))]
+        methods = {kind: getattr(self._version, kind, None) for kind in self._family.events}
+        return [kind for kind, method in methods.items() if callable(method)]
 
     def _comparison(self, name: str) -> Callable:
         """Return a method such as `__eq__` for plain objects. A dataclass compares only objects of the same class."""
@@ -215,8 +216,8 @@ class Recording:
     def _other_changes(self) -> str:
         """Say how a replica can change without a step."""
         recorded = series(self._recorded_kinds())
-        causes = "a field that was set by hand, data that objects share, or a call that is not recorded"
-        return f"{causes} (only {recorded} are)"
+        causes = "a field that was set by hand, data that objects share, or a call of another method"
+        return f"{causes} (only {recorded} are recorded)"
 
     def _present_data(self) -> dict[str, str]:
         """Return what each replica stores, or nothing if no picture would draw that."""
@@ -267,7 +268,7 @@ class Recording:
         return result
 
     def _merge_own(self, me: str, kind: str, source: Any, where: str) -> Any:
-        """Let a replica merge itself, or its own copy or delta. That is no step, so it must change nothing."""
+        """Let a replica merge itself, or its own copy or delta. That is not a step, so it must change nothing."""
         replica = self._world[me]
         before = self._freezer.copy(replica)
         after, message = self._freezer.copy((replica, source))
@@ -382,12 +383,18 @@ def _data_of(replica: Any) -> str:
 def _have_the_same_data(one: Trace, other: Trace) -> bool:
     """Return whether the replicas of two runs store the same after each step."""
     for world, other_world in zip(one.worlds, other.worlds):
-        if any(_data_of(world[name]) != _data_of(other_world[name]) for name in one.replicas):
-            return False
+        for name in one.replicas:
+            if _data_of(world[name]) != _data_of(other_world[name]):
+                return False
     return True
 
 
-def _compare(views: dict[str, list], trace: Trace, step: int, causes: str) -> None:
+def _compare(
+    views: dict[str, list],
+    trace: Trace,
+    step: int,
+    causes: str,
+) -> None:
     """Raise ScheduleError, with the possible causes, unless a replay has these views after a step."""
     for name, view in views.items():
         replayed = trace.drawn(step, name)

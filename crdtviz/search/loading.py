@@ -97,7 +97,12 @@ class _TheirPackages(SourceFileLoader):
     """
 
     @classmethod
-    def find_spec(cls, name: str, path: Sequence[str] | None, target: Any = None) -> ModuleSpec | None:
+    def find_spec(
+        cls,
+        name: str,
+        path: Sequence[str] | None,
+        target: Any = None,
+    ) -> ModuleSpec | None:
         spec = PathFinder.find_spec(name, path) if name.startswith(THEIRS) else None
         if spec and spec.origin and spec.origin.endswith("__init__.py"):
             spec.loader = cls(name, spec.origin)

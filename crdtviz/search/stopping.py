@@ -61,7 +61,7 @@ def within_limits(
     """Return the result of a search, or what ended it: a limit, or an error in the class.
 
     nothing: the result if nothing is found.
-    unbounded: whether the search is meant to reach a limit. That is an error only if no length was finished.
+    unbounded: whether the search is meant to reach a limit. That is an error only if `tally.done` is still 0.
     tally: where the search records how far it has come.
     copied: whether the search copies replicas between events, as a Trace does.
     """

@@ -74,7 +74,10 @@ def sign_of(step: Step) -> str:
     return _arrows(step)[direction]
 
 
-def sign_meanings(steps: Sequence[Step], schedule: Sequence[Event]) -> list[tuple[str, str]]:
+def sign_meanings(
+    steps: Sequence[Step],
+    schedule: Sequence[Event],
+) -> list[tuple[str, str]]:
     """Return the signs of a schedule with their meanings, as in ("↓ ↑", "merge"). The first step is the start."""
     meanings: dict[str, set[str]] = {}
     for step, event in zip(steps[1:], schedule):
