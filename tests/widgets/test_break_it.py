@@ -4,6 +4,7 @@ import ipywidgets.widgets.widget as live
 import pytest
 
 from crdtviz.base.errors import ScheduleError
+from crdtviz.records.cases import RECORDS
 from crdtviz.runs.laws import LAWS
 from crdtviz.search.hunt import hunt
 from crdtviz.types import FAMILIES
@@ -101,7 +102,8 @@ def can_be_tapped(schedule, family):
     return times == sorted(set(times))
 
 
-@pytest.mark.parametrize("family", slow_except(FAMILIES, "lww_map"))
+# The games that cannot be won are listed by hand, so a data type that somebody adds need not have an entry.
+@pytest.mark.parametrize("family", slow_except([*RECORDS, "counter", "lww_map", "text"], "lww_map"))
 @pytest.mark.parametrize("version", ["broken", "attempt"])
 def test_a_game_says_so_if_it_cannot_be_won(family, version):
     for law in LAWS:
