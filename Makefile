@@ -14,6 +14,7 @@ CONSTRAINTS := binder/constraints.txt
 VENV := .venv
 BIN := $(VENV)/bin/python
 # The environment has its own copy of the constraints, from which this command removes what pip cannot get.
+# It first adds pip if that is missing, and repairs what an interrupted run has left.
 INSTALL := $(BIN) -m binder.install $(VENV)/constraints.txt
 # The environment is set up in four stages, each of which adds to the one before and leaves a stamp file.
 LESSONS := $(VENV)/.installed
@@ -125,7 +126,7 @@ clean: ## Remove the environment and all caches
 
 # The first stamp holds the folder that the environment was built for. An environment whose interpreter is
 # gone, or that was moved or copied with its folder, would fail later with unclear errors: build it again.
-ifneq (yes,$(shell $(BIN) -c '' 2>/dev/null && { [ ! -e $(LESSONS) ] || [ "$$(cat $(LESSONS))" = "$$PWD" ]; } && echo yes))
+ifneq (yes,$(shell $(BIN) -c '' 2>/dev/null && { [ ! -e $(LESSONS) ] || [ "$$(cat $(LESSONS))" -ef . ]; } && echo yes))
 $(LESSONS): stale
 stale:
 	@rm -rf $(VENV)
@@ -136,7 +137,7 @@ endif
 $(LESSONS): pyproject.toml crdtviz/__init__.py $(CONSTRAINTS)
 	@$(CHECK_PYTHON)
 	@echo "Setting up $(VENV) with the packages for the lessons (once; about a minute) ..."
-	@[ -e $(BIN) ] || $(PYTHON) -m venv $(VENV)
+	@[ -e $(BIN) ] || $(PYTHON) -m venv --without-pip $(VENV)
 	@cat $(CONSTRAINTS) > $(VENV)/constraints.txt
 	@$(INSTALL) --upgrade pip
 	@$(INSTALL) -e '.[lessons]'

@@ -15,6 +15,8 @@ import sys
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
+from .repair import repair
+
 # How pip names a constraint that it cannot meet
 UNMET = re.compile(r"The user requested \(constraint\) ([\w.-]+==[\w.!+]+)")
 # pip reports only one or two missing versions at a time, but an outdated mirror can lack dozens.
@@ -79,4 +81,9 @@ def main(file: Path, arguments: list[str]) -> int:
 
 
 if __name__ == "__main__":
-    sys.exit(main(Path(sys.argv[1]), sys.argv[2:]))
+    try:
+        repair()
+        sys.exit(main(Path(sys.argv[1]), sys.argv[2:]))
+    except KeyboardInterrupt:
+        print("\nThe installation was interrupted: run make again to finish it.", file=sys.stderr)
+        sys.exit(130)

@@ -19,10 +19,13 @@ def files() -> list[str]:
     return [name for name in names if (REPOSITORY / name).exists()]
 
 
+def outside_make() -> dict[str, str]:
+    """The environment without the flags and arguments of `make test`, which would reach another make."""
+    return {k: v for k, v in os.environ.items() if not k.startswith("MAKE") and k not in ("MFLAGS", "ARGS")}
+
+
 def make(*arguments: str, folder: Path = REPOSITORY) -> str:
-    # Under `make test`, the outer make's flags and arguments would reach this one.
-    clean = {k: v for k, v in os.environ.items() if not k.startswith("MAKE") and k not in ("MFLAGS", "ARGS")}
-    done = subprocess.run(["make", *arguments], cwd=folder, env=clean, capture_output=True, text=True)
+    done = subprocess.run(["make", *arguments], cwd=folder, env=outside_make(), capture_output=True, text=True)
     assert done.returncode == 0, done.stdout + done.stderr
     return done.stdout
 

@@ -5,7 +5,6 @@ import re
 import sys
 from importlib.metadata import distributions
 from pathlib import Path
-from zipfile import ZipFile
 
 import pytest
 from packaging.requirements import Requirement
@@ -24,6 +23,7 @@ from tests.project.requirements import (
     pinned_versions,
     requirements_of,
 )
+from tests.project.wheels import write_wheel
 
 
 def test_the_file_has_only_exact_versions():
@@ -67,15 +67,6 @@ def test_conda_installs_what_make_nbval_installs():
 def test_binder_installs_what_the_lessons_need():
     _, *packages = conda("binder/environment.yml")[1]
     assert {*map(distribution, packages)} == {*map(distribution, RUNTIME), "notebook", "pip"}
-
-
-def write_wheel(folder, name, version, *needs):
-    metadata = ["Metadata-Version: 2.1", f"Name: {name}", f"Version: {version}"]
-    metadata += [f"Requires-Dist: {need}" for need in needs]
-    files = {"METADATA": "\n".join(metadata), "WHEEL": "Wheel-Version: 1.0\nRoot-Is-Purelib: true", "RECORD": ""}
-    with ZipFile(folder / f"{name}-{version}-py3-none-any.whl", "w") as wheel:
-        for file, text in files.items():
-            wheel.writestr(f"{name}-{version}.dist-info/{file}", text)
 
 
 @pytest.fixture
