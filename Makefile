@@ -3,7 +3,7 @@
 # Another interpreter: make lab PYTHON=python3.12
 PYTHON ?= python3
 # A package index that does not answer is asked again, for about two minutes; pip says so each time.
-export PIP_RETRIES ?= 10
+export PIP_RETRIES ?= 9
 # Tests start Python hundreds of times: let it keep compiled modules, even where a container image turns that off.
 unexport PYTHONDONTWRITEBYTECODE
 # Arguments for JupyterLab, pytest or the check: make lab ARGS=--no-browser
@@ -139,7 +139,7 @@ $(LESSONS): pyproject.toml crdtviz/__init__.py $(CONSTRAINTS)
 	@echo "Setting up $(VENV) with the packages for the lessons (once; about a minute) ..."
 	@[ -e $(BIN) ] || $(PYTHON) -m venv --without-pip $(VENV)
 	@cat $(CONSTRAINTS) > $(VENV)/constraints.txt
-	@$(INSTALL) --upgrade pip
+	@$(INSTALL) 'pip>=25.3'
 	@$(INSTALL) -e '.[lessons]'
 	@pwd > $@
 

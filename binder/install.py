@@ -19,6 +19,12 @@ from .repair import repair
 
 # How pip names a constraint that it cannot meet
 UNMET = re.compile(r"The user requested \(constraint\) ([\w.-]+==[\w.!+]+)")
+# How pip announces its last attempt to connect. If that fails too, it reports the same errors as for a missing version.
+LAST_ATTEMPT = "Retry(total=0"
+UNREACHABLE = (
+    "pip cannot reach the package index: check your network connection, and pip's settings for the index and "
+    "for a proxy, and then run make again."
+)
 # pip reports only one or two missing versions at a time, but an outdated mirror can lack dozens.
 # After this many failures, all constraints are dropped.
 MOST_FAILURES = 3
@@ -45,11 +51,14 @@ def _run(command: list[str], environment: dict[str, str]) -> tuple[int, str]:
     with subprocess.Popen(command, env=environment, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True) as pip:
         assert pip.stdout
         for line in pip.stdout:
-            if line.lstrip().startswith("WARNING"):
+            if _is_warning(line):
                 print(line, end="", file=sys.stderr)
-            else:
-                output += line
+            output += line
     return pip.returncode, output
+
+
+def _is_warning(line: str) -> bool:
+    return line.lstrip().startswith("WARNING")
 
 
 def _pin(constraint: str) -> str:
@@ -67,9 +76,13 @@ def main(file: Path, arguments: list[str]) -> int:
         if status == 0:
             file.write_text("\n".join(constraints), encoding="utf-8")
             return 0
+        if LAST_ATTEMPT in output:
+            print(UNREACHABLE, file=sys.stderr)
+            return status
         unmet = [line for line in constraints if _pin(line) in UNMET.findall(output)]
         if not unmet:
-            print(output, end="", file=sys.stderr)
+            not_yet_shown = [line for line in output.splitlines() if not _is_warning(line)]
+            print("\n".join(not_yet_shown), file=sys.stderr)
             return status
         for line in unmet:
             print(f"pip cannot install {_pin(line)} here. Trying the versions that are available ...", file=sys.stderr)

@@ -2,6 +2,7 @@
 
 import os
 import re
+import socket
 import sys
 from importlib.metadata import distributions
 from pathlib import Path
@@ -10,7 +11,7 @@ import pytest
 from packaging.requirements import Requirement
 
 from binder import install
-from tests import GROUPS, REPOSITORY
+from tests import GROUPS, PROJECT, REPOSITORY, says
 from tests.cases import slow
 from tests.project.requirements import (
     CONSTRAINTS,
@@ -114,3 +115,39 @@ def test_if_no_version_is_available_pip_says_so_and_the_constraints_stay(mirror,
     assert install.main(file, [*mirror, "jam"]) != 0
     assert "No matching distribution found for jam" in capsys.readouterr().err
     assert pinned_versions(file) == {"jam": "1"}
+
+
+def test_an_index_that_refuses_connections_is_named_after_one_run_of_pip(tmp_path, monkeypatch, capsys):
+    monkeypatch.setenv("PIP_CONFIG_FILE", os.devnull)
+    monkeypatch.setenv("PIP_EXTRA_INDEX_URL", "")
+    monkeypatch.setenv("no_proxy", "127.0.0.1")
+    file = tmp_path / "constraints.txt"
+    file.write_text("jam==1\n")
+    with socket.socket() as closed:
+        closed.bind(("127.0.0.1", 0))  # the port is ours, and nothing listens on it
+        index = f"http://127.0.0.1:{closed.getsockname()[1]}/simple"
+        assert install.main(file, ["--retries", "1", "--index-url", index, "jam"]) != 0
+    messages = capsys.readouterr().err
+    assert says(messages.splitlines()[-1], "cannot reach … index … make again")
+    assert messages.count("Connection refused") == 1
+    assert "jam==1" not in messages
+    assert pinned_versions(file) == {"jam": "1"}
+
+
+def test_the_limits_for_intel_macs_hold_back_no_other_platform():
+    limits = [Requirement(requirement) for requirement in PROJECT["dependencies"] if "darwin" in requirement]
+    assert limits
+    intel_mac = pinned_versions(sys_platform="darwin", platform_machine="x86_64")
+    for system, machine in [("linux", "x86_64"), ("darwin", "arm64"), ("win32", "AMD64")]:
+        other = pinned_versions(sys_platform=system, platform_machine=machine)
+        for limit in limits:
+            assert intel_mac[limit.name] in limit.specifier
+            assert other[limit.name] not in limit.specifier, "add the opposite limit to [tool.uv] in pyproject.toml"
+
+
+@pytest.mark.parametrize(
+    ("group", "name", "vulnerable"), [("lessons", "jupyterlab", "4.6.6"), ("test", "notebook", "7.6.5")]
+)
+def test_the_groups_refuse_the_versions_that_hubs_are_warned_of(group, name, vulnerable):
+    (requirement,) = [Requirement(one) for one in GROUPS[group] if distribution(one) == name]
+    assert vulnerable not in requirement.specifier
