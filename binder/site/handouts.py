@@ -7,11 +7,14 @@ from __future__ import annotations
 
 import re
 import sys
+from base64 import b64decode, b64encode
+from io import BytesIO
 from pathlib import Path
 
 import nbformat
 from nbconvert import HTMLExporter
 from nbformat.v4 import new_markdown_cell, new_notebook
+from PIL import Image
 
 from crdtviz.pictures.player.pages import Unindent, read_sheet
 
@@ -75,7 +78,25 @@ def _without_repeated_styles(page: str) -> str:
     return page
 
 
-FILTERS = {"to_pages": to_pages, "read_code": read_code}
+def _without_plain_spans(code: str) -> str:
+    """Return highlighted code without the tags around names, punctuation, operators and spaces, which have no style."""
+    return re.sub(r'<span class="[npow]">([^<]*)</span>', r"\1", code)
+
+
+def _to_webp(png: str) -> str:
+    """Return a figure with the same pixels in about a quarter fewer bytes. Both are in Base64."""
+    file = BytesIO()
+    with Image.open(BytesIO(b64decode(png))) as figure:
+        figure.save(file, "WEBP", lossless=True)
+    return b64encode(file.getvalue()).decode()
+
+
+FILTERS = {
+    "to_pages": to_pages,
+    "read_code": read_code,
+    "without_plain_spans": _without_plain_spans,
+    "to_webp": _to_webp,
+}
 
 
 def main(folder: Path, live: bool = False) -> None:
