@@ -62,6 +62,7 @@ def check_arguments(command: Parser) -> None:
 
 
 def run_arguments(command: Parser) -> None:
+    command.epilog = f"A run may take {SECONDS} seconds, and one more for each event."
     add_shared(command, "family", "version")
     command.add_argument("schedule", help="a file with one event per line, or JSON; - reads standard input")
     add_shared(command, "--replicas", "--clocks", "--json")
@@ -70,7 +71,7 @@ def run_arguments(command: Parser) -> None:
 def hunt_arguments(command: Parser) -> None:
     command.description = (
         "Try all short schedules of two and three replicas, the shortest first, then varied random ones, then longer "
-        "and longer ones until the time limit. "
+        "and longer ones until the time limit (not with --law). "
         "With --replicas, --elements, --max-events or --clocks, only schedules within these limits are tried."
     )
     add_shared(command, "family", "version", "--law")

@@ -1,4 +1,7 @@
-"""The folder with the marks: its tables, the names of its pages, and what an earlier run has left there."""
+"""The folder with the marks: its tables, the names of its pages, and what an earlier run has left there.
+
+In a table, text that a spreadsheet could mistake for a formula has `./` or `'` in front of it.
+"""
 
 from __future__ import annotations
 

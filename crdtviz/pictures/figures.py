@@ -84,6 +84,14 @@ def draw_merge_graph(
     step: the number of the only step to draw, from 1. Each graph then has the states before and after it, the state
         that it merges, and the one to which it should have led. Raises ScheduleError if there is no such step.
 
+    Equal states have the same place in every graph. A step that changes nothing has no arrow, unless it is at fault.
+    The box in which a faulty step should have ended has a green outline, which is dashed if no replica has been there.
+    A step "goes sideways" if neither the old nor the new state includes the other, and brings "nothing new" if each
+    includes the other.
+
+    A subclass that replaces only the rule is drawn like our versions. The states of a class with its own storage cannot
+    be compared, so there is one box for each combination of received updates and view.
+
     Returns the Axes; `get_label()` is its alt text. If a graph has more than 20 states or 30 steps, the picture says so
     and shows the timeline instead: for one version, with a letter for each state.
     """

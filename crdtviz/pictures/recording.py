@@ -62,8 +62,15 @@ class Recording:
     replicas: their names, as a list or a tuple. The attribute `replicas` has an object for each, in the same order.
 
     A delta, or a `copy.deepcopy` of a replica, is a message: `merge` can receive it late, twice or never. Calls on such
-    a copy are not recorded. `ack` takes only a replica. The first call of `depart` tells all replicas, and repeating it
-    adds no step. Nor does a merge of a replica's own data, which must change nothing.
+    a copy are not recorded, and a copy that they have changed cannot be merged. `ack` takes only a replica. The first
+    call of `depart` tells all replicas, and repeating it adds no step. Nor does a merge of a replica's own data, which
+    must change nothing. Elements have to be strings, and times non-negative integers. Joined deltas cannot be recorded.
+
+    Pictures draw `replay()`. If a view in it differs from what your replica showed, for example because you have set a
+    field by hand, an error names the step. Only the methods of the data type are recorded, such as `rem` and not
+    `remove`; a call of another method is noticed only if it changes a view. If only other stored data differs, a
+    picture shows that of the replay, with a warning. Random tags get no warning, and the fields of a class with its own
+    storage are not compared.
 
     Pass a recording to `timeline`, `draw_merge_graph`, `merge_graph`, `Player` or `Walkthrough`. As the last line of a
     cell, it shows its player. A call that cannot be a step of a schedule raises ScheduleError, and changes nothing.

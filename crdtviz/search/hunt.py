@@ -68,6 +68,10 @@ def hunt(
         need no decrement) and "reliance" (what a class that passes relies on).
     tally: a new Tally, in which the hunt records how far it has come. It can be read after a Ctrl+C.
 
+    `seconds=math.inf` switches the limit off. No limit can end a loop that catches every interrupt with a bare
+    `except:`, or a long call into native code. Outside the main thread, the same holds for a call that waits, such as
+    `time.sleep`. On Windows, no limit ends a call that waits for a lock.
+
     An exception or an infinite loop in your class counts as a counterexample. Raises ScheduleError for a class that
     cannot be tested: it lacks a method, fails on the simplest schedule, is nondeterministic, or loses data when it
     is copied. An error in `progress` is raised as it is.

@@ -25,6 +25,10 @@ _package_numbers = count(1)
 def load(name: str | Path) -> Any:
     """Load the class that `package.module:MySet` or `homework.py:MySet` names, or a function that stands for a rule.
 
+    A loaded file can import the modules in its folder and in its package. The commands also look for a module such as
+    `my_set:MySet` in the current folder. If several folders have a module of the same name, test each class before you
+    load the next one.
+
     Raises ScheduleError if that fails.
     """
     name = str(name)

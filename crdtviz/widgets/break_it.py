@@ -104,6 +104,8 @@ class BreakIt(Panel):
 
     Then it explains what went wrong, and says whether fewer steps would be enough. It needs a running kernel.
     Taps never have equal times, and no state arrives late. If taps cannot break one of our versions, it says so.
+    Your own code may take 10 seconds after each tap. If you win after a reload, run the cell again before you save
+    the notebook, to keep its ✓.
 
     >>> BreakIt("or_set", "broken", ["ana", "ben"], ["milk", "eggs"])
 

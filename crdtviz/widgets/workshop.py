@@ -88,7 +88,8 @@ class Workshop:
     rule: a function that takes the place of the one method in which the versions of this data type differ; or a class
         of your own that has all the methods.
     replicas, elements: the names that the search begins with.
-    seconds: the time limit for each part of the search. A search that reaches it has no verdict.
+    seconds: the time limit for each part of the search. A search that reaches it has no verdict. One call counts as an
+        infinite loop after about 2 seconds in a rule, and 6 in a class.
 
     For example, to test a rule that gives each added element a tag:
 
@@ -102,6 +103,10 @@ class Workshop:
     `said` is a list of sentences about the tests and the search, and `page` a player of the counterexample as HTML (or
     ""), with `words`, the same as lines of text. Errors that the rule raises are part of the result. `hints` is a list
     of hints for the mistake, from the first to the clearest.
+
+    If the code calls `print`, the result shows the output of each step of the counterexample, or else of an example
+    run. There, `print(self)` shows the fields of a replica. If the code raises an error, the verdict has the line and
+    the values of its variables. A whole class that fails at once gets only the line.
     """
 
     def __init__(

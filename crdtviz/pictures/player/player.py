@@ -52,7 +52,7 @@ class Player(CellOutput):
     """A page that steps through a schedule and shows what each replica displays, for several versions side by side.
 
     A notebook displays it as the result of a cell; `print` writes the run as text. The page needs no kernel, script or
-    widget, so it also works in a saved notebook.
+    widget, so it also works in a saved notebook. To put it inside a widget, write `ipywidgets.HTML(player.html())`.
 
     >>> schedule = [("add", "ana", "milk"), ("merge", "ana", "ben"), ("rem", "ben", "milk")]
     >>> Player("or_set", schedule, ["ana", "ben"], ["broken", "fixed"])
@@ -72,6 +72,7 @@ class Player(CellOutput):
         "convergence": after a click, a letter for each state (same letter, same state);
         "faults": which step was at fault, and why;
         "storage": the faults, and what each replica stores, for some data types only after a click.
+            A text is drawn as a tree, in which a red frame marks where the rule last decided against the tree's order.
     clocks: which replicas have a wrong clock, as for `Trace`.
     graph: True adds the merge graph of each version, and a switch between graphs and phones. With "offered", the page
         has the same switch, but opens with the phones. Boxes show stored data if `explain` includes the faults.
@@ -80,7 +81,8 @@ class Player(CellOutput):
         of a step at fault stays in view. With "calls", the source is left out, and the calls are in every view.
         The calls of a class of your own are shown only if it adds a rule to the data type's class. Next to other
         versions, the source of the fixed rule appears with the first step. Of several calls in one step, the first that
-        differs from those of the fixed version is shown.
+        differs from those of the fixed version is shown. After editing a file with a class, restart the kernel: with
+        `%autoreload`, the old source can be shown beside the new results.
 
     Raises ScheduleError for a malformed or impossible schedule, and for an unknown data type, version, question or
     explanation.

@@ -100,7 +100,8 @@ class Playground(FormerPlayground, Form):
     For example, `Playground("or_set", "add ana milk", ["ana", "ben"])` starts with one event.
 
     Your class gets a tick only after it has passed the search of `seek`, and only as long as no schedule of yours has
-    broken it. With a `schedule`, that search waits until the cell runs again.
+    broken it. With a `schedule`, that search waits until the cell runs again. Your class may take 10 seconds after a
+    tap, and 20 in a search that a tap starts.
 
     If the cell runs again with the same arguments, the playground keeps the schedule that was built. Raises
     ScheduleError for an unknown data type, and for a class that fits no data type or fails on the simplest schedule.
