@@ -7,6 +7,23 @@
 and `source` shows code. They share `panel`, `phones` and `solved`. `report` is the page with the result of an exercise;
 `reasons`, `counterexamples` and `stories` provide its parts. `symptoms` examines a wrong rule, and `watchdog` notices
 an endless loop in it. `variables` lists its values at an error. `acknowledgements` is the table of lesson 05.
+
+The front end, in `templates/` here and in `pictures/player/`, relies on these facts about the clients:
+
+- Widgets run no scripts, and are not saved. A reloaded page restores them, but forgets display ids, so whatever changes
+  later belongs in a widget.
+- An untrusted notebook loses styles and scripts, but keeps `hidden`. That is why a player is hidden until its style
+  shows it.
+- JupyterLab takes the arrow keys unless an input has `data-lm-suppress-shortcuts`. The form removes that attribute for
+  keys such as Ctrl+S.
+- The button Next is sticky. That works only if no box around it scrolls, so walkthroughs and the playground turn off
+  the scrolling of their outputs.
+- A trusted output can run its cell with a button that has `data-commandlinker-command`. Before there is a kernel, that
+  only deletes the outputs.
+- The element around a cell's outputs survives a run, also in full screen.
+- Adding a large style sheet restyles the whole notebook. A selector that begins with `:has()` can make any change slow.
+- Firefox does not evaluate container queries again when only `zoom` changes.
+- nbval compares all HTML that `tests/notebooks/nbval.cfg` does not mask, so it must be the same in every run.
 """
 
 import sys
