@@ -43,6 +43,12 @@ def seek(
       with the law "agrees", or if you name `elements`.
     - Random schedules do not copy replicas. They type 120 characters at the start of a text, at its end, and into one
       gap. On a network that reorders, some keep a replica offline until the end.
+    - You get a warning if, in one random schedule, your class uses the clock, randomness, `id` or `hash`, or stores
+      other data in a second run. Ids from a counter in your module are unique here, although they would collide on
+      different machines.
+    - The replicas share the order in which Python goes through a set of strings, which differs between processes. A
+      class that breaks ties by this order can pass with the law "agrees", and its score can change from run to run. To
+      test for this, run a schedule that has a tie with PYTHONHASHSEED=1, 2 and so on, and compare the output.
     - Shrinking a random schedule plays a limited number of events, so a very long one may keep some needless steps.
     - The note on a find says if its states violate a merge law, if a merge changes its source, or if an update does not
       include the state before it. For your own class, these checks compare only views. The note also says if a class
