@@ -16,6 +16,8 @@ from ..types import KNOWN
 from .commands import OWN, SECONDS, do_check, do_draw, do_hunt, do_marks, do_new, do_run
 from .lab import open_lab
 
+RUN_LIMIT = f"The run of a version may take {SECONDS} seconds, and one more for each event."
+
 
 class Parser(argparse.ArgumentParser):
     """A parser that reports errors on one line, without the usage."""
@@ -62,7 +64,7 @@ def check_arguments(command: Parser) -> None:
 
 
 def run_arguments(command: Parser) -> None:
-    command.epilog = f"A run may take {SECONDS} seconds, and one more for each event."
+    command.epilog = RUN_LIMIT
     add_shared(command, "family", "version")
     command.add_argument("schedule", help="a file with one event per line, or JSON; - reads standard input")
     add_shared(command, "--replicas", "--clocks", "--json")
@@ -71,7 +73,7 @@ def run_arguments(command: Parser) -> None:
 def hunt_arguments(command: Parser) -> None:
     command.description = (
         "Try all short schedules of two and three replicas, the shortest first, then varied random ones, then longer "
-        "and longer ones until the time limit (not with --law). "
+        "and longer ones until the time limit. With --law, that last part needs --seconds. "
         "With --replicas, --elements, --max-events or --clocks, only schedules within these limits are tried."
     )
     add_shared(command, "family", "version", "--law")
@@ -112,6 +114,7 @@ def marks_arguments(command: Parser) -> None:
 
 
 def draw_arguments(command: Parser) -> None:
+    command.epilog = RUN_LIMIT
     add_shared(command, "family")
     add_shared(command, "version", nargs="?")
     command.add_argument("--schedule", required=True, metavar="FILE", help="a file, as for run")

@@ -19,7 +19,7 @@ student, up to five files and five further classes are tried.
 
 A student is not marked if the last definition of the class has an error, unless an earlier one earns all points. Nor is
 a class marked that passes no test and ends with an error on its first update or view, or that needs a name from code
-which is not run. IPython's commands, such as `%pip install`, are skipped.
+which is not run, such as a loop in a notebook. IPython's commands, such as `%pip install`, are skipped.
 """
 
 from __future__ import annotations

@@ -1,7 +1,4 @@
-"""The folder with the marks: its tables, the names of its pages, and what an earlier run has left there.
-
-In a table, text that a spreadsheet could mistake for a formula has `./` or `'` in front of it.
-"""
+"""The folder with the marks: its tables, the names of its pages, and what an earlier run has left there."""
 
 from __future__ import annotations
 

@@ -4,11 +4,11 @@ The conditions follow the weak list specification of Attiya and others ("Specifi
 text editing", PODC 2016): a local edit does what was asked; a replica shows exactly the letters that it has received,
 except those whose delete it has received; equal updates give equal text; and no two letters are seen in both orders.
 
-A subclass of `Text` that keeps its `insert`, `visible` and `view` has ids that tell equal letters apart. Of any other
-class, in random runs, and beyond 100 steps, only the screens are used, so a letter is recognized by its character. If
-one was typed more than once, its order is not tested, and its number only within the bounds that follow from the
-updates. A scrambled word can then pass until two replicas with the same updates differ. Most schedules of the search
-use each character only once.
+A subclass of `Text` that keeps its `insert`, `visible` and `view` has ids that tell equal letters apart. They are used
+if a schedule of up to 100 steps is given in advance. Otherwise, only the screens are used, so a letter is recognized
+by its character. If one was typed more than once, its order is not tested, and its number only within the bounds that
+follow from the updates. A scrambled word can then pass until two replicas with the same updates differ. Most schedules
+of the search use each character only once.
 
 The search types characters beyond ASCII only at the start of a text, and does not delete them. So it does not notice if
 a class counts positions in other units than Python does. pycrdt, for example, counts UTF-8 bytes.

@@ -60,7 +60,7 @@ class Walkthrough(Panel):
     A notebook shows a Player that fits its window or the full screen, and works without a kernel. Its button "What if"
     brings the controls, and runs the cell if they need that: a list of examples, the steps as text to edit, a menu of
     next steps, and a checkbox for each version. Changes are drawn in a widget, so a saved notebook keeps the first
-    picture. They survive a reload while the kernel runs.
+    picture. Edits survive a reload while the kernel runs.
 
     >>> Walkthrough("or_set", "add ana milk; add ben eggs; rem ana milk; ana -> ben", ["ana", "ben"], yours="tag")
 
@@ -70,7 +70,8 @@ class Walkthrough(Panel):
         schedule and its clocks. The published cases of the data type follow them.
     yours: a rule or a class for one more column, which is unticked at first. Give its name as text to look it up in the
         notebook for each new picture; it then need not be defined yet. While it is ticked, the counterexample that a
-        Workshop has found for it is among the examples. After changing the rule, untick and tick it to redraw it.
+        Workshop has found for it is among the examples. After changing the rule, untick and tick the box.
+        Your code may take 10 seconds for a picture.
     elements: names for the new elements or values that the menu offers, one at a time. After them come x, y and z.
 
     `player` is the Player that is shown, and `example`, `steps`, `then` and `shown` (by version) are the controls. The
