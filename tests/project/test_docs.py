@@ -113,6 +113,16 @@ def test_the_readme_names_the_five_models_with_their_rules():
     assert rows == [(name, crdtviz.FAMILIES[name].rule) for name in RECORDS]
 
 
+def test_the_figures_of_the_readme_follow_from_the_measured_ones():
+    readme = read("README.md")
+    measured = read("docs/benchmarks.md")
+    (seconds,) = re.findall(r"less than ([\d.]+) seconds", readme)
+    (steps,) = re.findall(r"^\| a step.*", measured, re.MULTILINE)
+    assert max(map(int, re.findall(r"\d+", steps))) < 1000 * float(seconds)
+    (wrong,) = re.findall(r"all (\d+) wrong classes", readme)
+    assert re.search(rf"^\| `verify`[^|]*\| \*\*{wrong}\*\* of \*\*{wrong}\*\*", measured, re.MULTILINE)
+
+
 @pytest.mark.parametrize(("version", "on_phone"), [("LwwBroken", ["milk"]), ("LwwFixed", [])])
 def test_the_example_of_the_readme_ends_as_its_text_says(version, on_phone):
     ((_, example),) = BLOCK.findall(read("README.md"))
