@@ -21,11 +21,17 @@ MOMENTS = {
 }
 
 
+def as_in_a_terminal():
+    """Give a process its own group, and let it notice Ctrl+C, which a job in the background ignores."""
+    os.setpgid(0, 0)
+    signal.signal(signal.SIGINT, signal.SIG_DFL)
+
+
 def interrupt(clone, pattern):
     """Run `make lab`, and press Ctrl+C as soon as a file appears. Return what it printed."""
     command = ["make", "lab", "ARGS=--version"]
     output = {"stdout": subprocess.PIPE, "stderr": subprocess.STDOUT, "text": True}
-    with subprocess.Popen(command, cwd=clone, env=outside_make(), process_group=0, **output) as process:
+    with subprocess.Popen(command, cwd=clone, env=outside_make(), preexec_fn=as_in_a_terminal, **output) as process:
         while not any((clone / ".venv").glob(pattern)):
             assert process.poll() is None, process.stdout.read()
             time.sleep(0.005)
