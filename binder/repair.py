@@ -25,6 +25,7 @@ def repair() -> None:
 
 
 def _restore_pip(packages: Path) -> None:
+    """Install Python's own copy of pip, unless a complete pip is there. A new environment has none."""
     code = packages / "pip"
     metadata = list(packages.glob("pip-*.dist-info"))
     if metadata and (code / "__main__.py").exists():

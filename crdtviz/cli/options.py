@@ -73,7 +73,7 @@ def run_arguments(command: Parser) -> None:
 def hunt_arguments(command: Parser) -> None:
     command.description = (
         "Try all short schedules of two and three replicas, the shortest first, then varied random ones, then longer "
-        "and longer ones until the time limit. With --law, that last part needs --seconds. "
+        "and longer ones until the time limit. With --law, longer ones are tried only if you give --seconds. "
         "With --replicas, --elements, --max-events or --clocks, only schedules within these limits are tried."
     )
     add_shared(command, "family", "version", "--law")

@@ -17,9 +17,9 @@ the class, or there is only the outline.
 The dates of files play no part, and neither does the order in which a student ran the cells of a notebook. For each
 student, up to five files and five further classes are tried.
 
-A student is not marked if the last definition of the class has an error, unless an earlier one earns all points. Nor is
-a class marked that passes no test and ends with an error on its first update or view, or that needs a name from code
-which is not run, such as a loop in a notebook. IPython's commands, such as `%pip install`, are skipped.
+A student is not marked if the last definition of the class has an error, unless an earlier one earns all points. A
+class is also not marked if it passes no test and its first update or view ends with an error, or if it needs a name
+from code that is not run, such as a loop in a notebook. IPython's commands, such as `%pip install`, are skipped.
 """
 
 from __future__ import annotations

@@ -70,8 +70,8 @@ class Walkthrough(Panel):
         schedule and its clocks. The published cases of the data type follow them.
     yours: a rule or a class for one more column, which is unticked at first. Give its name as text to look it up in the
         notebook for each new picture; it then need not be defined yet. While it is ticked, the counterexample that a
-        Workshop has found for it is among the examples. After changing the rule, untick and tick the box.
-        Your code may take 10 seconds for a picture.
+        Workshop has found for it is among the examples. To redraw its column after a change, untick it and
+        tick it again. Your code may take 10 seconds for a picture.
     elements: names for the new elements or values that the menu offers, one at a time. After them come x, y and z.
 
     `player` is the Player that is shown, and `example`, `steps`, `then` and `shown` (by version) are the controls. The
