@@ -19,7 +19,7 @@ from typing import Any, NoReturn
 
 from ..base.copies import Freezer
 from ..base.tracebacks import describe, users_line
-from ..search.class_data import containers
+from ..runs.storage import containers, refill
 from ..types.displays import ITEMS, Display
 
 LINES = 20_000  # that one call may run; usually there are fewer than a hundred
@@ -156,9 +156,7 @@ class Guard:
             with suppress(TypeError):
                 if self.freezer.freeze(held) == first:
                     continue
-            held.clear()
-            fill = held.extend if isinstance(held, list) else held.update
-            fill(self.freezer.thaw(first))
+            refill(held, self.freezer.thaw(first))
 
     def limited(self, name: str, method: Callable[..., Any]) -> Callable[..., Any]:
         """Return a method with limits."""

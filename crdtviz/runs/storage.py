@@ -1,11 +1,14 @@
 """Mistakes in how a class stores its data or makes its ids, which the screens of a Trace do not show.
 
-Each function takes a finished run with copies, such as a Trace, and describes the mistake or returns "".
+Each of the STORAGE_LAWS takes a finished run with copies, such as a Trace, and describes the mistake or returns "".
 """
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterator, Sequence
+from inspect import signature
+from types import FunctionType
+from typing import Any
 
 from ..base.copies import stored_size
 from ..base.guard import Case, guarded
@@ -13,12 +16,35 @@ from ..base.surroundings import Use, stopped_clock, uses
 from ..base.tracebacks import describe
 from ..schedules.events import Event
 from ..types import Family
+from ..types.operations import original
 from .run import Run, UsersCode
 from .wording import contrast
 
 # A state has no bound if it grows between all these numbers of repetitions, until one of the two limits is reached.
 CHECKPOINTS = 4, 8, 12, 16, 32, 64, 128, 256, 512, 1024, 2048, 4096
 MOST_EVENTS, MOST_BYTES = 4096, 1_000_000
+CONTAINERS = list, set, dict
+
+
+def containers(version: type) -> Iterator[tuple[str, Any]]:
+    """Yield the lists, sets and dictionaries in a class and in its default arguments, each with its description."""
+    for owner in original(version).__mro__:
+        for name, held in vars(owner).items():
+            if isinstance(held, CONTAINERS) and not name.startswith("__"):
+                yield f"the class attribute `{name}`", held
+            elif isinstance(held, FunctionType):
+                for argument in signature(held).parameters.values():
+                    if isinstance(argument.default, CONTAINERS):
+                        yield f"the default value of `{argument.name}` in {name}", argument.default
+
+
+def refill(container: Any, content: Any) -> None:
+    """Replace the content of one of the `containers`."""
+    container.clear()
+    if isinstance(container, list):
+        container.extend(content)
+    else:
+        container.update(content)
 
 
 def shared_memory(trace: Run) -> str:

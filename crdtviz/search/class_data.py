@@ -2,27 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator
-from inspect import signature
-from types import FunctionType
-from typing import Any
+from collections.abc import Callable
 
 from ..base.messages import Message
-from ..types.operations import original
-
-CONTAINERS = list, set, dict
-
-
-def containers(version: type) -> Iterator[tuple[str, Any]]:
-    """Yield the lists, sets and dictionaries in a class and in its default arguments, each with its description."""
-    for owner in original(version).__mro__:
-        for name, held in vars(owner).items():
-            if isinstance(held, CONTAINERS) and not name.startswith("__"):
-                yield f"the class attribute `{name}`", held
-            elif isinstance(held, FunctionType):
-                for argument in signature(held).parameters.values():
-                    if isinstance(argument.default, CONTAINERS):
-                        yield f"the default value of `{argument.name}` in {name}", argument.default
+from ..runs.storage import containers, refill
 
 
 def shared_container(version: type, fails: Callable[[], object]) -> str:
@@ -41,6 +24,5 @@ def shared_container(version: type, fails: Callable[[], object]) -> str:
                 remedy = "create it in __init__, and store it in self"
                 return Message(f"All replicas share {place}: {remedy}", "shared-data")
         finally:
-            held.clear()
-            (held.extend if isinstance(held, list) else held.update)(content)
+            refill(held, content)
     return ""
