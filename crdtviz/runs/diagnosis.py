@@ -68,8 +68,8 @@ class Diagnosis(NamedTuple):
 
     @property
     def first_fault(self) -> int:
-        """The first step at fault or, if no cause of a wrong screen is known, its `since`. It is 0 if all is well."""
-        return min(self.faults, default=self.since)
+        """The first step at fault, or 0 if none is known."""
+        return min(self.faults, default=0)
 
 
 @remembered
@@ -184,7 +184,7 @@ def _remark(trace: Trace, k: int) -> str:
 def _omission(trace: Trace, k: int) -> str:
     """Say which merge has left something out, if that is why replicas with the same updates store different data."""
     omissions = trace.family.omissions
-    if not omissions or not trace.is_known or k > LONG or not _have_same_updates(trace, k):
+    if not omissions or not trace.is_known or k > LONG or not have_same_updates(trace, k):
         return ""
     for step in filter(trace.is_merge, range(1, k + 1)):
         source, at = trace.parties(step)
@@ -194,7 +194,8 @@ def _omission(trace: Trace, k: int) -> str:
     return ""
 
 
-def _have_same_updates(trace: Trace, k: int) -> bool:
+def have_same_updates(trace: Trace, k: int) -> bool:
+    """Return whether all replicas have received the same updates after k events."""
     return len({*trace.received[k].values()}) == 1
 
 
@@ -202,7 +203,7 @@ def _has_converged(trace: Trace, k: int) -> bool:
     """Compare the replicas. As in its merge graph, the state of a user's own class is its updates and its view."""
     if k == 0 or len(trace.replicas) == 1:
         return False
-    same_updates = _have_same_updates(trace, k)
+    same_updates = have_same_updates(trace, k)
     if not trace.is_known:
         return same_updates
     if not same_updates and not trace.family.purging:  # a purge counts as an update, but need not be sent

@@ -23,7 +23,7 @@ class Caption(NamedTuple):
 
     status: as in a Diagnosis.
     result: what is wrong on the screens, or where the replicas are.
-    step: the step that is marked as the fault, or 0.
+    step: the step that is marked, or 0: the first fault or, if none is known, the step in which a screen turns wrong.
     fault: what is said about the faults or, if there are none, about a surprising result.
     """
 
@@ -107,7 +107,7 @@ def shape(graph: StateGraph, k: int) -> str:
 def _first_fault(graph: StateGraph, diagnosis: Diagnosis) -> str:
     """Describe the first step at fault: what it looks like in the graph, and its cause."""
     k = diagnosis.first_fault
-    cause = diagnosis.faults.get(k, UNKNOWN_CAUSE)
+    cause = diagnosis.faults[k]
     source, at = graph.trace.parties(k)
     senders_faults = diagnosis.wrong.get(source or "", {})
     if k in senders_faults and _moves_source(graph, k):
@@ -148,6 +148,8 @@ def _caption(graph: StateGraph, k: int, faults: bool) -> Caption:
     result = corrections(graph.trace, k) if status == "bad" else "No screen is wrong."
     if faults and diagnosis.first_fault:
         return Caption(status, result, diagnosis.first_fault, _faults(graph, diagnosis))
+    if faults and diagnosis.since:
+        return Caption(status, result, diagnosis.since, f"In step {diagnosis.since}, {UNKNOWN_CAUSE}.")
     return Caption(status, result)
 
 
@@ -164,8 +166,11 @@ def step_caption(graph: StateGraph, k: int) -> Caption:
     for later in range(k, len(trace) + 1):
         diagnosis = diagnose(trace, later, True)
         if step := diagnosis.first_fault:
-            said += f" The fault is in step {step}: {diagnosis.faults.get(step, UNKNOWN_CAUSE)}."
+            said += f" The fault is in step {step}: {diagnosis.faults[step]}."
             return Caption("bad" if trace.wrong(k) else "soon", caption.result, 0, said.strip())
+        if diagnosis.wrong:
+            said += " It is not known which step is at fault."
+            return Caption("bad", caption.result, 0, said.strip())
     return Caption(caption.status, caption.result, 0, said)
 
 

@@ -32,7 +32,7 @@ class Link(NamedTuple):
 
 
 class Fault(NamedTuple):
-    """A step at fault.
+    """A step at fault or, if no cause is known, one in which a screen turns wrong.
 
     move: its `marked_move`.
     missed: a move that does not end where it does in the fixed version, if there is one.
@@ -89,6 +89,10 @@ class Column:
     def fault(self, k: int) -> Fault | None:
         """Return the one fault that is marked after k steps."""
         return self.faults.get(self.captions[k].step)
+
+    def sign(self, step: int) -> str:
+        """Return the sign of a marked step: "!" if it is at fault, or "✗" if a screen only turns wrong in it."""
+        return "!" if step in blamed_steps(self.graph.trace) else "✗"
 
     def rows(self, state: int) -> FrozenRows:
         """Return the rows in the box of a state."""

@@ -46,7 +46,7 @@ def add_fault(drawing: Drawing, fault: Fault) -> None:
     link = drawing.links[steps[0]][-1]
     on_arrow = along(drawing.positions.lines[link.track])
     says = remark(drawing.graph, move) or action(drawing.graph.trace, move)
-    number = badge(f"{move.step}!")
+    number = badge(f"{move.step}{drawing.column.sign(move.step)}")
     words = forms(drawing, move, says, "wrong")
     together = [with_badge(number, form) for form in words]
     label = space.place_near(together, on_arrow)

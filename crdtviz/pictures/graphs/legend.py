@@ -66,11 +66,16 @@ def _boxes_and_arrows(drawings: Sequence[Drawing], steps: Sequence[int]) -> Iter
         yield Symbol([Arrow(LINE, "dotted")], "from the sender's state")
 
 
+def _marked_steps(drawing: Drawing, steps: Sequence[int]) -> set[int]:
+    return {drawing.captions[k].step for k in steps} - {0}
+
+
 def _marks(drawings: Sequence[Drawing], steps: Sequence[int]) -> Iterator[Symbol]:
     captions = [drawing.captions[k] for drawing in drawings for k in steps]
     shapes = [shape for drawing in drawings for k in steps if drawing.column.fault(k) for shape in drawing.picture(k)]
     frames = {shape.style for shape in shapes if isinstance(shape, Rect)}
-    if any(caption.step or caption.status == "soon" for caption in captions):
+    signs = {drawing.column.sign(step) for drawing in drawings for step in _marked_steps(drawing, steps)}
+    if "!" in signs or any(caption.status == "soon" for caption in captions):
         yield Symbol(badge("!"), "a step at fault", on_timeline=True)
     if any(caption.status == "bad" for caption in captions):
         yield Symbol(badge("✗"), "a wrong screen", on_timeline=True)
@@ -89,8 +94,10 @@ def _marks(drawings: Sequence[Drawing], steps: Sequence[int]) -> Iterator[Symbol
 
 def _notation(drawings: Sequence[Drawing]) -> Iterator[Symbol]:
     columns = [drawing.column for drawing in drawings]
-    rows = [row for column in columns for state in column.states for row in column.rows(state)]
     notations = [column.graph.notation for column in columns if column.explain and column.graph.notation]
+    if notations:  # a box without stored data has no samples for them
+        columns = [column for column in columns if column.graph.notation]
+    rows = [row for column in columns for state in column.states for row in column.rows(state)]
     return field_symbols(rows, notations, columns[0].graph.trace)
 
 
