@@ -1,0 +1,127 @@
+"""Write any stored value much as Python does, but in a fixed order and without addresses.
+
+Unlike `words.shown`, this keeps apart values that a program can confuse, such as 9 and "9".
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping, Sequence, Set
+from datetime import date, timedelta
+from enum import Enum
+from itertools import count
+from numbers import Number
+from types import NoneType, SimpleNamespace
+from typing import Any, NamedTuple
+from uuid import UUID
+
+from ..models.common import fields_of
+from .copies import SHARED, Freezer
+from .words import visible
+
+DEEPEST = 5  # levels of nesting; objects that refer to each other take much longer with each further one
+SIMPLE = NoneType, Number, Enum, UUID, bytes, bytearray, range, count, date, timedelta  # `str` shows all of these
+PLAIN_WORD = re.compile(r"[^\W\d]+\d*\u2032*")  # a reset adds a prime to a name
+RESERVED = "None", "True", "False", "inf", "nan", "empty"
+NUMBER = re.compile(r"(-?\d+(?:\.\d+)?(?:e[+-]\d+)?)")
+
+
+class Entry(NamedTuple):
+    """A part of a collection or an object. Its `key` is "milk: " in a dictionary, "time=" in an object, or else ""."""
+
+    key: str
+    value: str
+
+    def __str__(self) -> str:
+        return self.key + self.value
+
+
+class Written(NamedTuple):
+    """A value as one text and, if it has parts, as their texts.
+
+    has_positions: whether it is a tuple or a list of numbers, whose entries mean little without their positions.
+    """
+
+    text: str
+    entries: Sequence[Entry] | None = None
+    has_positions: bool = False
+
+
+def written(value: Any, parents: tuple = ()) -> Written:
+    """Write a value that is inside some `parents`. If it cannot be read, write only its type, as in `<Doc>`."""
+    try:
+        return _written(value, parents)
+    except Exception:  # reading a user's collection runs its code
+        return _only_type(value)
+
+
+def _written(value: Any, parents: tuple) -> Written:
+    if hasattr(type(value), "tolist"):  # an array or a number of NumPy
+        value = value.tolist()
+    if isinstance(value, SIMPLE):
+        return Written(str(value))
+    if isinstance(value, str):
+        is_plain = PLAIN_WORD.fullmatch(value) and value not in RESERVED
+        return Written(value if is_plain else visible(repr(value)))
+    if len(parents) > DEEPEST or any(value is parent for parent in parents):
+        return Written("…")
+    return _with_entries(value, (*parents, value))
+
+
+def _with_entries(value: Any, parents: tuple) -> Written:
+    def text(part: Any) -> str:
+        return written(part, parents).text
+
+    if isinstance(value, Mapping):
+        entries = [Entry(f"{text(key)}: ", text(part)) for key, part in value.items()]
+        return _joined("{", sorted(entries, key=_numbers_by_value), "}")
+    if isinstance(value, Set):
+        entries = [Entry("", text(part)) for part in value]
+        return _joined("{", sorted(entries, key=_numbers_by_value), "}")
+    if isinstance(value, Sequence):
+        entries = [Entry("", text(part)) for part in value]
+        if isinstance(value, tuple):
+            return _joined("(", entries, ")", has_positions=True)
+        is_vector = all(isinstance(part, Number) for part in value)
+        return _joined("[", entries, "]", has_positions=is_vector)
+    if _is_plain_object(value):
+        fields = fields_of(value)
+        entries = [Entry(f"{name}=", text(fields[name])) for name in fields]
+        return _joined(f"{type(value).__name__}(", entries, ")")
+    return _only_type(value)
+
+
+def _joined(
+    opening: str,
+    entries: Sequence[Entry],
+    closing: str,
+    has_positions: bool = False,
+) -> Written:
+    content = ", ".join(map(str, entries))
+    return Written(opening + content + closing, entries, has_positions and bool(entries))
+
+
+def _only_type(value: Any) -> Written:
+    return Written(f"<{type(value).__name__}>")
+
+
+def _is_plain_object(value: Any) -> bool:
+    """Return whether all data of an object is in its fields. If not, pickle needs special code for it, or fails."""
+    if isinstance(value, SHARED):
+        return False
+    kind: Any = type(value)
+    if kind.__reduce__ not in (object.__reduce__, SimpleNamespace.__reduce__):
+        return False
+    try:
+        Freezer().freeze(value)
+    except TypeError:
+        return False
+    return bool(fields_of(value))
+
+
+def _numbers_by_value(entry: Entry) -> tuple[list, str]:
+    """Return a key for sorting with which (a, 9) comes before (a, 10)."""
+    text = str(entry)
+    parts: list = NUMBER.split(text)
+    parts[1::2] = map(float, parts[1::2])
+    return parts, text
