@@ -6,5 +6,5 @@
 `replicas` lets a picture tell a recording from a replica.
 
 The timeline with states is made of the shapes of merge graphs. `timeline_states` decides what it shows, and
-`timeline_sheet` lays it out.
+`timeline_sheet` lays it out. Where no notation fits, it and the player get their rows from `fields`.
 """

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from base64 import b64encode
 from pathlib import Path
-from typing import Any
+from typing import Any, Literal
 
 from ..base.browser import loading
 from ..base.errors import ScheduleError
@@ -32,7 +32,7 @@ def timeline(
     traces: Traces,
     ax: Axes | None = None,
     *,
-    states: bool = False,
+    states: bool | Literal["fields"] = False,
     versions: Versions | None = None,
 ) -> Axes:
     """Draw a timeline: a lane for each replica and, below it, what the replica shows in each version.
@@ -43,11 +43,18 @@ def timeline(
 
     traces: one trace, or a list of traces of the same schedule, one for each version; or a Recording or a Player.
     ax: the matplotlib Axes to draw on, with text scaled to fit. By default, a new figure.
-    states: whether to show what a replica stores after each step, what a wrong view should be, and its cause.
-        The picture has only views, and says why, for more than 30 steps, for a class with its own storage, and for a
-        recording whose replay stores other data.
+    states: whether to show what a replica stores after each step, what a wrong view should be, and any known cause.
+        With "fields", the boxes have the fields of the Python objects, with a mark on what the step changed. With True,
+        they have the notation of the lessons if that fits all versions, and otherwise the fields. For more than 30
+        steps, they have only views.
     versions: the versions with which to run the steps instead, such as ["broken", "attempt", "fixed"]. A dictionary
         gives each a label.
+
+    Fields that only hold the replica's name or the members are left out, as are class attributes and the content of
+    deltas and operations. A field has at most 8 rows, and changed entries are kept first. Sets and dictionaries are
+    sorted. A row of more than 160 characters loses its middle, and gets a checksum. Data that contains itself or is
+    nested more than 5 levels deep is written as "…", and a lock or a library's document as its type, such as <Doc>.
+    Changes inside these get no mark.
 
     A notebook shows a new figure only if the call is the last line of its cell. Anywhere else, as in a loop, write
     `display(timeline(story))`. pyplot does not know that figure: for `plt.show` or `plt.savefig`, pass `ax=plt.gca()`.
@@ -57,7 +64,7 @@ def timeline(
     """
     checked = figure_traces(traces, ax, versions)
     if states:
-        return _draw_sheet(TimelineSheet(checked), ax)
+        return _draw_sheet(TimelineSheet(checked, states), ax)
     axes = draw(checked, (), ax)
     _set_alt_text(axes, alt_text(checked))
     if not ax:

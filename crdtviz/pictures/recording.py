@@ -28,7 +28,9 @@ from ..schedules.writing import sentence
 from ..types import Family, find
 from ..types.family import Version
 from ..types.operations import Logged
+from ..types.replica import World
 from ..types.roles import IMPLICIT, refusal
+from .fields import FieldHistory, Snapshots, snapshot
 from .graphs.drawing import MOST_STEPS
 from .player import Player
 from .replicas import Replay
@@ -69,8 +71,8 @@ class Recording:
     Pictures draw `replay()`. If a view in it differs from what your replica showed, for example because you have set a
     field by hand, an error names the step. Only the methods of the data type are recorded, such as `rem` and not
     `remove`; a call of another method is noticed only if it changes a view. If only other stored data differs, a
-    picture shows that of the replay, with a warning. Random tags get no warning, and the fields of a class with its own
-    storage are not compared.
+    timeline shows the recorded fields, and other pictures show the data of the replay. There is then a warning, unless
+    the data is random, or the class is drawn by its fields anyway.
 
     Pass a recording to `timeline`, `draw_merge_graph`, `merge_graph`, `Player` or `Walkthrough`. As the last line of a
     cell, it shows its player. A call that cannot be a step of a schedule raises ScheduleError, and changes nothing.
@@ -91,7 +93,8 @@ class Recording:
         self._world = new_world(self._version, self._names)
         self._views = {0: self._present_views()}  # after each step
         self._later_views: dict[int, dict[str, list]] = {}  # the same, but just before the next step
-        self._data = {0: self._present_data()}
+        self._data = [self._present_data()]  # after each step
+        self._earlier_data = self._data.copy()  # just before each step
         self.replicas = list(self._world.values())
         recorded = self._recorded_class()
         for replica in self.replicas:
@@ -106,7 +109,7 @@ class Recording:
         """Run the steps again with new replicas, without printing, and return the Trace that pictures draw.
 
         Raises ScheduleError if its views or tombstones differ from those of the replicas. If only other data differs,
-        a timeline leaves out the states. That also issues a ScheduleWarning, unless the data is random.
+        a timeline shows the recorded fields. That also issues a ScheduleWarning, unless the data is random.
         """
         trace = self._new_replay()
         trace.name = self._label
@@ -115,10 +118,12 @@ class Recording:
             _compare(views, trace, step, f"a result that depends on chance, {self._other_changes()}")
             _compare(later_views[step], trace, step, self._other_changes())
         trace.recorded_versions = self._given_version, self._version
+        if len(trace) <= MOST_STEPS:
+            trace.recorded_fields = FieldHistory(self._earlier_data, self._data)
         trace.other_data = self._other_data(trace)
         if trace.other_data and _have_the_same_data(trace, self._new_replay()):
-            difference = f"the picture shows a replay, whose data differs from the recorded data {trace.other_data}"
-            warn(f"{difference}; look for {self._other_changes()}")
+            difference = f"whose data differs from the recorded data {trace.other_data}"
+            warn(f"the picture is based on a replay, {difference}; look for {self._other_changes()}")
         return trace
 
     def _new_replay(self) -> Replay:
@@ -226,18 +231,19 @@ class Recording:
         causes = "a field that was set by hand, data that objects share, or a call of another method"
         return f"{causes} (only {recorded} are recorded)"
 
-    def _present_data(self) -> dict[str, str]:
-        """Return what each replica stores, or nothing if no picture would draw that."""
-        if not self._family.knows(self._version):
-            return {}
-        return {name: _data_of(replica) for name, replica in self._world.items()}
+    def _present_data(self) -> Snapshots:
+        with self._unrecorded():
+            return _data_of(self._world, self._names)
 
     def _other_data(self, trace: Trace) -> str:
         """Say where a replay's data first differs from that of the replicas, or return ""."""
+        if not trace.is_known:  # no picture explains its data
+            return ""
         present = len(trace), self._present_data()
-        for step, stored in [*self._data.items(), present]:
-            for name, data in stored.items():
-                if data != _data_of(trace.worlds[step][name]):
+        for step, recorded in [*enumerate(self._data), present]:
+            replayed = _data_of(trace.worlds[step], self._names)
+            for name in self._names:
+                if recorded[name] != replayed[name]:
                     return f"at {name} after step {step}"
         return ""
 
@@ -259,6 +265,7 @@ class Recording:
         bounded([*self.schedule, event], EVENTS, "steps", where)
 
         views_before = self._present_views()
+        data_before = self._present_data() if step <= MOST_STEPS else None  # a longer story would take long
         called, _, _ = call_parts(event, self._world, self._family)
         for name in called:
             result = getattr(self._world[name], kind)(*arguments, **named)
@@ -270,8 +277,9 @@ class Recording:
         self._model.play(event)
         self._later_views[step - 1] = views_before
         self._views[step] = self._present_views()
-        if step <= MOST_STEPS:  # in a longer story, this would take long
-            self._data[step] = self._present_data()
+        if data_before:
+            self._earlier_data.append(data_before)
+            self._data.append(self._present_data())
         return result
 
     def _merge_own(self, me: str, kind: str, source: Any, where: str) -> Any:
@@ -379,20 +387,16 @@ def _check_version(family: Family, version: type) -> None:
         raise ScheduleError(f"{name} lacks methods of this data type; {remedy}")
 
 
-def _data_of(replica: Any) -> str:
-    """Return the fields of a replica as text, because a user's values need not be equal to their copies."""
-    try:
-        return shown(fields_of(replica))
-    except RecursionError:  # no picture draws data that contains itself
-        return ""
+def _data_of(world: World, names: Sequence[str]) -> Snapshots:
+    """Return the fields of the replicas as text, because a user's values need not be equal to their copies."""
+    return {name: snapshot(world[name], name, names) for name in names}
 
 
 def _have_the_same_data(one: Trace, other: Trace) -> bool:
     """Return whether the replicas of two runs store the same after each step."""
     for world, other_world in zip(one.worlds, other.worlds):
-        for name in one.replicas:
-            if _data_of(world[name]) != _data_of(other_world[name]):
-                return False
+        if _data_of(world, one.replicas) != _data_of(other_world, one.replicas):
+            return False
     return True
 
 

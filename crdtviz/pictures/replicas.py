@@ -9,6 +9,7 @@ from ..runs.calls import RecordedTrace
 from ..runs.trace import Trace
 from ..types import FAMILIES
 from ..types.family import Version
+from .fields import FieldHistory, fields_in_run
 
 
 class Replay(RecordedTrace):
@@ -16,6 +17,7 @@ class Replay(RecordedTrace):
 
     recorded_versions: tuple[Version, ...] = ()  # the version as the recording was given it, and as a class
     other_data = ""  # where its data first differs from the recorded data, as "at ana after step 2"
+    recorded_fields: FieldHistory | None = None  # what the real replicas stored, unless the story is long
 
 
 @runtime_checkable
@@ -30,6 +32,13 @@ class Recorded(Protocol):
 def as_trace(given: Any) -> Any:
     """Return the replay of a recording, and anything else as it is."""
     return given.replay() if isinstance(given, Recorded) else given
+
+
+def field_history(trace: Trace) -> FieldHistory:
+    """Return the fields to draw for a trace. For a replay, these are the ones that were recorded."""
+    if isinstance(trace, Replay) and trace.recorded_fields:
+        return trace.recorded_fields
+    return fields_in_run(trace)
 
 
 def refuse_beside_recording(**arguments: Any) -> None:

@@ -15,16 +15,18 @@ from ..base.words import series
 from ..runs.trace import Trace
 from ..types.notation import initials
 from .colours import replica_colours
-from .graphs.boxes import Content, heading
+from .fields import GONE, Row, Table
+from .graphs.boxes import Content, heading, words
 from .graphs.labels import badge
 from .graphs.legend import BOX, LINE, Symbol, field_symbols, legend_shapes
-from .graphs.shapes import LEADING, Arrow, Point, Rect, Shape, Text, extent, moved, paragraph, shortened
+from .graphs.shapes import LEADING, Arrow, Point, Rect, Shape, Text, extent, moved, paragraph, shortened, wrap
 from .graphs.sheet import MARGIN, ZOOM
-from .timeline_states import Box, Card, Message, StateTimeline, Step, Summary
+from .timeline_states import Box, Card, Data, Message, StateTimeline, Step, Summary
 
 BAND_WIDTH = 760  # for the columns of a band
 NARROWEST = 480  # for the text below the bands
 NOTE_WIDTH = 120  # for the text on a card, unless its box is wider
+VALUE_WIDTH = 240  # for the value of a field
 PAD = 5  # around the content of a box
 GAP = 22  # before a column, where its message arrives
 EXIT = 10  # after a column, for each message that leaves on a track
@@ -33,6 +35,7 @@ TITLE_HEIGHT = LEADING + 2
 LANE_SPACE = 14  # below the cards of a lane
 LONGEST_NAME = 19  # in characters
 DOTTED = {"ack": "an acknowledgement (ack)", "delta": "a delta, which has only one update"}  # these carry no full state
+MARKS = {"new": "added or changed in this step", "removed": "no longer stored after this step"}
 
 
 class DrawnCard(NamedTuple):
@@ -79,8 +82,8 @@ class TimelineSheet:
     x, y = 0, 0  # its top left corner
     zoom = ZOOM
 
-    def __init__(self, traces: Sequence[Trace]):
-        story = StateTimeline(traces)
+    def __init__(self, traces: Sequence[Trace], states: bool | str = True):
+        story = StateTimeline(traces, states)
         colours = replica_colours(story.replicas)
         columns = _columns(story.steps, colours)
         bands = [Band(part, colours).shapes() for part in _wrapped(columns)]
@@ -128,10 +131,8 @@ def _card_shapes(card: Card, colour: str) -> list[Shape]:
 
 def _box_parts(box: Box) -> Iterator[list[Shape]]:
     """Yield a box, and then the notes below it."""
-    content = Content(box.stored.rows, whole=True)
-    frame = Rect(0, 0, content.width + 2 * PAD, content.height + 2 * PAD, "state")
-    outlines = content.outlines(box.stored.outlined, "wrong")
-    shapes = [frame, *moved([*content.shapes, *outlines], PAD, PAD)]
+    shapes = _notation_box(box.stored) if box.fields is None else _fields_box(box.fields)
+    frame = extent(shapes[:1])
     if box.at_fault:
         shapes += moved(badge("!"), frame.right + 2, 0)
     yield shapes
@@ -146,6 +147,50 @@ def _box_parts(box: Box) -> Iterator[list[Shape]]:
     if box.correction:
         yield paragraph(f"✗ shows {box.shows}", room, "bold wrong")
         yield paragraph(box.correction, room, "wrong")
+    elif box.fields is not None:
+        yield paragraph(f"shows {box.shows}", room, "quiet")
+
+
+def _framed(shapes: Sequence[Shape], width: float, height: float) -> list[Shape]:
+    """Return the frame of a box, followed by its content."""
+    frame = Rect(0, 0, width + 2 * PAD, height + 2 * PAD, "state")
+    return [frame, *moved(shapes, PAD, PAD)]
+
+
+def _notation_box(stored: Data) -> list[Shape]:
+    content = Content(stored.rows, whole=True)
+    outlines = content.outlines(stored.outlined, "wrong")
+    return _framed([*content.shapes, *outlines], content.width, content.height)
+
+
+def _fields_box(table: Table) -> list[Shape]:
+    """Return a box with the names of some fields in one column, and their rows in another."""
+    labels = [paragraph(name, NOTE_WIDTH, "quiet") for name, _ in table]
+    indent = max((extent(label).right for label in labels), default=0)
+    parts = []
+    for label, (_, rows) in zip(labels, table):
+        values = _stacked(map(_row_shapes, rows), 1)
+        parts.append(label + moved(values, indent + PAD, 0))
+    shapes = _stacked(parts, 2) or [Text(0, 0, "no fields to show", "quiet")]
+    area = extent(shapes)
+    return _framed(shapes, area.right, area.bottom)
+
+
+def _row_shapes(row: Row) -> list[Shape]:
+    """Return a row with its mark. If it wraps, its further lines are indented."""
+    style = {"new": "bold", "none": "quiet"}.get(row.mark, "")
+    shapes: list[Shape] = []
+    for number, line in enumerate(wrap(row.text, VALUE_WIDTH)):
+        x = 2 * PAD if number else 2
+        text = Text(x, number * LEADING, line, style)
+        shapes += words(text, removed=row.mark == "removed")
+    area = extent(shapes)
+    if row.mark == "removed":
+        shapes.append(Text(area.right + 2, area.bottom - LEADING, GONE, "quiet"))
+    elif row.mark == "new":
+        background = Rect(0, 0, area.right + 2, area.bottom, "changed", radius=3)
+        shapes.insert(0, background)
+    return shapes
 
 
 # Columns and bands
@@ -305,13 +350,20 @@ def _summary_shapes(summary: Summary, names: Sequence[str], room: float) -> list
     return _stacked(parts, 2)
 
 
+def _mark_symbols(tables: Iterable[Table]) -> Iterator[Symbol]:
+    marks = {row.mark for table in tables for _, rows in table for row in rows}
+    for mark, meaning in MARKS.items():
+        if mark in marks:
+            yield Symbol(_row_shapes(Row("value", mark)), meaning)
+
+
 def _symbols(story: StateTimeline) -> Iterator[Symbol]:
     """Yield the entries of the legend."""
     cards = [card for step in story.steps for card in step.cards]
     boxes = [box for card in cards for box in card.boxes]
-    graphs = [version.graph for version in story.versions if version.graph]
-    if graphs:
+    if any(box.stored_text for box in boxes):
         yield Symbol([BOX._replace(style="state")], "what a replica stores after the step")
+    yield from _mark_symbols(box.fields for box in boxes if box.fields)
     if any(box.stored.outlined for box in boxes):
         yield Symbol([BOX._replace(style="wrong")], "wrong data")
     if any(box.missing.outlined for box in boxes):
@@ -322,8 +374,9 @@ def _symbols(story: StateTimeline) -> Iterator[Symbol]:
             yield Symbol([Arrow(LINE, "dotted")], meaning)
     trace = story.versions[0].trace
     rows = [row for box in boxes if box.stored_text for row in box.stored.rows]
-    notations = [graph.notation for graph in graphs if graph.notation]
-    yield from field_symbols(rows, notations, trace)
+    graph = story.versions[0].graph
+    if rows and graph and graph.notation:
+        yield from field_symbols(rows, [graph.notation], trace)
     if any(heading(cell) for row in rows for cell in row):
         labels = initials(trace.worlds[0])
         meanings = [f"{label.rstrip(':')} is {name}" for name, label in labels.items()]

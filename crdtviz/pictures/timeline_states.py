@@ -6,24 +6,32 @@ from collections.abc import Iterator, Sequence
 from functools import cached_property
 from typing import NamedTuple
 
-from ..base.words import capitalized, isolate, plain_spaces, series
+from ..base.errors import warn
+from ..base.guard import guarded
+from ..base.words import capitalized, isolate, plain_spaces, series, short
 from ..runs.clocks import stamped
 from ..runs.diagnosis import all_faults
+from ..runs.storage import containers, refill
 from ..runs.trace import Trace
 from ..runs.verdicts import wrong_views
 from ..runs.wording import items
 from ..types.notation import Position, Rows, detail
 from ..types.roles import gone
+from .fields import Table, in_words
 from .graphs.boxes import FrozenRows, replica_rows, stored_rows, view_rows
 from .graphs.captions import step_action
 from .graphs.column import find_fault, wrong_fields
 from .graphs.drawing import MOST_STEPS
 from .graphs.model import StateGraph
 from .graphs.shapes import shortened
-from .replicas import Replay
+from .replicas import Replay, field_history
 from .timeline import Timeline
 
 LONGEST_TITLE = 40  # in characters
+NOT_ISOLATED = (
+    "This picture copies the replicas before each step, and a run without copies gives another result: "
+    "look for data that the objects share, or a result that depends on chance."
+)
 
 
 class Data(NamedTuple):
@@ -36,13 +44,14 @@ class Data(NamedTuple):
 class Box(NamedTuple):
     """A replica after a step, in one version."""
 
-    stored: Data  # the state or, if that cannot be shown, the view
+    stored: Data  # the state in its notation or, in a long story, the view
     shows: str
     correction: str  # if the view is wrong: "should show milk"
     stored_text: str = ""
     at_fault: bool = False
     missing: Data = Data()  # the rows of the right state that have a field which this one lacks
     evidence: tuple[str, ...] = ()  # as in a Notation
+    fields: Table | None = None  # if they take the place of `stored`
 
 
 class Card(NamedTuple):
@@ -85,23 +94,11 @@ class Summary(NamedTuple):
 
 
 class VersionStates:
-    """The boxes of one version. If they can have only views, it has no `graph`, and its `limitation` says why."""
+    """The boxes of one version, in the notation of its `graph`. Without one, they have only views, and no causes."""
 
-    def __init__(self, trace: Trace):
+    def __init__(self, trace: Trace, graph: StateGraph | None):
         self.trace = trace
-        self.graph: StateGraph | None = None
-        self.limitation = ""
-        if len(trace) > MOST_STEPS:
-            self.limitation = f"there are {len(trace)} steps, and the limit for states is {MOST_STEPS}"
-        elif isinstance(trace, Replay) and trace.other_data:
-            self.limitation = (
-                f"the data of a replay differs from the recorded data {trace.other_data}. "
-                "Look for a result that depends on chance, a field that was set outside a step, or shared data"
-            )
-        elif (graph := StateGraph(trace)).exact:
-            self.graph = graph
-        else:
-            self.limitation = "the stored data of this class cannot be compared with that of the fixed version"
+        self.graph = graph
         self._causes = all_faults(trace) if self.graph else {}
 
     @cached_property
@@ -130,7 +127,7 @@ class VersionStates:
         stored, missing = self._stored_and_missing(graph, k, name)
         stored_text = "; ".join(graph.stored(k, name)) or "empty"
         _, at = trace.parties(k)
-        at_fault = name == at and k in self._causes
+        at_fault = self._is_at_fault(k, name)
         evidence = graph.evidence(k) if name == at else []
         return Box(stored, shows, correction, stored_text, at_fault, missing, tuple(evidence))
 
@@ -149,8 +146,21 @@ class VersionStates:
         for k, cause in sorted(self._causes.items()):
             problem = "is not safe in general" if k in self.trace.unsafe else "is at fault"
             causes.append(f"Step {k} {problem}: {cause}.")
-        limitation = f"The boxes have only views, because {self.limitation}." if self.limitation else ""
+        limitation = " ".join(self._limitations())
         return Summary(f"At the end, {'; '.join(views)}.", tuple(causes), limitation)
+
+    def _limitations(self) -> Iterator[str]:
+        if len(self.trace) > MOST_STEPS:
+            reason = f"there are {len(self.trace)} steps, and the limit for states is {MOST_STEPS}"
+            yield f"The boxes have only views, because {reason}."
+        elif not self.graph and self.trace.fails():
+            yield "The cause of a wrong view may be in an earlier step."
+        if _depends_on_copies(self.trace):
+            yield NOT_ISOLATED
+
+    def _is_at_fault(self, k: int, name: str) -> bool:
+        _, at = self.trace.parties(k)
+        return name == at and k in self._causes
 
     def _view_in_words(self, k: int, name: str) -> tuple[str, str]:
         """Return what a replica shows after k steps and, if that is wrong, the correction."""
@@ -174,6 +184,51 @@ class VersionStates:
         return Data(frozen, tuple(wrong)), Data()
 
 
+class VersionFields(VersionStates):
+    """The boxes of one version, with the fields of its objects."""
+
+    def has_box(self, k: int, name: str) -> bool:
+        return super().has_box(k, name) or field_history(self.trace).changes(k, name)
+
+    def box(self, k: int, name: str) -> Box:
+        shows, correction = self._view_in_words(k, name)
+        table = field_history(self.trace).table(k, name)
+        at_fault = self._is_at_fault(k, name)
+        return Box(Data(), shows, correction, in_words(table), at_fault, fields=table)
+
+
+def _versions(traces: Sequence[Trace], states: bool | str) -> list[VersionStates]:
+    """Return the boxes of each version. All are of one kind, so that versions can share them."""
+    if isinstance(states, str) and states != "fields":
+        warn(f'states={short(states)} is read as True; to see the fields of the objects, write states="fields"')
+    if len(traces[0]) > MOST_STEPS:
+        return [VersionStates(trace, None) for trace in traces]
+    graphs = [_graph_of(trace) for trace in traces]
+    kind = VersionFields if states == "fields" or None in graphs else VersionStates
+    return [kind(trace, graph) for trace, graph in zip(traces, graphs)]
+
+
+def _graph_of(trace: Trace) -> StateGraph | None:
+    """Return the graph of a trace if its data can be compared with that of the fixed version."""
+    if isinstance(trace, Replay) and trace.other_data:  # its causes would be about data that the replicas never had
+        return None
+    graph = StateGraph(trace)
+    return graph if graph.exact else None
+
+
+def _depends_on_copies(trace: Trace) -> bool:
+    """Return whether a user's class gives other views if its objects are not copied. A recording has checked that."""
+    if isinstance(trace, Replay) or trace.version in trace.family.versions.values():
+        return False
+    saved = [(container, container.copy()) for _, container in containers(trace.version)]
+    try:
+        result = guarded(trace.fails, "isolated", seconds=2, quiet=True)  # a loop over a shared list may never end
+        return bool(result.value)
+    finally:  # that run can write into a default argument, which would change the next picture
+        for container, content in saved:
+            refill(container, content)
+
+
 def _rows_with(positions: Sequence[Position], rows: Rows) -> Data:
     """Return only the rows that have one of some fields, with these fields outlined."""
     numbers = sorted({number for number, _ in positions})
@@ -185,10 +240,10 @@ def _rows_with(positions: Sequence[Position], rows: Rows) -> Data:
 class StateTimeline:
     """The `steps` of a schedule in some `versions`, and their `summaries`, each with the names of its versions."""
 
-    def __init__(self, traces: Sequence[Trace]):
+    def __init__(self, traces: Sequence[Trace], states: bool | str = True):
         self._events = Timeline(traces)
         self.replicas = traces[0].replicas
-        self.versions = [VersionStates(trace) for trace in traces]
+        self.versions = _versions(traces, states)
         last = len(traces[0])
         self.steps = [self._step(k) for k in range(last + 1)]
         self.summaries: dict[Summary, list[str]] = {}

@@ -22,7 +22,7 @@ class Kind(Enum):
     def is_explained(self) -> bool:
         """Whether it gets causes, hints and graphs of its stored data. All of these look for the mistake in the rule.
 
-        Any other class is judged and drawn by its views.
+        Any other class is judged by its views, and drawn by its fields.
         """
         return self in (Kind.ONLY_RULE, Kind.RULE_AND_MORE)
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import hashlib
+import inspect
 import json
 import re
 import threading
@@ -15,6 +16,7 @@ from playwright.sync_api import expect
 
 from binder.shared.links import LESSONS
 from binder.site.browser_python import TOOLS
+from crdtviz import Trace, timeline
 from tests import says
 from tests.browser.conftest import require
 from tests.browser.servers import NGINX, Quiet, plain_nginx, python_server
@@ -22,6 +24,7 @@ from tests.browser.site import EXERCISE, READY, build
 from tests.browser.visitors import Chromium, Visitor
 from tests.browser.walkthrough import FILLS
 from tests.cases import everyday
+from tests.notebooks.designs import OwnTombstones
 from tests.notebooks.invited import INVITED, changed_cell
 from tests.notebooks.lessons import COUNTER, TEXT, solution
 from tests.notebooks.saved import saved_playground
@@ -273,6 +276,15 @@ class TestInOneRunningLesson:
         figure = running.window.page.get_by_role("img", name=f"{change.step}. {change.sentence}")
         figure.wait_for()
         expect(figure.locator("svg")).to_contain_text(f"{change.step}. ")
+
+    def test_the_timeline_of_a_design_has_the_same_texts_as_the_figure(self, running):
+        steps = "add a x; a -> c; rem a x; a -> b; b -> c"
+        imports = "from crdtviz import Trace, timeline; from crdtviz.models import OrFixed"
+        call = f"timeline(Trace('or_set', OwnTombstones, {steps!r}), states=True)"
+        running.run(SPARE, f"{imports}\n{inspect.getsource(OwnTombstones)}\n{call}")
+        expected = timeline(Trace("or_set", OwnTombstones, steps), states=True)
+        figure = running.window.page.get_by_role("img", name="run by OwnTombstones")
+        expect(figure.locator("text")).to_have_text([text.get_text() for text in expected.texts])
 
     def test_a_timeline_without_states_is_drawn_as_a_player(self, running):
         change = INVITED["02_or_set"]

@@ -1,5 +1,6 @@
 """What a timeline with states says, when it leaves the states out, and how figures take versions."""
 
+import re
 import sys
 from dataclasses import replace
 from itertools import combinations, count
@@ -20,8 +21,8 @@ VERSIONS = ["broken", "attempt", "fixed"]
 LOST_DELTA = "add ana pills; add ana food; delta ana ben 2; ana -> ben"
 
 
-def texts(*traces):
-    return [shape for shape in TimelineSheet(traces).shapes if isinstance(shape, Text)]
+def texts(*traces, states=True):
+    return [shape for shape in TimelineSheet(traces, states).shapes if isinstance(shape, Text)]
 
 
 def written(*traces):
@@ -113,7 +114,7 @@ def test_a_vector_stays_on_one_line_beside_a_long_value(length):
     assert len({cell.y for cell in cells}) == 1 and cells[-1].x < 350
 
 
-# Only views
+# Where the notation does not fit
 
 
 def test_beyond_thirty_steps_there_are_only_views():
@@ -140,14 +141,14 @@ class OwnSet:
         return sorted(self.tags)
 
 
-def test_a_class_with_its_own_storage_has_only_views_even_beside_one_of_ours():
+def test_a_class_with_its_own_storage_is_drawn_by_its_fields_and_so_is_ours_beside_it():
     trace = shared_milk(OwnSet).replay()
     text = written(trace, trace.twin)
-    assert "secret" not in text and says(text, "(ana, 1) … should show eggs … OwnSet … only views")
+    assert says(text, "OwnSet … tags … secret … fixed … live … (ana, 1) … should show eggs")
 
 
 def test_a_box_with_only_a_view_has_commas_only_between_its_items():
-    text = written(Trace("or_set", OwnSet, "add ana eggs; add ana milk"))
+    text = written(Trace("or_set", OwnSet, "add ana eggs" + "; add ana milk" * 30))
     assert "shows eggs , milk" in text and "shows ," not in text
 
 
@@ -157,10 +158,10 @@ def test_data_that_contains_itself_can_be_recorded():
         self.root["parent"] = self.root
         return replica, counter
 
-    assert says(written(shared_milk(tag).replay()), "shows eggs … only views")
+    assert says(written(shared_milk(tag).replay()), "root … parent … shows eggs")
 
 
-def test_tags_that_only_the_replay_has_are_not_drawn():
+def test_the_recorded_tags_are_drawn_and_not_those_of_the_replay():
     numbers = count(7000)
 
     def tag(self, replica, element, counter):
@@ -170,7 +171,7 @@ def test_tags_that_only_the_replay_has_are_not_drawn():
     for given, versions in (story, None), (story, [tag, "fixed"]), (story.replay(), None), (Player(story), None):
         ax = timeline(given, states=True, versions=versions)
         for text in ax.get_label(), " ".join(text.get_text() for text in ax.texts):
-            assert "70" not in text and says(text, "shows eggs … only views … replay … ana … 1")
+            assert set(re.findall(r"7\d{3}", text)) == {"7000", "7001"}
 
 
 def test_a_collision_that_only_the_replay_has_is_not_blamed():
@@ -181,7 +182,7 @@ def test_a_collision_that_only_the_replay_has_is_not_blamed():
     ben.add("y")
     with pytest.warns(ScheduleWarning):
         text = written(story.replay())
-    assert "tag" not in text and "!" not in text and "only views" in text
+    assert "(y, 101)" in text and "!" not in text and "changes too" not in text
 
 
 # Versions, and the web site
@@ -192,7 +193,10 @@ def visit_the_site(monkeypatch):
     monkeypatch.setattr(crdtviz, "find_spec", lambda name: None)
 
 
-@pytest.mark.parametrize(("draw", "options"), [(timeline, {}), (timeline, {"states": True}), (draw_merge_graph, {})])
+@pytest.mark.parametrize(
+    ("draw", "options"),
+    [(timeline, {}), (timeline, {"states": "fields"}), (timeline, {"states": True}), (draw_merge_graph, {})],
+)
 def test_a_recording_is_drawn_with_other_versions_also_on_the_site(draw, options, monkeypatch):
     story = shared_milk("attempt")
     traces = [Trace("or_set", version, story.schedule, ["ana", "ben"]) for version in VERSIONS]
@@ -203,11 +207,12 @@ def test_a_recording_is_drawn_with_other_versions_also_on_the_site(draw, options
     assert figure._repr_mimebundle_()["text/plain"] == expected
 
 
-def test_the_site_draws_every_text_as_svg_and_as_text(monkeypatch):
+@pytest.mark.parametrize("states", [True, "fields"])
+def test_the_site_draws_every_text_as_svg_and_as_text(states, monkeypatch):
     trace = Trace("or_set", "broken", [("add", "ana", '"><script>')])
     visit_the_site(monkeypatch)
-    page = crdtviz.timeline(trace, states=True)._repr_mimebundle_()["text/html"]
-    assert page.count("<text ") == len(texts(trace)) and "<script>" not in page
+    page = crdtviz.timeline(trace, states=states)._repr_mimebundle_()["text/html"]
+    assert page.count("<text ") == len(texts(trace, states=states)) and "<script>" not in page
 
 
 @pytest.mark.parametrize("on_site", [False, True])

@@ -178,7 +178,7 @@ def test_a_class_that_comes_round_to_itself_can_be_stepped():
             self.ring = type("Node", (), {})()
             self.ring.next = self.ring
 
-    assert "{next: ...}" in Player("or_set", "add a x\nmerge a b", ["a", "b"], [Ring, "fixed"]).html()
+    assert "next=…" in Player("or_set", "add a x\nmerge a b", ["a", "b"], [Ring, "fixed"]).html()
 
 
 @pytest.mark.slow

@@ -1,5 +1,6 @@
 """No class can freeze a widget, whichever thread handles the tap."""
 
+from collections import UserList
 from concurrent.futures import ThreadPoolExecutor
 
 import pytest
@@ -94,8 +95,8 @@ def test_shrinking_ends_if_only_a_shorter_schedule_leads_to_a_loop(handle):
 
 
 def test_a_value_that_cannot_be_written_out_in_time_does_not_freeze_the_game(handle):
-    class Ring:
-        __repr__ = loop
+    class Ring(UserList):
+        __iter__ = loop
 
     class StoresRing(FAMILIES["or_set"].fixed):
         def rem(self, element):

@@ -31,6 +31,7 @@ RECTS: dict[str, tuple] = {  # style -> fill, border, its width, its dashes
     "chip absent": ("none", GREY, 1, DASHES),
     "zone vector": (PALE, "none", 0, "-"),
     "zone cloud": ("none", "#8a8a8a", 1, "-"),
+    "changed": ("#dde9f6", "none", 0, "-"),
     "strike": (INK, "none", 0, "-"),
     "divider": ("#d9dce0", "none", 0, "-"),
 }

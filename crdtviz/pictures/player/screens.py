@@ -13,7 +13,9 @@ from ...runs.trace import Trace
 from ...schedules.events import Event
 from ...types.notation import Tombstone
 from ...types.operations import without_log
+from ..fields import GONE, Row, Table
 from ..messages import removals
+from ..replicas import field_history
 
 
 class Change(NamedTuple):
@@ -140,14 +142,24 @@ def storage(trace: Trace, k: int) -> list[list[tuple[str, list]]]:
     """Return what each replica stores after k events, as rows (label, [(text, state, note), …]); see Family.picture."""
     if trace.family.picture and trace.is_known:
         return [[*trace.family.picture(trace.worlds[: k + 1], name)] for name in trace.replicas]
-    return [
-        [(label, [(text, "yes" if new else "", "")]) for label, text, new in attributes(trace, k, name)]
-        for name in trace.replicas
-    ]
+    history = field_history(trace)
+    return [list(_as_boxes(history.table(k, name))) for name in trace.replicas]
+
+
+def _as_boxes(table: Table) -> Iterator[tuple[str, list]]:
+    for field, rows in table:
+        yield field, [box for row in rows for box in _row_as_boxes(row)]
+
+
+def _row_as_boxes(row: Row) -> Iterator[tuple[str, str, str]]:
+    state = "yes" if row.mark == "new" else row.mark
+    yield row.text, state, ""
+    if row.mark == "removed":
+        yield GONE, "none", ""
 
 
 def attributes(trace: Trace, k: int, name: str) -> Iterator[tuple[str, str, bool]]:
-    """Yield the attributes of a replica, as (name, value as text, whether event k changed it)."""
+    """Yield the result of `Player.stored`, on whose wording programs may rely. No picture uses it."""
     worlds = trace.worlds[k], trace.worlds[max(k - 1, 0)]
     held = (fields_of(without_log(world[name])) for world in worlds)
     now, before = ({label: shown(part, trace.family.number) for label, part in parts.items()} for parts in held)

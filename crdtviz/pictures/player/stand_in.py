@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Any
+from typing import Any, Literal
 
 from ...types.family import Versions
 from ..replicas import Recorded
@@ -33,7 +33,7 @@ def timeline(
     traces: Traces,
     ax: Any = None,
     *,
-    states: bool = False,
+    states: bool | Literal["fields"] = False,
     versions: Versions | None = None,
 ) -> Any:
     """Draw a timeline as `figures.timeline` does. Without an `ax`, states are an SVG, and a recording is a player."""
@@ -41,7 +41,7 @@ def timeline(
     if isinstance(traces, Recorded) and ax is None and not states:
         return TimelinePlayer(traces, versions=versions, end=True, explain="nothing")  # like the figure, no cause
     if states and ax is None:
-        return TimelineFigure(TimelineSheet(checked))
+        return TimelineFigure(TimelineSheet(checked, states))
     from .. import figures  # if the browser has not loaded matplotlib, the error says what to import
 
     return figures.timeline(checked, ax, states=states)

@@ -1,0 +1,184 @@
+"""The fields of any replica as rows, with a mark on what a step has changed. Timelines and phones both show them."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Collection, Iterator, Sequence
+from difflib import SequenceMatcher
+from typing import Any, NamedTuple
+from zlib import crc32
+
+from ..base.values import Entry, Written, written
+from ..base.words import series
+from ..models.common import fields_of
+from ..runs.causes import remembered
+from ..runs.trace import Trace
+from ..runs.world import PRIME
+from ..types.operations import without_log
+
+MOST_ROWS = 8  # for one field
+SHORT, LONGEST = 60, 160  # in characters: a vector or a tuple in one row, and any row
+GONE = "gone"  # after a removed entry. A line through it is not enough, because the notation draws tombstones that way
+
+
+class Row(NamedTuple):
+    """An entry of a field. Its mark is "new" (also for a changed one), "removed", "none" (for a remark) or ""."""
+
+    text: str
+    mark: str = ""
+
+
+class Snapshot(NamedTuple):
+    """The fields of a replica at one time, and those of them that hold its name or the members."""
+
+    fields: dict[str, Written]
+    with_names: set[str]
+
+
+Snapshots = dict[str, Snapshot]  # by replica
+Table = tuple[tuple[str, tuple[Row, ...]], ...]  # the name of each field, and its rows
+
+
+def snapshot(replica: Any, me: str, members: Collection[str]) -> Snapshot:
+    """Write down what a replica stores now."""
+    replica = without_log(replica)
+    found = Snapshot({}, set())
+    for field, value in fields_of(replica).items():
+        found.fields[field] = written(value, (replica,))
+        if isinstance(value, (list, tuple, set, frozenset)):
+            if set(map(_as_name, value)) == set(members):
+                found.with_names.add(field)
+        elif _as_name(value) == me:
+            found.with_names.add(field)
+    return found
+
+
+def _as_name(value: Any) -> str | None:
+    return value.rstrip(PRIME) if isinstance(value, str) else None
+
+
+class FieldHistory:
+    """The fields of all replicas just `before` and just `after` each step. Step 0 changes nothing.
+
+    A field is hidden if it holds the replica's name or the members during the whole run.
+    """
+
+    def __init__(self, before: Sequence[Snapshots], after: Sequence[Snapshots]):
+        self._before = before
+        self._after = after
+        with_names = [one.with_names for step in after for one in step.values()]
+        self._hidden = set.intersection(*with_names)
+
+    def changes(self, k: int, name: str) -> bool:
+        """Return whether step k changes a field of a replica that is not hidden."""
+        before = self._shown(self._before[k][name])
+        return before != self._shown(self._after[k][name])
+
+    def table(self, k: int, name: str) -> Table:
+        """Return the rows of a replica after k steps."""
+        before = self._shown(self._before[k][name])
+        after = self._shown(self._after[k][name])
+        table = []
+        for field in after | before:
+            rows = _rows(before.get(field), after.get(field))
+            table.append((field, _abridged(rows)))
+        return tuple(table)
+
+    def _shown(self, stored: Snapshot) -> dict[str, Written]:
+        return {field: value for field, value in stored.fields.items() if field not in self._hidden}
+
+
+@remembered
+def fields_in_run(trace: Trace) -> FieldHistory:
+    """Return the fields of the replicas in a trace."""
+    steps: list[Snapshots] = []
+    latest: Snapshots = {}
+    before: dict = {}
+    for world in trace.worlds:
+        for name in trace.replicas:
+            if world[name] is not before.get(name):  # otherwise, nothing happened there
+                latest[name] = snapshot(world[name], name, trace.replicas)
+        steps.append(latest.copy())
+        before = world
+    return FieldHistory([steps[0], *steps[:-1]], steps)
+
+
+def _rows(before: Written | None, after: Written | None) -> list[Row]:
+    """Return all rows of a field. It need not exist both before and after the step."""
+    if after is None:
+        return [Row("(deleted)", "new")]
+    mark = "" if after == before else "new"
+    if after.entries is None or (after.has_positions and len(after.text) <= SHORT):
+        return [Row(after.text, mark)]
+    rows = list(_compared(_entries(before), _entries(after)))
+    return rows or [Row("empty", mark or "none")]
+
+
+def _entries(value: Written | None) -> dict[tuple[str, int], str]:
+    """Return the text of each entry, by what identifies it: its key or value, and which occurrence of that it is."""
+    if value is None or value.entries is None:
+        return {}
+    entries = value.entries
+    if value.has_positions:
+        entries = [Entry(f"[{index}] ", entry.value) for index, entry in enumerate(entries)]
+    texts = {}
+    occurrences: Counter[str] = Counter()
+    for entry in entries:
+        identity = entry.key or entry.value
+        occurrences[identity] += 1
+        texts[identity, occurrences[identity]] = str(entry)
+    return texts
+
+
+def _compared(before: dict, after: dict) -> Iterator[Row]:
+    """Yield the present entries in order, with the removed ones between them. One that has moved counts as changed."""
+    old, new = list(before), list(after)
+    for change, old_start, old_end, start, end in SequenceMatcher(None, old, new).get_opcodes():
+        for identity in old[old_start:old_end]:
+            if identity not in after:
+                yield Row(before[identity], "removed")
+        for identity in new[start:end]:
+            is_same = change == "equal" and before[identity] == after[identity]
+            yield Row(after[identity], "" if is_same else "new")
+
+
+def _abridged(rows: list[Row]) -> tuple[Row, ...]:
+    """Return as much of some rows as fits. Changed rows are kept first, and the order stays."""
+    if len(rows) > MOST_ROWS:
+        by_priority = sorted(range(len(rows)), key=lambda index: not rows[index].mark)
+        kept = sorted(by_priority[: MOST_ROWS - 1])
+        omitted = [rows[index] for index in by_priority[MOST_ROWS - 1 :]]
+        rows = [rows[index] for index in kept]
+        rows.append(_in_place_of(omitted))
+    return tuple(Row(_shortened(text), mark) for text, mark in rows)
+
+
+def _in_place_of(rows: list[Row]) -> Row:
+    marks = Counter(row.mark for row in rows)
+    words = {"new": "new or changed", "removed": "removed", "": "unchanged"}
+    counts = [f"{marks[mark]} {word}" for mark, word in words.items() if marks[mark]]
+    return Row(f"not shown: {', '.join(counts)}", "none")
+
+
+def _shortened(text: str) -> str:
+    """Leave out the middle of a very long text. A checksum tells it from others with the same ends."""
+    if len(text) <= LONGEST:
+        return text
+    checksum = crc32(ascii(text).encode())
+    return f"{text[:SHORT]} … {text[-SHORT:]} (checksum {checksum:08x})"
+
+
+def in_words(table: Table) -> str:
+    """Say what is in a table, for an alt text."""
+    clauses = []
+    for field, rows in table:
+        present = [_row_in_words(row) for row in rows if row.mark != "removed"]
+        clause = f"{field} is {series(present or ['empty'])}"
+        if removed := [row.text for row in rows if row.mark == "removed"]:
+            clause += f", and no longer has {series(removed)}"
+        clauses.append(clause)
+    return "; ".join(clauses)
+
+
+def _row_in_words(row: Row) -> str:
+    return f"{row.text} (new)" if row.mark == "new" else row.text

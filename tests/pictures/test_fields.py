@@ -1,0 +1,208 @@
+"""Pictures show the fields of any class as they were, and what each step changed in them."""
+
+import ast
+import copy
+import random
+from html import escape
+from threading import Lock
+
+import pytest
+
+from crdtviz import Player, Recording, ScheduleWarning, Trace, timeline
+from crdtviz.pictures.fields import MOST_ROWS, FieldHistory, snapshot
+from crdtviz.pictures.player.screens import storage
+from crdtviz.pictures.replicas import field_history
+from crdtviz.pictures.timeline_states import StateTimeline
+from tests import says
+from tests.notebooks.designs import OneVector, OwnTombstones
+from tests.pictures.timelines import Picture, nothing_is_crossed_or_overlapped
+from tests.search.libraries import Yjs
+
+
+class Holder:
+    """A replica whose only field holds any value."""
+
+    def __init__(self, value):
+        self.value = value
+
+
+def rows(before, after):
+    old, new = ([{"a": snapshot(Holder(value), "a", ["a", "b"])}] for value in (before, after))
+    return list(dict(FieldHistory(old, new).table(0, "a"))["value"])
+
+
+@pytest.mark.parametrize(
+    ("before", "after", "expected"),
+    [
+        (0, 0, [("0", "")]),
+        (9, "9", [("'9'", "new")]),
+        ([0, 1, 0], [1, 1, 0], [("[1, 1, 0]", "new")]),
+        (["x"], ["x", "x"], [("x", ""), ("x", "new")]),
+        (["x", "y"], ["y", "x"], [("y", "new"), ("x", "")]),
+        ({"x", "y"}, {"y"}, [("x", "removed"), ("y", "")]),
+        ({"x": 1, "y": 1}, {"x": 2, "y": 1}, [("x: 2", "new"), ("y: 1", "")]),
+        (Holder(1), Holder(2), [("value=2", "new")]),
+        (None, set(), [("empty", "new")]),
+        (Lock(), Lock(), [("<lock>", "")]),
+    ],
+)
+def test_each_change_has_a_mark(before, after, expected):
+    assert rows(before, after) == expected
+
+
+@pytest.mark.parametrize("filler", [0, None, "x"])
+def test_a_long_field_keeps_the_entry_that_changed(filler):
+    before = [filler] * 256
+    after = before.copy()
+    after[200] = 7
+    shown = rows(before, after)
+    (changed,) = [row.text for row in shown if row.mark == "new"]
+    assert len(shown) == MOST_ROWS and changed.endswith("7") and says(shown[-1].text, "not shown")
+
+
+def test_long_values_with_the_same_ends_stay_different():
+    ends = "x" * 500
+    first, second = rows(set(), {f"{ends}1{ends}", f"{ends}2{ends}"})
+    assert first != second and len(first.text) < 200
+
+
+def test_only_the_name_and_the_members_are_hidden():
+    class Named(OneVector):
+        def __init__(self, me, members):
+            super().__init__(me, members)
+            self.group = list(members)
+            self.stuck = 0
+            self.writer = me
+
+        def merge(self, source):
+            self.writer = source.writer
+
+    trace = Trace("mv_register", Named, "write a x; a -> b; reset a")
+    assert list(dict(field_history(trace).table(1, "a"))) == ["values", "vector", "stuck", "writer"]
+
+
+def test_the_document_of_a_library_is_never_compared():
+    story = StateTimeline([Trace("text", Yjs, "insert a 0 x; a -> b; insert b 1 y; b -> a")])
+    assert [len(step.cards) for step in story.steps] == [0, 1, 1, 1, 1]
+    assert says(story.alt_text(), "shows xy … <Doc> … <Text>") and "(new)" not in story.alt_text()
+
+
+def test_fields_show_what_the_notation_leaves_out_and_keep_a_known_cause():
+    trace = Trace("tombstone_gc", "broken", "add a x; a -> c; rem a x; a -> b; ack b a; purge a")
+    assert says(timeline(trace, states="fields").get_label(), "(x, a, 2) … acks … b: {a: 2} … Step 6 is at fault")
+
+
+def test_another_word_for_fields_gets_the_right_one():
+    with pytest.warns(ScheduleWarning, match='states="fields"'):
+        timeline(Trace("or_set", "fixed", "add a x"), states="field")
+
+
+def test_a_phone_has_the_same_rows_and_stored_keeps_its_results():
+    player = Player("or_set", "add a x; add a y; rem a x", versions=OwnTombstones)
+    (trace,) = player.traces
+    live = [text for text, _, _ in dict(storage(trace, 3)[0])["live"]]
+    assert live == ["(x, (a, 1))", "gone", "(y, (a, 2))"]
+    expected = [("count", "2", True), ("live", "(x, (a, 1)), (y, (a, 2))", True), ("buried", "nothing", False)]
+    assert player.stored(trace, 2, "a") == expected
+
+
+@pytest.mark.parametrize("markup", ["<img src=x>", "$x^{$", "&amp;"])
+def test_markup_in_a_value_stays_text(markup):
+    class Noted(OwnTombstones):
+        def add(self, element):
+            self.note = markup
+
+    player = Player("or_set", "add a x", versions=Noted)
+    assert escape(markup) in player.html() and "<img" not in player.html()
+    ax = timeline(player, states=True)
+    ax.figure.draw_without_rendering()
+    assert repr(markup) in [text.get_text() for text in ax.texts]
+
+
+def test_a_wrapped_value_stays_in_its_column():
+    picture = Picture([Trace("mv_register", OneVector, [("write", "a", "long words " * 9)])])
+    lines = [text for text, _ in picture.card("a", 1).boxes["OneVector"] if "words" in text]
+    label = next(text for text in picture.texts if text.text == "values")
+    assert len(lines) > 1
+    assert all(text.x > label.x + label.width for text in picture.texts if text.text in lines and text.style == "bold")
+
+
+# Random values, read back from the picture
+
+ATOMS = [0, 9, 10, -1, 2.5, None, "9", "", "None", "x", "a, b", "<b>", "it's", "empty"]
+
+
+def random_value(chance):
+    if chance.random() < 0.5:
+        return chance.choice(ATOMS)
+    return tuple(chance.sample(ATOMS, 2))
+
+
+def with_random_fields(chance):
+    """Return a register with further fields, whose values no replay can repeat."""
+
+    class Noisy(OneVector):
+        def __init__(self, me, members):
+            super().__init__(me, members)
+            self.single, self.group, self.table, self.log = None, set(), {}, []
+
+        def write(self, value):
+            super().write(value)
+            self.single = random_value(chance)
+            self.group ^= {random_value(chance)}
+            self.table[chance.choice(ATOMS)] = random_value(chance)
+            self.log = [*self.log[-2:], [random_value(chance)]]
+
+    return Noisy
+
+
+class WordsAsStrings(ast.NodeTransformer):
+    def visit_Name(self, node):
+        return ast.Constant(node.id)
+
+
+def read_back(entries, kind):
+    """Return the value that some rows stand for."""
+    if not entries:
+        return kind()
+    template = {set: "{%s}", dict: "{%s}", list: "[%s]"}.get(kind, "%s")
+    tree = ast.parse(template % ", ".join(entries), mode="eval")
+    return ast.literal_eval(WordsAsStrings().visit(tree))
+
+
+def entries_by_field(box, names):
+    """Return the entries in a box, without the removed ones, and the fields that have a mark."""
+    entries, marked = {}, set()
+    for text, style in box:
+        if text in names:
+            field = text
+            entries[field] = []
+        elif text != "empty":
+            if style != "quiet":
+                entries[field].append(text)
+            if style:
+                marked.add(field)
+    return entries, marked
+
+
+@pytest.mark.parametrize("seed", range(20))
+def test_the_drawn_values_are_those_of_the_recorded_objects(seed):
+    chance = random.Random(seed)
+    story = Recording("mv_register", with_random_fields(chance), ["a", "b", "c"])
+    steps = []
+    for _ in range(8):
+        replica, other = chance.sample(story.replicas, 2)
+        before = copy.deepcopy(vars(replica))
+        if chance.random() < 0.7:
+            replica.write(chance.choice(["x", "10", "<i>"]))
+        else:
+            replica.merge(other)
+        steps.append((before, copy.deepcopy(vars(replica))))
+
+    picture = Picture([story.replay()])
+    nothing_is_crossed_or_overlapped(picture)
+    for k, (before, after) in enumerate(steps, 1):
+        box = picture.card(after.pop("me"), k).boxes["Noisy"]
+        entries, marked = entries_by_field(box, after)
+        assert {field: read_back(entries[field], type(after[field])) for field in after} == after
+        assert marked == {field for field in after if after[field] != before[field]}
