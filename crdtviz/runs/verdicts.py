@@ -8,7 +8,7 @@ from typing import NamedTuple
 
 from ..base.words import series
 from .clocks import sentence_with_clock
-from .diagnosis import Diagnosis, contradicted_screen, diagnose, must_only_agree
+from .diagnosis import Diagnosis, contradicted_screen, diagnose, have_same_updates, must_only_agree
 from .trace import Trace
 from .wording import contrast
 from .wording import items as items
@@ -24,8 +24,17 @@ class Verdict(NamedTuple):
     cause: str = ""  # an explanation, without a full stop
 
 
-def verdict(trace: Trace, k: int, faults: bool = True) -> Verdict:
-    """Return the verdict on `trace` after k events. Without `faults`, judge only the screens and blame no step."""
+def verdict(
+    trace: Trace,
+    k: int,
+    faults: bool = True,
+    *,
+    only_views: bool = False,
+) -> Verdict:
+    """Return the verdict on `trace` after k events. Without `faults`, judge only the screens and blame no step.
+
+    only_views: whether to say nothing about equal states, as for a class whose states cannot be compared.
+    """
     diagnosis = diagnose(trace, k, faults)
     if diagnosis.status == "bad":
         return _wrong_verdict(trace, k, diagnosis)
@@ -33,7 +42,10 @@ def verdict(trace: Trace, k: int, faults: bool = True) -> Verdict:
         return _hidden_verdict(trace, k, diagnosis)
     if diagnosis.remark:
         return Verdict("good", CORRECT, diagnosis.remark)
-    if diagnosis.converged:
+    if only_views or not trace.is_known:
+        if diagnosis.converged and have_same_updates(trace, k):
+            return Verdict("good", "The screens are right, and the replicas have received the same updates.")
+    elif diagnosis.converged:
         return Verdict("good", "The screens are right, and the replicas have converged.")
     return Verdict("good", "The screens are right so far." if k < len(trace) else "The screens are right.")
 

@@ -79,6 +79,7 @@ class Player(CellOutput):
     code: True shows the rule of each version: its source, in which the lines that differ stand out, and its call in the
         current step, with the result. That is above its phones or, with merge graphs, in a third view, "Code". The call
         of a step at fault stays in view. With "calls", the source is left out, and the calls are in every view.
+        A class that changes more than the rule shows the method of the current step, with its own helpers.
         The calls of a class of your own are shown only if it adds a rule to the data type's class. Next to other
         versions, the source of the fixed rule appears with the first step. Of several calls in one step, the first that
         differs from those of the fixed version is shown. After editing a file with a class, restart the kernel: with
@@ -256,6 +257,7 @@ class Player(CellOutput):
                 "line": self.verdict(trace, k),
                 "load": transfer(trace, k, source["name"], at["name"]) if source and at else {},
                 "stored": self.open and stored[number],
+                "apart": self.code is True and not trace.is_known,  # a user's class stays in the column of its code
             }
             for number, trace in enumerate(self.traces)
         ]
@@ -290,7 +292,8 @@ class Player(CellOutput):
     def verdict(self, trace: Trace, k: int) -> Verdict:
         """Return how a version did after k events, with as much explanation as this player gives."""
         k = step_number(k, self.schedule)
-        return verdict(trace, k, self.faults)
+        only_views = not all(one.is_known for one in self.traces)  # so that versions which agree share a verdict
+        return verdict(trace, k, self.faults, only_views=only_views)
 
     def verdicts(self, k: int) -> Iterator[tuple[str, str, str, str]]:
         """Yield a verdict for each group of neighbouring versions that fare alike: (versions, status, text, cause)."""

@@ -1,9 +1,10 @@
-"""The rule of each version in a player: its source, and what its calls returned."""
+"""The code of each version in a player: the source of its rule or its methods, and what its rule returned."""
 
 from __future__ import annotations
 
 import ast
 import inspect
+import re
 from collections.abc import Iterator, Sequence
 from functools import lru_cache
 from math import ceil
@@ -15,10 +16,12 @@ from ...models.common import fields_of
 from ...runs.calls import RecordedTrace
 from ...runs.diagnosis import diagnose
 from ...runs.trace import Trace
+from ...types.operations import Logged, original
+from ...types.subclasses import Kind, kind_of
 from ..graphs.shapes import shortened
 
 COLUMNS = 38  # the characters in a line, if three versions share a laptop's screen
-MOST_LINES = 12
+MOST_LINES, MOST_METHOD_LINES = 12, 24  # of a rule, and of the methods of a step
 LONGEST_VALUE = 60
 
 
@@ -46,25 +49,35 @@ CallByStep = dict[int, ShownCall]
 class Rules:
     """The `listings` of some versions, and their `calls` after 0, 1, … steps.
 
+    A class that changes more than the rule has no listing. Instead, `methods` has one for each step, under its number.
+
     source: whether to list the source. If not, only calls are shown.
     faults: whether the call of a step at fault is marked, and stays in view.
     """
 
     def __init__(self, traces: Sequence[RecordedTrace], source: bool, faults: bool):
         self.listings = listings(traces) if source else [[] for _ in traces]
+        all_steps = range(len(traces[0]) + 1)
+        self.methods: dict[int, list[list[Line]]] = {}
+        for number, trace in enumerate(traces):
+            if source and not _changes_only_the_rule(trace):
+                self.methods[number] = [_methods_in_step(trace, k) for k in all_steps]
         self.differ = any(line.differs for listing in self.listings for line in listing)
         made = {trace.version: calls_as_text(trace) for trace in traces}
         right = made.get(traces[0].family.fixed) or calls_as_text(traces[0].twin)
         decisive = [decisive_calls(made[trace.version], right) for trace in traces]
         self.calls: list[list[Calls]] = []  # by step, then by version
-        for k in range(len(traces[0]) + 1):
+        for k in all_steps:
             steps = [diagnose(trace, k, True).first_fault if faults else 0 for trace in traces]
             self.calls.append([])
             for calls, step in zip(decisive, steps):
                 self.calls[k].append(in_view(calls, k, step, max(steps)))
         self.call_lines = max(lines_of(calls) for versions in self.calls for calls in versions)
         # In the view "Code", each version has the same share of the height in all steps: for its lines and two calls.
-        self.row_shares = " ".join(f"{len(listing) + 2}fr" for listing in self.listings)
+        heights = [len(listing) for listing in self.listings]
+        for number, by_step in self.methods.items():
+            heights[number] = max(map(len, by_step))
+        self.row_shares = [f"{height + 2}fr" for height in heights]
 
 
 def in_view(calls: CallByStep, k: int, at_fault: int, compared: int) -> Calls:
@@ -142,29 +155,88 @@ def as_text(value: Any) -> str:
     return shortened(abridged(text), LONGEST_VALUE)
 
 
+def _changes_only_the_rule(trace: Trace) -> bool:
+    return kind_of(trace.family, trace.version) is Kind.ONLY_RULE
+
+
 def listings(traces: Sequence[Trace]) -> list[list[Line]]:
-    """Return the lines of each version's rule."""
-    sources = [source_lines(getattr(trace.version, trace.family.rule, None)) for trace in traces]
-    known = [{line.strip() for line in lines} for lines in sources if lines]
+    """Return the lines of each version's rule, or none for a class that changes more than that."""
+    rule = traces[0].family.rule
+    with_rule = list(filter(_changes_only_the_rule, traces))
+    beside_other_methods = len(with_rule) < len(traces)
+    sources = {}
+    for trace in with_rule:
+        method = getattr(trace.version, rule, None)
+        sources[trace] = source_lines(method, always_named=beside_other_methods)
+    known = [{line.strip() for line in lines} for lines in sources.values() if lines]
     found = []
-    for trace, lines in zip(traces, sources):
+    for trace in traces:
         listing = []
-        for line in lines:
-            text = line.strip()
-            differs = any(text not in other for other in known)
-            listing.append(Line(line.index(text), text, differs))
-        missing = Line(0, f"# no source of a method {trace.family.rule} was found", False)
-        if not hasattr(trace.version, trace.family.rule):
-            missing = Line(0, f"# the whole class {trace.name}", False)
-        found.append(listing or [missing])
+        for line in sources.get(trace, []):
+            differs = any(line.strip() not in other for other in known)
+            listing.append(_line(line, differs))
+        if trace in sources and not listing:
+            listing = [_no_source(rule)]
+        found.append(_at_most(MOST_LINES, listing))
     return found
 
 
+def _methods_in_step(trace: RecordedTrace, k: int) -> list[Line]:
+    """Return the method that step k calls, and the user's methods that it names. The user's lines stand out."""
+    version = original(trace.version)
+    names = [_method_name(trace, k)]
+    if k in trace.network.calls and trace.family.rule not in names:
+        names.append(trace.family.rule)
+    own: list[Line] = []
+    inherited: list[Line] = []
+    for name in names:  # the list grows
+        method = getattr(version, name, None)
+        lines = source_lines(method, always_named=True)
+        module = str(getattr(method, "__module__", ""))
+        if not module.startswith("crdtviz."):
+            own += [_line(line, differs=True) for line in lines]
+        elif name == "__init__":  # its many lines would make the text of all steps smaller
+            inherited = [_line("# __init__ is inherited")]
+        elif name == names[0]:
+            inherited = [_line(line) for line in ["# inherited:", *lines]]
+        for helper in re.findall(r"self\.(\w+)\(", "\n".join(lines)):
+            if helper not in names:
+                names.append(helper)
+    return _at_most(MOST_METHOD_LINES, own + inherited) or [_no_source(names[0])]
+
+
+def _method_name(trace: Trace, k: int) -> str:
+    """Return the name of the method that step k calls. The start and a reset create a replica."""
+    if trace.is_merge(k):
+        return "apply" if issubclass(trace.version, Logged) else "merge"
+    kind = trace.schedule[k - 1][0] if k else ""
+    return kind if kind in trace.family.events else "__init__"
+
+
+def _line(source: str, differs: bool = False) -> Line:
+    text = source.strip()
+    return Line(source.index(text), text, differs)
+
+
+def _no_source(name: str) -> Line:
+    return _line(f"# no source of a method {name} was found")
+
+
+def _at_most(most: int, lines: list[Line]) -> list[Line]:
+    if len(lines) <= most:
+        return lines
+    rest = _line(f"# … and {len(lines) - most + 1} more lines")
+    return [*lines[: most - 1], rest]
+
+
 @lru_cache(maxsize=20)
-def source_lines(rule: Any) -> list[str]:
-    """Return the source of a rule without its docstring, or []. Its first line is left out if it names only `self`."""
+def source_lines(method: Any, *, always_named: bool = False) -> list[str]:
+    """Return the source of a method without its docstring, or [].
+
+    always_named: whether to keep its first line even if that has no argument but `self`.
+    """
     try:
-        source = dedent(inspect.getsource(rule))
+        source = dedent(inspect.getsource(method))
         definition = ast.parse(source).body[0]
     except (OSError, TypeError, SyntaxError):  # no such method, no file, or a lambda within a line
         return []
@@ -173,12 +245,9 @@ def source_lines(rule: Any) -> list[str]:
         first = definition.body[0]
         if ast.get_docstring(definition):
             del lines[first.lineno - 1 : first.end_lineno]
-        if len(definition.args.args) == 1:
+        if len(definition.args.args) == 1 and not always_named:
             lines = dedent("\n".join(lines[definition.lineno :])).splitlines()
-    lines = [line for line in lines if line.strip()]
-    if len(lines) > MOST_LINES:
-        lines[MOST_LINES - 1 :] = [f"# … and {len(lines) - MOST_LINES + 1} more lines"]
-    return lines
+    return [line for line in lines if line.strip()]
 
 
 def lines_of(calls: Calls) -> int:

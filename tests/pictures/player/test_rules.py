@@ -1,6 +1,7 @@
 """The rule above each column: its source, and its calls with their results."""
 
 import inspect
+import re
 
 import nbformat
 import pytest
@@ -10,10 +11,12 @@ from crdtviz.pictures.player.rules import Rules
 from crdtviz.runs.calls import RecordedTrace
 from crdtviz.types.or_set import OrSet
 from tests import says
+from tests.notebooks import designs
 from tests.notebooks.lessons import LESSONS
 from tests.notebooks.pictures import player_of
 from tests.pictures.graphs.examples import Union
 from tests.runs.random_schedules import at_random
+from tests.search.corpus import example
 
 
 def rules_of(number):
@@ -92,10 +95,40 @@ def test_a_player_that_explains_no_faults_marks_no_call():
     assert calls == [[], ["1 tag(a, x, 1) → 1"], ["2 tag(b, x, 1) → 1"], []]
 
 
-def test_a_rule_without_source_still_shows_its_calls_and_a_class_without_the_rule_says_so():
+def test_a_rule_without_source_still_shows_its_calls_and_a_class_without_the_rule_shows_its_method():
     typed = type("Typed", (OrSet,), {"tag": eval("lambda self, replica, element, counter: [7][0]")})
     page = Player("or_set", "add a x", ["a"], [typed, Union], code=True).html()
-    assert says(page, "no source … tag(a, x, 1) → … 7 … whole class Union")
+    assert says(page, "no source … tag(a, x, 1) → … 7 … def add")
+
+
+class LoggedTags(OrSet):
+    def add(self, element):
+        self.last = element
+        super().add(element)
+
+    def tag(self, replica, element, counter):
+        return replica, counter
+
+
+@pytest.mark.parametrize(
+    ("family", "version", "schedule", "own", "inherited"),
+    [
+        ("tombstone_gc", designs.PassesAcksOn, "ack a b", ["ack"], []),
+        ("tombstone_gc", designs.PassesAcksOn, "ack a b; purge b", [], ["purge"]),
+        ("or_set", designs.OwnTombstones, "add a x; add a y; deliver a b 1", ["merge"], []),
+        ("or_set", LoggedTags, "add a x", ["add", "tag"], []),
+        ("lww_element_set", designs.OrderedPair, "rem a x 1", ["rem", "_store", "_replaces"], []),
+        ("mv_register", designs.OneVector, "write a x; reset a", ["__init__"], []),
+        (*example("right_mv_register_slots"), "write a x; a -> b", ["apply"], []),
+    ],
+)
+def test_a_class_that_changes_more_than_the_rule_shows_the_methods_of_a_step(family, version, schedule, own, inherited):
+    player = Player(family, schedule, versions=["fixed", version], code=True)
+    (by_step,) = Rules(player.traces, source=True, faults=True).methods.values()
+    for stands_out, expected in (True, own), (False, inherited):
+        source = " ".join(line.text for line in by_step[-1] if line.differs == stands_out)
+        assert re.findall(r"def (\w+)", source) == expected
+    assert all(f"def {name}(" in player.html() for name in own + inherited)
 
 
 def test_a_static_rule_and_one_that_returns_a_generator_have_their_calls_shown_without_an_address():

@@ -83,9 +83,10 @@ const project = (player, measureHeight, scale = screenScale(), mostText = TEXT.m
   if (!fits()) enlarge(player, usual, TEXT.least * usual, fits);
 };
 
-// Return whether the text of a fitted player has at least this share of its usual size. Code always counts as legible.
+// Return whether the text of a fitted player has at least this share of its usual size.
+// Code always counts as legible, unless it has a user's methods, which can be long.
 const isLegible = (player, share) => {
-  if (chosenView(player) == "code") return true;
+  if (chosenView(player) == "code" && !player.querySelector(".methods")) return true;
   const zoom = parseFloat(player.style.zoom) / 100;
   const graph = player.querySelector(".plot div");
   const graphZoom = chosenView(player) == "graph" ? graph.offsetWidth / drawnWidth(graph) : 1;
