@@ -7,6 +7,7 @@ from typing import Any, Protocol, runtime_checkable
 from ..base.errors import ScheduleError
 from ..runs.calls import RecordedTrace
 from ..runs.trace import Trace
+from ..schedules.events import Event
 from ..types import FAMILIES
 from ..types.family import Version
 from .fields import FieldHistory, fields_in_run
@@ -18,6 +19,11 @@ class Replay(RecordedTrace):
     recorded_versions: tuple[Version, ...] = ()  # the version as the recording was given it, and as a class
     other_data = ""  # where its data first differs from the recorded data, as "at ana after step 2"
     recorded_fields: FieldHistory | None = None  # what the real replicas stored, unless the story is long
+
+    def play(self, event: Event) -> None:
+        """Apply the next event. If a finished replay goes on, the recorded fields no longer cover its steps."""
+        super().play(event)
+        self.recorded_fields = None
 
 
 @runtime_checkable

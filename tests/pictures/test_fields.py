@@ -92,6 +92,12 @@ def test_fields_show_what_the_notation_leaves_out_and_keep_a_known_cause():
     assert says(timeline(trace, states="fields").get_label(), "(x, a, 2) … acks … b: {a: 2} … Step 6 is at fault")
 
 
+def test_a_replay_that_goes_on_after_its_recording_can_be_drawn():
+    replay = Recording("or_set", OwnTombstones, ["a"]).replay()
+    replay.play(("add", "a", "x"))
+    assert "(x, (a, 1))" in StateTimeline([replay]).alt_text()
+
+
 def test_another_word_for_fields_gets_the_right_one():
     with pytest.warns(ScheduleWarning, match='states="fields"'):
         timeline(Trace("or_set", "fixed", "add a x"), states="field")
