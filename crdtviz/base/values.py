@@ -1,6 +1,6 @@
 """Write any stored value much as Python does, but in a fixed order and without addresses.
 
-Unlike `words.shown`, this keeps apart values that a program can confuse, such as 9 and "9".
+Unlike `words.shown`, this distinguishes values that a program can confuse, such as 9 and "9".
 """
 
 from __future__ import annotations
@@ -19,7 +19,7 @@ from ..models.common import fields_of
 from .copies import SHARED, Freezer
 from .words import visible
 
-DEEPEST = 5  # levels of nesting; objects that refer to each other take much longer with each further one
+DEEPEST = 5  # levels of nesting; with more, objects that refer to each other would take too long to write
 SIMPLE = NoneType, Number, Enum, UUID, bytes, bytearray, range, count, date, timedelta  # `str` shows all of these
 PLAIN_WORD = re.compile(r"[^\W\d]+\d*\u2032*")  # a reset adds a prime to a name
 RESERVED = "None", "True", "False", "inf", "nan", "empty"
@@ -56,7 +56,7 @@ def written(value: Any, parents: tuple = ()) -> Written:
 
 
 def _written(value: Any, parents: tuple) -> Written:
-    if hasattr(type(value), "tolist"):  # an array or a number of NumPy
+    if hasattr(type(value), "tolist"):  # a NumPy array or number
         value = value.tolist()
     if isinstance(value, SIMPLE):
         return Written(str(value))

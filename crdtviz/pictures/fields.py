@@ -15,9 +15,11 @@ from ..runs.causes import remembered
 from ..runs.trace import Trace
 from ..runs.world import PRIME
 from ..types.operations import without_log
+from .graphs.shapes import shortened
 
 MOST_ROWS = 8  # for one field
-SHORT, LONGEST = 60, 160  # in characters: a vector or a tuple in one row, and any row
+SHORT = 60  # a vector or a tuple of up to this many characters stays in one row
+LONGEST = 160  # a row with more characters is shortened
 GONE = "gone"  # after a removed entry. A line through it is not enough, because the notation draws tombstones that way
 
 
@@ -70,7 +72,7 @@ class FieldHistory:
         self._hidden = set.intersection(*with_names)
 
     def changes(self, k: int, name: str) -> bool:
-        """Return whether step k changes a field of a replica that is not hidden."""
+        """Return whether step k changes any of the fields that are shown for a replica."""
         before = self._shown(self._before[k][name])
         return before != self._shown(self._after[k][name])
 
@@ -115,7 +117,7 @@ def _rows(before: Written | None, after: Written | None) -> list[Row]:
 
 
 def _entries(value: Written | None) -> dict[tuple[str, int], str]:
-    """Return the text of each entry, by what identifies it: its key or value, and which occurrence of that it is."""
+    """Return the text of each entry, identified by its key or value and a number that tells duplicates apart."""
     if value is None or value.entries is None:
         return {}
     entries = value.entries
@@ -143,7 +145,7 @@ def _compared(before: dict, after: dict) -> Iterator[Row]:
 
 
 def _abridged(rows: list[Row]) -> tuple[Row, ...]:
-    """Return as much of some rows as fits. Changed rows are kept first, and the order stays."""
+    """Return the rows that fit, in their order. Unchanged rows are the first to be left out."""
     if len(rows) > MOST_ROWS:
         by_priority = sorted(range(len(rows)), key=lambda index: not rows[index].mark)
         kept = sorted(by_priority[: MOST_ROWS - 1])
@@ -161,11 +163,11 @@ def _in_place_of(rows: list[Row]) -> Row:
 
 
 def _shortened(text: str) -> str:
-    """Leave out the middle of a very long text. A checksum tells it from others with the same ends."""
+    """Leave out the middle of a very long text. A checksum distinguishes it from others with the same ends."""
     if len(text) <= LONGEST:
         return text
     checksum = crc32(ascii(text).encode())
-    return f"{text[:SHORT]} … {text[-SHORT:]} (checksum {checksum:08x})"
+    return f"{shortened(text, LONGEST)} (checksum {checksum:08x})"
 
 
 def in_words(table: Table) -> str:

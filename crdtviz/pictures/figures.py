@@ -51,8 +51,8 @@ def timeline(
         gives each a label.
 
     Fields that only hold the replica's name or the members are left out, as are class attributes and the content of
-    deltas and operations. A field has at most 8 rows, and changed entries are kept first. Sets and dictionaries are
-    sorted. A row of more than 160 characters loses its middle, and gets a checksum. Data that contains itself or is
+    deltas and operations. A field has at most 8 rows, and changed entries have priority. Sets and dictionaries are
+    sorted. A row of more than 160 characters is shortened, and gets a checksum. Data that contains itself or is
     nested more than 5 levels deep is written as "…", and a lock or a library's document as its type, such as <Doc>.
     Changes inside these get no mark.
 

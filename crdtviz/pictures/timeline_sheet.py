@@ -19,7 +19,7 @@ from .fields import GONE, Row, Table
 from .graphs.boxes import Content, heading, words
 from .graphs.labels import badge
 from .graphs.legend import BOX, LINE, Symbol, field_symbols, legend_shapes
-from .graphs.shapes import LEADING, Arrow, Point, Rect, Shape, Text, extent, moved, paragraph, shortened, wrap
+from .graphs.shapes import LEADING, Arrow, Point, Rect, Shape, Text, extent, moved, paragraph, shortened
 from .graphs.sheet import MARGIN, ZOOM
 from .timeline_states import Box, Card, Data, Message, StateTimeline, Step, Summary
 
@@ -177,13 +177,13 @@ def _fields_box(table: Table) -> list[Shape]:
 
 
 def _row_shapes(row: Row) -> list[Shape]:
-    """Return a row with its mark. If it wraps, its further lines are indented."""
+    """Return a row with its mark. If it wraps, all lines but the first are indented."""
     style = {"new": "bold", "none": "quiet"}.get(row.mark, "")
     shapes: list[Shape] = []
-    for number, line in enumerate(wrap(row.text, VALUE_WIDTH)):
-        x = 2 * PAD if number else 2
-        text = Text(x, number * LEADING, line, style)
-        shapes += words(text, removed=row.mark == "removed")
+    for line in paragraph(row.text, VALUE_WIDTH, style):
+        assert isinstance(line, Text)
+        indent = 2 * PAD if shapes else 2
+        shapes += words(line._replace(x=indent), removed=row.mark == "removed")
     area = extent(shapes)
     if row.mark == "removed":
         shapes.append(Text(area.right + 2, area.bottom - LEADING, GONE, "quiet"))

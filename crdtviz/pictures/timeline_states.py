@@ -29,7 +29,7 @@ from .timeline import Timeline
 
 LONGEST_TITLE = 40  # in characters
 NOT_ISOLATED = (
-    "This picture copies the replicas before each step, and a run without copies gives another result: "
+    "For this picture, the replicas were copied before each step. Without copies, the result is different: "
     "look for data that the objects share, or a result that depends on chance."
 )
 
@@ -51,7 +51,7 @@ class Box(NamedTuple):
     at_fault: bool = False
     missing: Data = Data()  # the rows of the right state that have a field which this one lacks
     evidence: tuple[str, ...] = ()  # as in a Notation
-    fields: Table | None = None  # if they take the place of `stored`
+    fields: Table | None = None  # drawn instead of `stored`, if given
 
 
 class Card(NamedTuple):

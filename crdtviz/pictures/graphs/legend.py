@@ -95,7 +95,7 @@ def _marks(drawings: Sequence[Drawing], steps: Sequence[int]) -> Iterator[Symbol
 def _notation(drawings: Sequence[Drawing]) -> Iterator[Symbol]:
     columns = [drawing.column for drawing in drawings]
     notations = [column.graph.notation for column in columns if column.explain and column.graph.notation]
-    if notations:  # a box without stored data has no samples for them
+    if notations:  # take samples only from boxes that use a notation
         columns = [column for column in columns if column.graph.notation]
     rows = [row for column in columns for state in column.states for row in column.rows(state)]
     return field_symbols(rows, notations, columns[0].graph.trace)

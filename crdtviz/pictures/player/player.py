@@ -141,8 +141,8 @@ class Player(CellOutput):
         self.ask, self.end, self.explain = asked, end or bool(asked), pick(explain, EXPLAINS, "explanation")
         self.faults = explain in ("faults", "storage")
         self.schedule, self.family = self.traces[0].schedule, self.traces[0].family
-        known = all(trace.is_known for trace in self.traces)
-        self.open = explain == "storage" and self.family.open and known  # else, storage is one click away
+        self._all_known = all(trace.is_known for trace in self.traces)
+        self.open = explain == "storage" and self.family.open and self._all_known  # else, storage is one click away
         self.letters = [states(trace) for trace in self.traces] if explain == "convergence" else []
         letters = self.letters[0] if len(self.letters) == 1 else ()
         self.timeline = Timeline(self.traces, self.faults, letters, names=self.versions)
@@ -292,7 +292,7 @@ class Player(CellOutput):
     def verdict(self, trace: Trace, k: int) -> Verdict:
         """Return how a version did after k events, with as much explanation as this player gives."""
         k = step_number(k, self.schedule)
-        only_views = not all(one.is_known for one in self.traces)  # so that versions which agree share a verdict
+        only_views = not self._all_known  # so that versions which agree share a verdict
         return verdict(trace, k, self.faults, only_views=only_views)
 
     def verdicts(self, k: int) -> Iterator[tuple[str, str, str, str]]:

@@ -49,7 +49,7 @@ CallByStep = dict[int, ShownCall]
 class Rules:
     """The `listings` of some versions, and their `calls` after 0, 1, … steps.
 
-    A class that changes more than the rule has no listing. Instead, `methods` has one for each step, under its number.
+    A class that changes more than the rule has an empty listing. `methods[column]` has its lines for each step.
 
     source: whether to list the source. If not, only calls are shown.
     faults: whether the call of a step at fault is marked, and stays in view.
@@ -182,14 +182,14 @@ def listings(traces: Sequence[Trace]) -> list[list[Line]]:
 
 
 def _methods_in_step(trace: RecordedTrace, k: int) -> list[Line]:
-    """Return the method that step k calls, and the user's methods that it names. The user's lines stand out."""
+    """Return the method that step k calls, and the user's helpers that it uses. The user's lines stand out."""
     version = original(trace.version)
     names = [_method_name(trace, k)]
     if k in trace.network.calls and trace.family.rule not in names:
         names.append(trace.family.rule)
     own: list[Line] = []
     inherited: list[Line] = []
-    for name in names:  # the list grows
+    for name in names:  # helpers are appended below, and visited in turn
         method = getattr(version, name, None)
         lines = source_lines(method, always_named=True)
         module = str(getattr(method, "__module__", ""))
