@@ -16,6 +16,7 @@ from crdtviz.pictures.graphs.model import StateGraph
 from crdtviz.pictures.player.rules import calls_as_text
 from crdtviz.pictures.player.screens import screen, storage
 from crdtviz.pictures.timeline import Timeline
+from crdtviz.pictures.timeline_states import StateTimeline
 from crdtviz.runs.calls import RecordedTrace
 from crdtviz.runs.diagnosis import diagnose
 from crdtviz.runs.possible import following
@@ -480,3 +481,11 @@ def test_only_a_list_that_is_declared_unordered_is_sorted():
     for family, equal in (register, True), (replace(register, unordered=()), False):
         places = StateGraph(Trace(family, "fixed", schedule)).places[-1]
         assert (places["a"] == places["b"]) == equal
+
+
+@pytest.mark.parametrize("more", ["", "add b eggs at 3;", "add a tea at 3; rem a tea at 4;"])
+def test_a_lost_remove_is_missing_data_whatever_else_is_in_the_list(more):
+    trace = Trace(LWW, "broken", f"add a milk at 1; a -> b; rem b milk at 2; {more} b -> a")
+    box = StateTimeline([trace]).versions[0].box(len(trace), "a")
+    assert [box.missing.rows[row][field].text for row, field in box.missing.outlined] == ["rem t=2"]
+    assert not box.stored.outlined

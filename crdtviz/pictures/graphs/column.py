@@ -38,7 +38,7 @@ class Fault(NamedTuple):
     missed: a move that does not end where it does in the fixed version, if there is one.
     right: the state of the fixed version in which that move should end.
     wrong_fields: the wrong fields of the state in which it does end. A state of the fixed run has none.
-    missing_fields: if that has none, the fields of the right state that it lacks.
+    missing_fields: the fields of the right state that it lacks. If there are any, no field counts as wrong.
     """
 
     move: Move
@@ -195,11 +195,12 @@ def find_fault(graph: StateGraph, fixed: StateGraph, step: int) -> Fault:
     for move in _moves_in_order(graph, step):
         right = Node(fixed, fixed.places[step][move.replica])
         if wrong_tag or not alike(Node(graph, move.end), right):
-            in_fixed_run = graph.exact and graph.contents[move.end] in fixed.contents
+            if missing := missing_fields(graph, move, right):
+                return Fault(marked, move, right, missing_fields=missing)
+            if graph.exact and graph.contents[move.end] in fixed.contents:
+                return Fault(marked, move, right)
             rows = stored_rows(graph, move.end)
-            wrong = [] if in_fixed_run else wrong_fields(graph, move, right, rows)
-            missing = [] if wrong else missing_fields(graph, move, right)
-            return Fault(marked, move, right, wrong, missing)
+            return Fault(marked, move, right, wrong_fields(graph, move, right, rows))
     return Fault(marked)
 
 
@@ -214,10 +215,19 @@ def wrong_fields(graph: StateGraph, move: Move, right: Node, rows: Rows) -> list
 
 
 def missing_fields(graph: StateGraph, move: Move, right: Node) -> list[Position]:
-    """Return the fields of the right state that are not in the state in which a move ends."""
+    """Return the fields of the right state that a move leaves out, unless it also stores wrong data.
+
+    Whether an item is struck through does not count, because that follows from the other fields.
+    """
     if not comparable(graph):
         return []
-    return differing(stored_rows(*right), stored_rows(graph, move.end), ["removed"])
+    rows = stored_rows(graph, move.end)
+    right_rows = stored_rows(*right)
+    is_register = graph.trace.family.writes  # a write keeps nothing, even if it has the same value
+    kept_rows = [] if is_register else stored_rows(graph, move.start)
+    if differing(rows, right_rows + kept_rows, ["removed"]):
+        return []
+    return differing(right_rows, rows, ["removed"])
 
 
 def lasting_moves(graph: StateGraph) -> list[Move]:
