@@ -93,13 +93,12 @@ class ExplainedRun(Run):
         k = step_number(k, self.schedule)
         if not self.wrong(k):
             return {}
-        causes: dict[int, dict] = {}  # the sentences of each event are keys, so that each occurs once
+        causes: list[Cause] = []
         for name in replicas or self.wrong(k):
-            for at, text in self.causes_of_screen(k, name, effort):
-                causes.setdefault(at, {})[text] = None
+            causes += self.causes_of_screen(k, name, effort)
         if not causes and not self.is_known:
             return self.changed_sources(k)
-        return {at: ", and ".join(causes[at]) for at in sorted(causes)}
+        return by_step(causes)
 
     def causes_of_screen(self, k: int, name: str, effort: float) -> Iterator[Cause]:
         """Yield why the screen of `name` is wrong after k events."""
@@ -326,6 +325,14 @@ class ExplainedRun(Run):
             for _, cause in misplaced(before[name], after[name]):
                 return cause
         return mistake.cause
+
+
+def by_step(causes: Iterable[Cause]) -> dict[int, str]:
+    """Join the different causes in each step into one sentence."""
+    texts: dict[int, list[str]] = {}
+    for at, text in dict.fromkeys(causes):
+        texts.setdefault(at, []).append(text)
+    return {at: ", and ".join(texts[at]) for at in sorted(texts)}
 
 
 @remembered

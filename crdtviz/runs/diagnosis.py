@@ -39,7 +39,8 @@ from typing import NamedTuple
 
 from ..types.notation import Surprise
 from ..types.text_judge import Screen
-from .causes import new_mistakes, remembered
+from .causes import by_step, new_mistakes, remembered
+from .letter_order import Cause
 from .run import LONG
 from .states import states
 from .trace import Trace
@@ -91,7 +92,7 @@ def all_faults(trace: Trace) -> dict[int, str]:
     faults: dict[int, str] = {}
     for k in range(len(trace) + 1):
         faults |= diagnose(trace, k, True).faults
-    return faults
+    return faults | _visible_causes(trace)
 
 
 def blamed_steps(trace: Trace) -> set[int]:
@@ -149,7 +150,19 @@ def _hidden_faults(trace: Trace, k: int) -> dict[int, str]:
     for later in range(k + 1, len(trace) + 1):
         if trace.wrong(later):
             faults = diagnose(trace, later, True).faults | faults
-    return faults
+    visible = _visible_causes(trace)
+    return {at: visible.get(at, cause) for at, cause in faults.items()}
+
+
+@remembered
+def _visible_causes(trace: Trace) -> dict[int, str]:
+    """Return the causes of all wrong screens in a short run. A step may also make mistakes that no screen shows."""
+    causes: list[Cause] = []
+    if len(trace) <= LONG:
+        for k in range(len(trace) + 1):
+            for name in trace.wrong(k):
+                causes += trace.causes_of_screen(k, name, inf)
+    return by_step(causes)
 
 
 @remembered

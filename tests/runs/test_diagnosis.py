@@ -489,3 +489,18 @@ def test_a_lost_remove_is_missing_data_whatever_else_is_in_the_list(more):
     box = StateTimeline([trace]).versions[0].box(len(trace), "a")
     assert [box.missing.rows[row][field].text for row, field in box.missing.outlined] == ["rem t=2"]
     assert not box.stored.outlined
+
+
+@pytest.mark.parametrize(
+    "schedule",
+    [
+        "add a eggs 1; add a milk 2; a -> b; rem b eggs 3; rem a eggs 4; rem a milk 5; a -> b; rem b milk 6",
+        "add b milk 1; rem a eggs 2; rem a milk 3; a -> b; add b milk 4",
+    ],
+)
+def test_after_a_repair_the_cause_still_names_the_element_that_was_wrong(schedule):
+    trace = Trace(LWW, "broken", schedule)
+    (summary,) = StateTimeline([trace]).summaries
+    _, caption = last_words(trace)
+    for text in (summary.causes[0], caption):
+        assert "milk" in text and "eggs" not in text
