@@ -13,7 +13,8 @@ from typing import Any, NamedTuple
 from ..base.copies import Freezer
 from ..base.guard import guarded, users_call
 from ..base.messages import Message, combined
-from .states import state_of
+from ..models.common import fields_of
+from .states import attribute_text, state_of
 from .trace import Trace
 from .wording import contrast
 from .world import as_version
@@ -78,14 +79,24 @@ class Experiments:
         family = self.trace.family
         if self.view(one) != self.view(other):
             results = [f"shows {text}" for text in contrast(self.view(one), self.view(other))]
-        elif self.known and family.stores and state_of(one, family) != state_of(other, family):
+        elif self.known and family.stores and self._state(one) != self._state(other):
             results = [f"stores [{'; '.join(family.stores(state)) or 'nothing'}]" for state in (one, other)]
             if results[0] == results[1]:
-                results = unequal_attribute(state_of(one, family), state_of(other, family))
+                results = unequal_attribute(self._state(one), self._state(other))
         else:
             return ""
         evidence = f": {first} {results[0]}, but {second} {results[1]}."
         return combined(Message(violation, "law"), Message(evidence, "evidence"))
+
+    def _state(self, replica: Any) -> dict[str, str]:
+        """Return a state, including any attribute that a new replica lacks, because its name may be misspelled."""
+        trace = self.trace
+        usual = fields_of(trace.worlds[0][trace.replicas[0]])
+        state = state_of(replica, trace.family)
+        for name, held in fields_of(replica).items():
+            if name not in usual and name not in trace.family.private:
+                state[name] = attribute_text(name, held, trace.family)
+        return state
 
     def merged(self, first: Any, *others: Any) -> Any:
         """Return a copy of a state after it has merged copies of others."""

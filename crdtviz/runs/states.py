@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from functools import cache
 from typing import Any
 
 from ..base.errors import ScheduleError
@@ -36,12 +37,24 @@ def states(trace: Trace) -> list[dict[str, str]]:
 
 
 def state_of(replica: Any, family: Family) -> dict[str, str]:
-    """Return what a replica of one of our versions stores, without what merges never copy."""
+    """Return what a replica stores, without what merges never copy, and without the fields that a subclass adds."""
     state = {}
     for key, held in fields_of(replica).items():
-        if key not in family.private:
+        if key not in family.private and _is_drawn(key, family):
             state[key] = attribute_text(key, held, family)
     return state
+
+
+def _is_drawn(key: str, family: Family) -> bool:
+    """Return whether pictures can show a field. The notation of one of our models has only the fields of that model."""
+    if family.stores and family.fixed.__module__.startswith("crdtviz.models."):
+        return key in _fields_of_new(family.fixed)
+    return True
+
+
+@cache
+def _fields_of_new(version: type) -> set[str]:
+    return set(fields_of(version("a", ("a",))))
 
 
 def attribute_text(key: str, held: Any, family: Family) -> str:

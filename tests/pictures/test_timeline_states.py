@@ -158,7 +158,9 @@ def test_data_that_contains_itself_can_be_recorded():
         self.root["parent"] = self.root
         return replica, counter
 
-    assert says(written(shared_milk(tag).replay()), "root … parent … shows eggs")
+    story = shared_milk(tag)
+    assert says(written(story.replay()), "shows eggs")
+    assert says(timeline(story, states="fields").get_label(), "root … parent … shows eggs")
 
 
 def test_the_recorded_tags_are_drawn_and_not_those_of_the_replay():

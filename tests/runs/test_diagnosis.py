@@ -10,6 +10,7 @@ from uuid import uuid4
 import pytest
 
 from crdtviz import FAMILIES, Family, Player, ScheduleError, Trace
+from crdtviz.models import LwwFixed, LwwSet
 from crdtviz.pictures.graphs.boxes import stored_rows
 from crdtviz.pictures.graphs.captions import captions
 from crdtviz.pictures.graphs.model import StateGraph
@@ -504,3 +505,15 @@ def test_after_a_repair_the_cause_still_names_the_element_that_was_wrong(schedul
     _, caption = last_words(trace)
     for text in (summary.causes[0], caption):
         assert "milk" in text and "eggs" not in text
+
+
+def test_a_field_that_no_box_shows_does_not_split_the_boxes():
+    class Named(LwwSet):
+        merge = LwwFixed.merge
+
+        def __init__(self, me, members):
+            super().__init__(me, members)
+            self.name = me
+
+    trace = Trace(LWW, Named, MISSED)
+    assert len(StateGraph(trace).states) == 3 and last(trace).converged
