@@ -15,6 +15,7 @@ from ..schedules.events import Event
 from ..schedules.writing import sentence
 from ..types import Family
 from ..types.family import Version
+from ..types.subclasses import Kind, kind_of
 from ..types.text import adds_only_place, misplaced
 from ..types.text_judge import Mistake
 from .clocks import stamped, wrong_clock
@@ -218,9 +219,10 @@ class ExplainedRun(Run):
     def _violation(self, at: int, element: Any) -> Violation:
         """Return a violation in event `at`, if possible one for an element."""
         same = [violation for violation in self.violations[at] if violation[0] == element]
-        if found := same or self.violations[at]:
+        found = same or self.violations[at]
+        if found and may_blame_rule(self):
             return found[0]
-        return element, f"{sentence(self.schedule[at - 1])}, and the fixed rule would give another result"
+        return element, f"{sentence(self.schedule[at - 1])}, and the fixed version would give another result"
 
     def changed_sources(self, k: int) -> dict[int, str]:
         """Return the merges after which their source is wrong: the only cause known for a user's own class."""
@@ -320,7 +322,7 @@ class ExplainedRun(Run):
         `place` is compared with RGA, so it is blamed only if the text should be in RGA's order.
         """
         has_tree = self.is_known and issubclass(self.version, Text)
-        if has_tree and self.has_fixed_order(mistake.step):
+        if has_tree and may_blame_rule(self) and self.has_fixed_order(mistake.step):
             before, after = self.worlds[mistake.step - 1 : mistake.step + 1]
             for _, cause in misplaced(before[name], after[name]):
                 return cause
@@ -336,6 +338,21 @@ def by_step(causes: Iterable[Cause]) -> dict[int, str]:
 
 
 @remembered
+def may_blame_rule(run: ExplainedRun) -> bool:
+    """Return False if a class replaces more than the rule, and the fixed rule alone would not repair its run."""
+    family = run.family
+    if kind_of(family, run.version) is not Kind.RULE_AND_MORE:
+        return True
+    fixed_rule = {family.rule: getattr(family.fixed, family.rule)}
+    try:
+        version = type(run.version.__name__, (run.version,), fixed_rule)
+        repaired = run._run_again(family, version)
+    except Exception:  # its other methods may not work with the fixed rule
+        return False
+    return repaired.screens == run.twin.screens and not any(repaired.violations)
+
+
+@remembered
 def new_mistakes(run: ExplainedRun) -> dict[int, str]:
     """Return the steps that violate the invariant by a new mistake of their own, each with a sentence."""
     found: dict[int, str] = {}
@@ -347,8 +364,9 @@ def new_mistakes(run: ExplainedRun) -> dict[int, str]:
             continue
         for element, text in violations:
             is_new = _first_made(run, at, (element, text), found) == at
-            if is_new and not (found and _is_unavoidable(run, at, element)):
-                found[at] = text
+            may_follow_another = found or not may_blame_rule(run)
+            if is_new and not (may_follow_another and _is_unavoidable(run, at, element)):
+                found[at] = text if may_blame_rule(run) else run.fault(at, element)
                 break
     return found
 

@@ -22,7 +22,8 @@ Each item that is wrong on a screen is examined on its own, here the missing foo
 The rule is not always to blame. If the item is right with right clocks, the cause is a clock. If the fixed version gets
 it wrong as well, the cause is a step that is not safe, because it violates what that version assumes. In a text, two
 letters in another order than that of the fixed rule take the place of the item. What a user's own class stores is
-unknown, so it usually gets no cause. `causes.py` has the code for all this.
+unknown, so it usually gets no cause. If a subclass replaces other methods too, and the fixed rule alone would not
+repair its run, only the step is named. `causes.py` has the code for all this.
 
 While no screen is wrong, these steps are hidden faults:
 

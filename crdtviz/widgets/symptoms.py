@@ -11,6 +11,7 @@ from typing import Any
 
 from ..base.guard import Outcome, guarded, users_call
 from ..base.messages import combined
+from ..runs.causes import may_blame_rule
 from ..runs.possible import latest
 from ..runs.trace import Trace
 from ..schedules.events import Event
@@ -140,10 +141,12 @@ def missing_self(family: Family, rule: Callable) -> str:
 
 
 def faults(family: Family, version: type, schedule: Sequence[Event], replicas: Sequence[str]) -> str:
-    """Return the violations in a run, as one Message with their kinds, or "" if the version cannot run the schedule."""
+    """Return the violations in a run, as one Message with their kinds; or "" if it stops, or the rule may be right."""
 
     def violations() -> str:
         trace = Trace(family, version, schedule, replicas)
+        if not may_blame_rule(trace):
+            return ""
         texts = []
         for step in zip(trace.schedule, trace.worlds, trace.worlds[1:]):
             texts += [text for _, text in family.violations(version, *step)]

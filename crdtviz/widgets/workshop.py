@@ -19,6 +19,7 @@ from ..base.words import capitalized, short
 from ..pictures.timeline import STEPS
 from ..records.cases import name_in_records, run_cases
 from ..records.failed_tests import examples, introduction
+from ..runs.causes import may_blame_rule
 from ..runs.prints import prints
 from ..runs.storage import STORAGE_LAWS, clock_readings
 from ..runs.trace import Trace
@@ -398,7 +399,7 @@ class Workshop:
         note = without_kinds(found.note, "law", "evidence") if evidence else found.note
         if family.knows(version) and not unusual(family, found, replicas):
             evidence, note = found.note, ""  # the player names the cause
-            if "law" in kinds(evidence) and family.rule != "merge":
+            if "law" in kinds(evidence) and family.rule != "merge" and may_blame_rule(trace):
                 evidence = f"Your `{family.rule}` also has this consequence. {evidence}"
         report.more[CONSEQUENCE] = evidence
         if note:

@@ -14,6 +14,7 @@ from typing import Any, NamedTuple
 from ...base.words import abridged, series, shown
 from ...models.common import fields_of
 from ...runs.calls import RecordedTrace
+from ...runs.causes import may_blame_rule
 from ...runs.diagnosis import diagnose
 from ...runs.trace import Trace
 from ...types.operations import Logged, original
@@ -68,7 +69,7 @@ class Rules:
         decisive = [decisive_calls(made[trace.version], right) for trace in traces]
         self.calls: list[list[Calls]] = []  # by step, then by version
         for k in all_steps:
-            steps = [diagnose(trace, k, True).first_fault if faults else 0 for trace in traces]
+            steps = [_fault_of_rule(trace, k) if faults else 0 for trace in traces]
             self.calls.append([])
             for calls, step in zip(decisive, steps):
                 self.calls[k].append(in_view(calls, k, step, max(steps)))
@@ -78,6 +79,12 @@ class Rules:
         for number, by_step in self.methods.items():
             heights[number] = max(map(len, by_step))
         self.row_shares = [f"{height + 2}fr" for height in heights]
+
+
+def _fault_of_rule(trace: Trace, k: int) -> int:
+    """Return the first step in which the rule is at fault after k steps, or 0."""
+    step = diagnose(trace, k, True).first_fault
+    return step if step and may_blame_rule(trace) else 0
 
 
 def in_view(calls: CallByStep, k: int, at_fault: int, compared: int) -> Calls:
