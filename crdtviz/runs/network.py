@@ -9,6 +9,7 @@ from functools import cached_property
 from ..base.copies import Freezer
 from ..schedules.events import Event
 from ..types import Family
+from ..types.causal_context import check_delta
 from ..types.replica import World
 from ..types.roles import call_method
 from .clocks import stamped
@@ -70,6 +71,8 @@ class Network:
     def _call(self, event: Event, called: list, given: list, rest: list) -> None:
         """Call the method for an event, with the parts that `call_parts` returns."""
         family, world = self.family, self.world
+        if event[0] == "delta" and given:
+            check_delta(world, given[0], called[0])
         if event[0] in family.events:
             arguments = [world[part] for part in given] + rest
             for name in called:

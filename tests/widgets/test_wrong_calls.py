@@ -1,0 +1,27 @@
+"""A call or a subclass that does not fit gets a message with the remedy."""
+
+import pytest
+
+from crdtviz import Player, ScheduleError, Trace, Workshop, draw_merge_graph, timeline
+from crdtviz.models import DeltaFixed, DeltaSet
+from tests import says
+
+
+@pytest.mark.parametrize(("method", "number", "result"), [("add", 1, None), ("rem", 2, True)])
+def test_an_update_that_does_not_return_its_delta_is_told_so(method, number, result):
+    def update(self, element):
+        getattr(DeltaSet, method)(self, element)
+        return result
+
+    version = type("Mine", (DeltaSet,), {"absorbs": DeltaFixed.absorbs, method: update})
+    steps = "add a x; rem a x; a -> b"
+    message = f"number {number} returned {result}.* return its delta"
+    trace = Trace("causal_context", version, steps)
+    assert not trace.fails()
+    with pytest.raises(ScheduleError, match=message):
+        timeline(trace, states=True)
+    with pytest.raises(ScheduleError, match=message):
+        draw_merge_graph(trace)
+    with pytest.raises(TypeError, match=message):
+        Player("causal_context", f"{steps}; delta a b {number}", versions=version)
+    assert says(Workshop("causal_context", version).reason, f"{method} … return its delta")
