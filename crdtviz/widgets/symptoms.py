@@ -49,7 +49,7 @@ EMPTY_LOOP = "It needs a `return` after its loop, because the loop may not run a
 def misfit(family: Family, rule: Callable) -> str:
     """Return a message if a rule returns values of a type that cannot be right, or else ""."""
     answers = returned(family, rule)
-    fixed = vars(family.fixed)[family.rule]
+    fixed = getattr(family.fixed, family.rule)
     right = set(map(type, returned(family, fixed)))
     if NoneType in map(type, answers) and NoneType not in right:
         means_false = right == {bool} and not _lacks_return(rule)

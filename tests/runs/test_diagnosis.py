@@ -24,9 +24,11 @@ from crdtviz.runs.possible import following
 from crdtviz.runs.verdicts import verdict
 from crdtviz.schedules import grammar
 from crdtviz.search.trial import Subject, Trial
+from crdtviz.types import find
 from crdtviz.types.text import Text, TextAttempt, TextBroken, TextFixed
 from crdtviz.types.tombstone_gc import evidence
 from crdtviz.widgets.next_steps import next_steps
+from crdtviz.widgets.symptoms import misfit
 from tests import says
 
 LWW, OR, DELTA, GC = "lww_element_set", "or_set", "causal_context", "tombstone_gc"
@@ -517,3 +519,19 @@ def test_a_field_that_no_box_shows_does_not_split_the_boxes():
 
     trace = Trace(LWW, Named, MISSED)
     assert len(StateGraph(trace).states) == 3 and last(trace).converged
+
+
+@pytest.mark.parametrize(
+    ("name", "schedule", "view"),
+    [
+        ("lww_element_set:remove-wins", "add b x 1; rem b x 1", []),
+        ("mv_register:once", "write a x; write b x; a -> b", ["x"]),
+        ("causal_context:add-replaces", "add a x; add a x; rem a x; delta a b 1; delta a b 3", ["x"]),
+    ],
+)
+def test_a_rule_gets_the_semantics_of_its_variant(name, schedule, view):
+    family = find(name)
+    rule = getattr(family.fixed, family.rule)
+    trace = Trace(name, rule, schedule)
+    assert trace.view(-1, "b") == view and last(trace).status == "good"
+    assert not misfit(family, rule)
