@@ -7,6 +7,7 @@ import ipywidgets as w
 import pytest
 
 from crdtviz import Playground, Trace
+from crdtviz.models import OrFixed
 from crdtviz.widgets.playground.form import LOAD
 from tests import says
 from tests.search.corpus import example
@@ -153,3 +154,20 @@ def test_a_heading_says_which_version_and_step_the_phones_show(version, simple, 
     parts = list(in_order(ground))
     above = [part for part in parts[: parts.index(ground.phones)] if isinstance(part, w.HTML)]
     assert says(unescape(above[-1].value), f"{name} … step … 3")
+
+
+class RefusesUnknown(OrFixed):
+    def rem(self, element):
+        if element not in self.view():
+            raise KeyError(element)
+        super().rem(element)
+
+
+@pytest.mark.parametrize("typed", ["rem ana mlik", "rem ben milk"])
+def test_a_step_that_a_class_need_not_expect_is_not_held_against_it(typed):
+    ground = Playground(RefusesUnknown, "add ana milk", data_type="or_set")
+    before = ground.says.value
+    ground.story.value += f"\n{typed}"
+    assert "KeyError" in ground.says.value
+    ground.buttons["Undo"].click()
+    assert ground.says.value == before

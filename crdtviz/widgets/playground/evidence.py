@@ -2,11 +2,15 @@
 
 from __future__ import annotations
 
+from itertools import takewhile
+
 from ...base.errors import ScheduleError
 from ...base.guard import Case, Outcome, guarded
 from ...pictures.player import Player
 from ...search.found import Found, for_users
 from ...search.judge import Judge
+from ...search.trial import Subject, Trial
+from ...types import Family
 from .fits import judged
 
 
@@ -31,11 +35,12 @@ class Evidence:
         return found
 
     def add_run(self, case: Case, player: Player, has_stopped: bool) -> None:
-        """Record a schedule if the class stops or goes wrong in it, and the fixed version does not."""
+        """Record a schedule if the class stops or goes wrong in it, and has to expect all of its steps."""
         own, fixed = player.traces[0], player.traces[-1]
-        if self.counterexample is not None or fixed.fails() or fixed.unsafe:
+        if self.counterexample is not None:
             return
-        if has_stopped or own.fails() or own.fails("own"):
+        goes_wrong = has_stopped or own.fails() or own.fails("own")
+        if goes_wrong and _is_expected(fixed.family, case):
             self.counterexample = _plain(case)
 
     def is_broken_by_other(self, case: Case) -> bool:
@@ -60,6 +65,14 @@ class Evidence:
         if self.found.outcome is Outcome.UNFINISHED:
             return f"{subject} is right so far, but the search for a counterexample did not finish."
         return f"✗ {subject} has a mistake that these screens do not show. {self.found.result or self.found.error}"
+
+
+def _is_expected(family: Family, case: Case) -> bool:
+    """Return whether a class has to handle a case. For example, it need not remove an element that it does not show."""
+    fixed = Subject(family, family.fixed, "shows")
+    trial = Trial(fixed, case.replicas, case.schedule)
+    trial.run(takewhile(trial.allows, case.schedule))
+    return len(trial) == len(case.schedule) and not trial.failed
 
 
 def _plain(case: Case) -> Case:
