@@ -15,7 +15,7 @@ from ..schedules.events import Event
 from ..schedules.writing import sentence
 from ..types import Family
 from ..types.family import Version
-from ..types.subclasses import Kind, kind_of
+from ..types.subclasses import Kind, kind_of, overridden
 from ..types.text import adds_only_place, misplaced
 from ..types.text_judge import Mistake
 from .clocks import stamped, wrong_clock
@@ -272,10 +272,12 @@ class ExplainedRun(Run):
 
     def _brings_removed_element(self, k: int) -> bool:
         """Return whether the state that event k merges still has an element that some replica has removed."""
-        sender = self.schedule[k - 1][1]
+        sender, receiver = self.schedule[k - 1][1:3]
         steps = self.received_steps(self.source_step(k), sender)
         updates = [self.schedule[step - 1] for step in steps]
         held = _elements(updates, "add") - _elements(updates, "rem")
+        if "merge" in overridden(self.version, self.family.base):  # it may reject the state
+            held.intersection_update(self.view(k, receiver))
         return bool(held & _elements(self.schedule[:k], "rem"))
 
     def _unsafe_arrival(self, k: int, name: str, item: Any) -> int:

@@ -60,7 +60,8 @@ class Trial(Run):
         if refusal(event, self.model, family):
             return False
         if family.purging and family.is_late(event):
-            return not family.purging.violation([*self.schedule, event])
+            schedule = [*self.schedule, event]
+            return not family.purging.violation(schedule) and not family.purging.untried(schedule)
         if event[0] == "delta" and self.subject.causal:
             return self.is_next_in_causal_order(*event[1:])
         if event[0] != family.removal:

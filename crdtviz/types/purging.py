@@ -22,6 +22,7 @@ class Purging(NamedTuple):
     rounds: given the same, yields schedules in which the element is added and removed, and then may be forgotten by the
         replica of the last event.
     results: given a replica, returns sentences on what a right purge does there.
+    untried: like `violation`, for further late states that searches do not try.
     """
 
     assumption: str
@@ -30,3 +31,4 @@ class Purging(NamedTuple):
     opening: Callable[[Sequence[str], str], list[Event]]
     rounds: Callable[[Sequence[str], str], Iterable[list[Event]]]
     results: Callable[[Any], list[str]] = lambda replica: []
+    untried: Callable[[Sequence[Event]], str] = lambda schedule: ""

@@ -5,7 +5,9 @@ from dataclasses import replace
 import pytest
 
 from crdtviz import FAMILIES, Player, ScheduleError, ScheduleWarning, Trace, read_schedule, show_schedule, shrink
+from crdtviz.models import GcFixed, covers
 from crdtviz.runs.verdicts import verdict
+from crdtviz.search.trial import Subject, Trial
 from tests import says
 from tests.cases import slow_except
 from tests.runs.random_histories import NAMES, random_history
@@ -129,3 +131,42 @@ def test_a_data_type_can_have_another_event_of_the_same_name():
 def test_shrinking_renumbers_a_late_state():
     short = shrink("lww_element_set", "broken", "add c y 1; add a x 1; rem a x 2; add a x 3; deliver a b 3", NAMES)
     assert short == [("add", "a", "x", 1), ("rem", "a", "x", 2), ("deliver", "a", "b", 2)]
+
+
+ALL_HAVE_THE_REMOVE = "add a x; a -> b; rem a x; a -> b; a -> c"
+
+
+@pytest.mark.parametrize(
+    ("steps", "acknowledgement"),
+    [
+        ("ack b c; ack c a; purge a; b -> a from step 2", None),
+        ("ack b a; ack c a; purge a; b -> c from step 2", None),
+        ("ack b c; ack b a; b -> a from step 2", 7),
+        ("ack b a; ack c a; purge a; reset c; a -> c; b -> c from step 2", 6),
+    ],
+)
+def test_a_late_state_is_unsafe_only_if_its_receiver_may_have_lost_the_tombstone(steps, acknowledgement):
+    trace = Trace("tombstone_gc", "fixed", f"{ALL_HAVE_THE_REMOVE}; {steps}")
+    status, _, cause = verdict(trace, len(trace))
+    if acknowledgement:
+        assert says(cause, f"acknowledgement in step {acknowledgement}")
+    else:
+        assert status == "good" and not trace.unsafe
+
+
+def test_the_search_tries_no_state_that_is_older_than_an_acknowledgement_to_anybody():
+    trace = Trace("tombstone_gc", "fixed", f"{ALL_HAVE_THE_REMOVE}; ack b c")
+    trial = Trial(Subject(trace.family, trace.version, "shows"), NAMES).run(trace.schedule)
+    assert not trial.allows(("deliver", "b", "a", 2))
+
+
+@pytest.mark.parametrize("purge", ["", "purge a;"])
+def test_a_late_state_is_not_unsafe_for_a_class_that_rejects_it(purge):
+    class Rejects(GcFixed):
+        def merge(self, source):
+            if covers(source.delivered, self.acks.get(source.me, {})):
+                super().merge(source)
+
+    trace = Trace("tombstone_gc", Rejects, f"{ALL_HAVE_THE_REMOVE}; ack b a; ack c a; {purge} b -> a from step 2")
+    assert trace.twin.unsafe and not trace.unsafe
+    assert verdict(trace, len(trace)).status == "good"

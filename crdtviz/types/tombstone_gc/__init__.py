@@ -66,5 +66,6 @@ FAMILY = Family(
         opening=first_tombstone,
         rounds=confirmed_removals,
         results=purge_results,
+        untried=overtaken,
     ),
 )

@@ -10,9 +10,13 @@ NO_OLD_STATE = "no state older than an acknowledgement still arrives"
 NO_FORMER_MEMBER = "no state of a former member still arrives"
 
 
-def overtaken(schedule: Sequence[Event]) -> str:
-    """Say so if the state that the last event delivers is older than an acknowledgement by its sender; else ""."""
-    _, sender, _, sent = schedule[-1]
+def overtaken(schedule: Sequence[Event], *, same_receiver: bool = False) -> str:
+    """Say so if the state that the last event delivers is older than an acknowledgement by its sender; else "".
+
+    same_receiver: whether to skip acknowledgements to other replicas. Without one, the receiver cannot have purged its
+        tombstone. It can still lose it in a reset.
+    """
+    _, sender, receiver, sent = schedule[-1]
     changed = False
     for k, event in enumerate(schedule[sent:-1], sent + 1):
         updates = event[0] in ("add", "rem") and event[1] == sender
@@ -20,6 +24,9 @@ def overtaken(schedule: Sequence[Event]) -> str:
         if updates or receives:
             changed = True
         if changed and event[:2] == ("ack", sender):
+            was_reset = ("reset", receiver) in schedule[k:]
+            if same_receiver and event[2] != receiver and not was_reset:
+                continue
             return f"{sender}'s copy from step {sent} arrives after {sender}'s acknowledgement in step {k}"
     return ""
 
@@ -31,7 +38,7 @@ def broken_assumption(schedule: Sequence[Event]) -> str:
         left = schedule.index(("depart", sender)) + 1
         text = f"{sender}'s copy arrives after {sender} left in step {left}"
         return f"{text}, but even the fixed rule is safe only if {NO_FORMER_MEMBER}"
-    if kind == "deliver" and (text := overtaken(schedule)):
+    if kind == "deliver" and (text := overtaken(schedule, same_receiver=True)):
         return f"{text}, but even the fixed rule is safe only if {NO_OLD_STATE}"
     return ""
 
