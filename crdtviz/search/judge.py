@@ -11,7 +11,7 @@ from ..base.callbacks import with_four_arguments
 from ..base.errors import check_seconds
 from ..base.guard import Case, Outcome, guarded, users_call
 from ..base.limits import now
-from ..base.messages import combined
+from ..base.messages import Message, combined
 from ..base.words import amount, series
 from ..runs.possible import first_schedule
 from ..runs.storage import clock_readings
@@ -157,7 +157,8 @@ class Judge:
         if finished and self._has_late_states():
             notes.append(NO_LATE_STATES)
         if self.family.purging:
-            notes.append(f"The search assumes that {self.family.purging.assumption}.")
+            assumption = f"The search assumes that {self.family.purging.assumption}."
+            notes.append(Message(assumption, "network"))
         if not unfinished and "reliance" not in self.omit_advice:
             two = self.three[:2]
             notes.append(reliance(self.subject, two, self.elements, self.tally.done))

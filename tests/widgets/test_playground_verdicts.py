@@ -6,10 +6,11 @@ from html import unescape
 import ipywidgets as w
 import pytest
 
-from crdtviz import Playground, Trace
+from crdtviz import FAMILIES, Playground, Trace, Workshop
 from crdtviz.models import OrFixed
 from crdtviz.widgets.playground.form import LOAD
 from tests import says
+from tests.notebooks.designs import PassesAcksOn
 from tests.search.corpus import example
 from tests.widgets.playground import choose, press
 
@@ -171,3 +172,13 @@ def test_a_step_that_a_class_need_not_expect_is_not_held_against_it(typed):
     assert "KeyError" in ground.says.value
     ground.buttons["Undo"].click()
     assert ground.says.value == before
+
+
+@pytest.mark.slow
+def test_a_pass_of_a_class_that_purges_has_the_assumption_beside_it(monkeypatch):
+    monkeypatch.setattr("crdtviz.widgets.break_it.SECONDS", 100)
+    assumption = FAMILIES["tombstone_gc"].purging.assumption
+    workshop = Workshop("tombstone_gc", PassesAcksOn)
+    assert workshop.solved and assumption in " ".join(workshop.report.remarks)
+    unfolded, *_ = Playground(PassesAcksOn, "tombstone_gc").says.value.split("<details>")
+    assert "✓" in unfolded and assumption in unfolded

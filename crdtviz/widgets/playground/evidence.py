@@ -61,7 +61,9 @@ class Evidence:
         if self.found is None:
             return f"{subject} is right so far, but other schedules may break it."
         if self.found.outcome is Outcome.PASSED:
-            return f"✓ {subject} is right in every schedule that was tried."
+            purging = own.family.purging
+            assumption = f" The search assumes that {purging.assumption}." if purging else ""
+            return f"✓ {subject} is right in every schedule that was tried.{assumption}"
         if self.found.outcome is Outcome.UNFINISHED:
             return f"{subject} is right so far, but the search for a counterexample did not finish."
         return f"✗ {subject} has a mistake that these screens do not show. {self.found.result or self.found.error}"
