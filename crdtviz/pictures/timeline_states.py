@@ -303,7 +303,10 @@ class StateTimeline:
         return title if timestamp is None else f"{title} t={timestamp}"
 
     def _remark(self, k: int, missed_by: str) -> str:
-        """Return a note on a wrong clock or a lost delta, if the step has one."""
+        """Return a note on a reset, a wrong clock or a lost delta, if the step needs one."""
+        kind, *_ = self._events.schedule[k - 1]
+        if kind == "reset" and self._events.family.rejoin:
+            return "the simulator tells all replicas"
         true_time, timestamp = self._times(k)
         if timestamp != true_time:
             return f"the true time is {true_time}"

@@ -41,7 +41,15 @@ def call_parts(event: Event, world: World, family: Family) -> tuple[list, list, 
         given.append((roles.pop("source"), roles.pop("number")))
     elif "source" in roles:
         given.append(roles.pop("source"))
+    if "leaver" in roles and family.rejoin:
+        roles["leaver"] = _present_name(roles["leaver"], world)
     return [here] if here else list(world), given, list(roles.values())
+
+
+def _present_name(name: str, world: World) -> str:
+    """Return the name that a replica got in its last reset, or else the given one."""
+    own_name = str(getattr(world[name], "me", ""))
+    return own_name if own_name.startswith(name + PRIME) else name
 
 
 def next_delta(world: World, name: str) -> tuple[str, int]:

@@ -535,3 +535,18 @@ def test_a_rule_gets_the_semantics_of_its_variant(name, schedule, view):
     trace = Trace(name, rule, schedule)
     assert trace.view(-1, "b") == view and last(trace).status == "good"
     assert not misfit(family, rule)
+
+
+@pytest.mark.parametrize("resets", [1, 2])
+def test_after_a_reset_the_new_updates_have_the_new_name_and_nobody_else_moves(resets):
+    trace = Trace(GC, "fixed", f"add ana x; ana -> ben; {'reset ana; ' * resets} add ana y; ana -> ben")
+    assert trace.worlds[-1]["ben"].delivered == {"ana": 1, "ana" + "\u2032" * resets: 1}
+    assert [move.replica for move in StateGraph(trace).moves_in(3)] == ["ana"]
+    for text in (verdict(trace, 3).cause, StateTimeline([trace]).alt_text()):
+        assert says(text, "simulator … all replicas")
+
+
+@pytest.mark.parametrize(("step", "stays"), [("", True), ("depart b;", False), ("a -> b; ack b a;", False)])
+def test_a_purge_waits_for_a_replica_that_was_reset_until_it_acknowledges_or_leaves(step, stays):
+    trace = Trace(GC, "fixed", f"add a x; rem a x; a -> b; ack b a; reset b; {step} purge a")
+    assert bool(trace.worlds[-1]["a"].tombstones) == stays

@@ -32,7 +32,7 @@ def test_an_empty_replica_has_no_lines(family):
         ("causal_context", "add ben x; add ben y; delta ben ana 2", ["y (ben, 2)", "cloud (ben, 2)"]),
         ("causal_context", "add ben x; add ben y; rem ben y; delta ben ana 3", ["cloud (ben, 2)", "removed: (ben, 2)"]),
         ("tombstone_gc", "add ana x; add ana y; rem ana x", ["y, tombstone of x", "vector {ana: 3}"]),
-        ("tombstone_gc", "add ana x; merge ana ben; reset ana; merge ben ana", ["x", "vector {ana′: 1}"]),
+        ("tombstone_gc", "add ana x; merge ana ben; reset ana; merge ben ana", ["x", "vector {ana: 1}"]),
         ("lww_map", "set ana x a 1; set ana y b 2; rem ana y 2", ["x: a (time 1, ana)", "y: removed … ana, write 2)"]),
         ("playlist:1", "add ana x; rem ana x", ["ana added x", "ana removed x"]),
     ],

@@ -3,8 +3,6 @@
 `invariant` checks and explains a purge, `drawing` has the pictures, and `schedules` says when a purge is safe.
 """
 
-from itertools import accumulate, repeat
-
 from ...models.common import joined as joined
 from ...models.tombstone_gc import GcAttempt, GcBroken, GcFixed
 from ...models.tombstone_gc import TombstoneGc as TombstoneGc
@@ -27,19 +25,13 @@ from .schedules import overtaken as overtaken
 
 
 def rejoin(world, me, before):
-    """Let a replica that lost its data start again: its acks are dropped, and its old removals get a new origin."""
-    known = {who for replica in world.values() for who in replica.delivered}
-    past = next(name for name in accumulate(repeat("\u2032"), initial=me) if name not in known)
-
-    def renamed(table):
-        return {past if who == me else who: number for who, number in table.items()}
-
-    for replica in world.values():
-        replica.tombstones = {(what, past if who == me else who, number) for what, who, number in replica.tombstones}
-        replica.delivered = renamed(replica.delivered)
-        replica.acks = {who: renamed(table) for who, table in replica.acks.items() if who != me}
+    """Tell all replicas that one has lost its data: its new name replaces the old one, whose acks are dropped."""
     new = world[me]
-    new.me, new.members, new.departed, new.added = me, before.members, before.departed, before.added
+    new.departed, new.added = before.departed, before.added
+    members = (before.members - {before.me}) | {new.me}
+    for replica in world.values():
+        replica.members = members
+        replica.acks.pop(before.me, None)
 
 
 LEGEND = {"cell": "a version vector: updates made by each replica, not acks"}

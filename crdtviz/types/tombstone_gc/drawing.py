@@ -71,8 +71,9 @@ def confirmations(worlds: list[World], me: str) -> Iterator[tuple[str, Row]]:
     before, mine = previous(worlds)[me], worlds[-1][me]
     alike: dict[tuple[Field, ...], list[str]] = {}  # the elements with the same acknowledgements
     for stone in sorted(before.tombstones | mine.tombstones):
-        if mine.acks or stone[1] == me or stone not in mine.tombstones:
-            alike.setdefault(acknowledgements(mine, stone, me), []).append(stone[0])
+        if mine.acks or stone[1] == mine.me or stone not in mine.tombstones:
+            fields = acknowledgements(mine, stone, mine.me)
+            alike.setdefault(fields, []).append(stone[0])
     for fields, elements in alike.items():
         if fields:
             yield f"removal of {series(elements)}" if len(alike) > 1 else "", list(fields)

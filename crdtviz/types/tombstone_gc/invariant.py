@@ -86,8 +86,9 @@ def outdated_acks(schedule: Sequence[Event], worlds: Sequence[World]) -> Iterato
     """Explain why an acknowledgement does not count, if the last event is a purge or a reset."""
     kind, name, *_ = schedule[-1]
     before = worlds[-2]
-    if kind == "reset" and any(name in replica.acks for replica in before.values()):
-        yield f"{name} counts as a new member, so its earlier acknowledgements are dropped"
+    if kind == "reset":
+        old, new = before[name].me, worlds[-1][name].me
+        yield f"the simulator tells all replicas that {new} replaces {old}, whose acknowledgements no longer count"
     if kind == "purge":
         me = before[name]
         reporting_members = me.acks.keys() & (me.members - me.departed)
