@@ -178,7 +178,7 @@ class ThreadStream:
 
 
 def redirect_terminal() -> None:
-    """Replace the output streams and `input`, until `redirections` is closed."""
+    """Replace the output streams, `input` and a notebook's `display`, until `redirections` is closed."""
     real_input = builtins.input
 
     def redirected_input(*prompt: object) -> str:
@@ -190,6 +190,24 @@ def redirect_terminal() -> None:
     redirections.enter_context(redirect_stderr(ThreadStream(sys.stderr)))
     redirections.callback(setattr, builtins, "input", real_input)
     builtins.input = redirected_input
+    ipython = sys.modules.get("IPython")
+    shell = ipython.get_ipython() if ipython else None
+    if publisher := getattr(shell, "display_pub", None):
+        _redirect_display(publisher)
+
+
+def _redirect_display(publisher: Any) -> None:
+    """Let `display` print its text. An output that can be updated, such as the progress of a search, is still shown."""
+    real_publish = publisher.publish
+
+    def publish(data: dict, *arguments: Any, **options: Any) -> None:
+        if current_buffer() and not options.get("transient"):
+            print(data.get("text/plain", ""))
+        else:
+            real_publish(data, *arguments, **options)
+
+    redirections.callback(setattr, publisher, "publish", real_publish)
+    publisher.publish = publish
 
 
 @contextmanager

@@ -10,7 +10,7 @@ import time
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import ExitStack, contextmanager
-from traceback import StackSummary
+from traceback import StackSummary, walk_stack
 from types import FrameType, SimpleNamespace
 from typing import Any, NamedTuple
 
@@ -40,7 +40,7 @@ def uses(action: Callable[[], object]) -> dict[str, list[Use]]:
 
     def watch(frame: FrameType, event: str, called: Any) -> None:
         what = _source(called) if event == "c_call" else ""
-        if not what or frame.f_code.co_name == "__hash__":
+        if not what or frame.f_code.co_name == "__hash__" or _is_in_display(frame):
             return
         while what == "chance" and frame.f_back and frame.f_globals.get("__name__") in RANDOM_MODULES:
             frame = frame.f_back
@@ -59,6 +59,12 @@ def uses(action: Callable[[], object]) -> dict[str, list[Use]]:
         afterwards.callback(sys.setprofile, None)
         action()
     return found
+
+
+def _is_in_display(frame: FrameType) -> bool:
+    """Return whether a frame runs on behalf of IPython's `display`, which has no effect on a replica."""
+    modules = (caller.f_globals.get("__name__") for caller, _ in walk_stack(frame))
+    return "IPython.core.display_functions" in modules
 
 
 def _source(called: Any) -> str:

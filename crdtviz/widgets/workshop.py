@@ -105,9 +105,9 @@ class Workshop:
     ""), with `words`, the same as lines of text. Errors that the rule raises are part of the result. `hints` is a list
     of hints for the mistake, from the first to the clearest.
 
-    If the code calls `print`, the result shows the output of each step of the counterexample, or else of an example
-    run. There, `print(self)` shows the fields of a replica. If the code raises an error, the verdict has the line and
-    the values of its variables. A whole class that fails at once gets only the line.
+    If the code calls `print` or `display`, the result shows the output of each step of the counterexample, or else of
+    an example run. There, `print(self)` shows the fields of a replica. If the code raises an error, the verdict has the
+    line and the values of its variables. A whole class that fails at once gets only the line.
     """
 
     def __init__(

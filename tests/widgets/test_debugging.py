@@ -4,12 +4,14 @@ import time
 from math import inf
 
 import pytest
+from nbformat.v4 import new_code_cell, new_notebook
 
 from crdtviz import FAMILIES, Exercise, Workshop
 from crdtviz.base.limits import at_most
 from crdtviz.types.family import joined
 from tests import says
 from tests.cases import slow
+from tests.notebooks.execute import client
 from tests.widgets.answers import Operations
 
 NAMES = ["ana", "ben"], ["milk", "eggs"]
@@ -222,3 +224,17 @@ def test_a_missing_self_is_named_in_a_whole_class_but_not_for_other_mistakes():
     assert "decrement(self)" in Workshop("counter", counter).reason
     for source in ("def tag(self, replica, counter): return 1", "def tag(self, replica, element, counter): return x"):
         assert "self" not in Workshop("or_set", defined(source, "tag")).reason
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("first_line", ["", "from IPython.display import display"])
+def test_display_in_a_rule_is_treated_like_print(first_line, tmp_path):
+    rule = "def tag(self, replica, element, counter):\n    {}(counter)\n    return replica, counter\n"
+    cells = [f"{first_line}\nfrom crdtviz import Workshop"]
+    cells += [rule.format(function) + 'Workshop("or_set", tag)' for function in ("print", "display")]
+    notebook = new_notebook(cells=[new_code_cell(source) for source in [*cells, "display(1)"]])
+    client(notebook, tmp_path).execute()
+    _, printed, displayed, afterwards = (cell.outputs for cell in notebook.cells)
+    assert len(displayed) == len(printed)
+    assert displayed[-1].data["text/plain"] == printed[-1].data["text/plain"]
+    assert [output.output_type for output in afterwards] == ["display_data"]
