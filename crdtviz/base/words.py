@@ -13,6 +13,7 @@ from typing import Any
 RIGHT_TO_LEFT = "\u2068?([\u0590-\u08ff\ufb1d-\ufefc]+(?: [\u0590-\u08ff\ufb1d-\ufefc]+)*)\u2069?"
 HIDDEN_SPACE = re.compile(r"[^\S ]| (?= )|(?<= ) ")  # all but a single space
 SPACE_SIGNS = {"\n": "↵", "\r": "↵", "\t": "⇥"}
+SEPARATOR = re.compile(", | and ")  # between the items of a list
 ADDRESS = re.compile(" at 0x[0-9a-fA-F]+")  # in the `repr` of an object; it differs in each run
 LONG_ID = re.compile(r"(?=[a-f.:-]*\d)[\da-f.:-]{16,}")  # such as a UUID, a random number or the time
 
@@ -116,14 +117,22 @@ def shown(held: Any, number: str = "") -> str:
     if isinstance(held, tuple):
         return "(" + ", ".join(map(shown, held)) + ")"
     if isinstance(held, (set, frozenset)):
-        return ", ".join(sorted(map(shown, held))) or "nothing"
+        return ", ".join(sorted(map(shown_item, held))) or "nothing"
     if isinstance(held, list):
-        return ", ".join(map(shown, held)) or "nothing"
+        return ", ".join(map(shown_item, held)) or "nothing"
     with suppress(Exception):
         bare: Any = object.__repr__  # it would show an address
         if type(held).__repr__ is not bare:
             return str(visible(held))
     return inside(held)
+
+
+def shown_item(item: Any) -> str:
+    """Return an item of a list as text, in quotes if it would read like several."""
+    text = shown(item)
+    if isinstance(item, str) and item == item.strip() and SEPARATOR.search(item):  # or else `visible` adds quotes
+        return f'"{text}"'
+    return text
 
 
 @recursive_repr()

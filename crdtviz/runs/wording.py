@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from typing import Any
 
-from ..base.words import series, shown
+from ..base.words import series, shown, shown_item
 
 
 def items(view: list[Any]) -> str:
     """Return what a screen shows, for use in a sentence: "eggs and milk", or "nothing"."""
-    texts = [shown(item) for item in view]
+    texts = [shown_item(item) for item in view]
     return series(texts) if view else "nothing"
 
 

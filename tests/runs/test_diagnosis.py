@@ -16,7 +16,7 @@ from crdtviz.pictures.graphs.captions import captions
 from crdtviz.pictures.graphs.model import StateGraph
 from crdtviz.pictures.player.rules import calls_as_text
 from crdtviz.pictures.player.screens import screen, storage
-from crdtviz.pictures.timeline import Timeline
+from crdtviz.pictures.timeline import Timeline, alt_text
 from crdtviz.pictures.timeline_states import StateTimeline
 from crdtviz.runs.calls import RecordedTrace
 from crdtviz.runs.diagnosis import diagnose
@@ -550,3 +550,12 @@ def test_after_a_reset_the_new_updates_have_the_new_name_and_nobody_else_moves(r
 def test_a_purge_waits_for_a_replica_that_was_reset_until_it_acknowledges_or_leaves(step, stays):
     trace = Trace(GC, "fixed", f"add a x; rem a x; a -> b; ack b a; reset b; {step} purge a")
     assert bool(trace.worlds[-1]["a"].tombstones) == stays
+
+
+@pytest.mark.parametrize("value", ["eggs, milk", "salt and pepper"])
+def test_one_value_does_not_read_like_two(value):
+    trace = Trace("mv_register", "attempt", f"write a '{value}'; a -> b; write b tea; a -> b")
+    _, text, cause = verdict(trace, 4)
+    for words in (text, cause, alt_text([trace])):
+        assert f'"{value}"' in words and '""' not in words
+    assert f'shows "{value}"' in alt_text([trace])
