@@ -19,6 +19,7 @@ BOX = Rect(0, 0, WIDTH, LEADING, "", radius=4)
 LINE = (0, LEADING / 2), (WIDTH, LEADING / 2)
 SPACING = 20  # between the entries of a line
 LONGEST = 12  # characters of a field in a sample
+SOME_STEPS = "a step, unless it changes nothing or follows earlier arrows"
 
 
 class Symbol(NamedTuple):
@@ -61,9 +62,17 @@ def _boxes_and_arrows(drawings: Sequence[Drawing], steps: Sequence[int]) -> Iter
     if any(drawing.dot is not None for drawing in drawings):
         yield Symbol([Rect(0, 2, DOT, DOT, "state")], "the empty state")
     if styles:
-        yield Symbol([Arrow(LINE, "past")], "a step")
+        has_gaps = any(_lacks_an_arrow(drawing, steps) for drawing in drawings)
+        yield Symbol([Arrow(LINE, "past")], SOME_STEPS if has_gaps else "a step")
     if "dotted" in styles:
         yield Symbol([Arrow(LINE, "dotted")], "from the sender's state")
+
+
+def _lacks_an_arrow(drawing: Drawing, steps: Sequence[int]) -> bool:
+    """Return whether a step has no arrow in the last picture of a whole run."""
+    last = steps[-1]
+    with_arrow = {link.move.step for link in drawing.links[last] if link.style != "dotted"}
+    return not drawing.column.focus and len(with_arrow) < last
 
 
 def _marked_steps(drawing: Drawing, steps: Sequence[int]) -> set[int]:

@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import pytest
 
-from crdtviz import FAMILIES, Player
+from crdtviz import FAMILIES, Player, Trace, draw_merge_graph
 from crdtviz.pictures.graphs.legend import legend
 from crdtviz.pictures.graphs.shapes import Arrow, Rect, Text
 from crdtviz.pictures.player.graph import GraphFigure
@@ -75,3 +75,10 @@ def test_a_notation_of_your_own_can_have_one_sentence_as_its_legend():
     player = Player(mine, "add ana x", graph=True)
     assert "A is &lt;ana&gt;." in player.html()
     assert "A is &lt;ana&gt;." in GraphFigure(player.traces)._repr_mimebundle_()["text/html"]
+
+
+@pytest.mark.parametrize(("step", "is_explained"), [("a -> b", True), ("b -> a", True), ("add b w", False)])
+def test_the_legend_says_which_steps_have_no_arrow(step, is_explained):
+    trace = Trace("or_set", "fixed", f"add a x; add a y; {step}; add a z")
+    words = " ".join(text.get_text() for text in draw_merge_graph(trace).texts)
+    assert ("earlier arrows" in words) == is_explained
