@@ -65,6 +65,14 @@ def refuse_replicas(*arguments: Any) -> None:
                 raise ScheduleError(f"a picture needs steps, and not a replica; {remedy}")
 
 
+def refuse_version(schedule: Any) -> None:
+    """Raise ScheduleError if a version is given in the place of the schedule, which is where a Trace takes it."""
+    is_name = isinstance(schedule, str) and schedule in ("broken", "attempt", "fixed")
+    if is_name or callable(schedule):
+        order = "data type, schedule, replicas, versions=[…]"
+        raise ScheduleError(f"the second argument is a version; pass the arguments in this order: {order}")
+
+
 def _is_replica(value: Any) -> bool:
     if isinstance(value, type):
         return False

@@ -118,6 +118,22 @@ def other_data(family: Family, version: type) -> str:
     return ""
 
 
+def other_method(family: Family, rule: Callable) -> str:
+    """Return a message if a function has the name of another method, and cannot be called as the rule; or else ""."""
+    name = getattr(rule, "__name__", "")
+    if not isfunction(rule) or name == family.rule or not hasattr(family.base, name):
+        return ""
+    if takes(family.version(rule), family.rule, _arguments_of_rule(family)):
+        return ""
+    problem = f"A function replaces the rule of this data type, which is `{family.rule}`."
+    return f"{problem} To replace `{name}`, write a subclass of `{family.fixed.__name__}`, and pass that class."
+
+
+def _arguments_of_rule(family: Family) -> list[str]:
+    _, *arguments = signature(getattr(family.fixed, family.rule)).parameters
+    return arguments
+
+
 def missing_self(family: Family, rule: Callable) -> str:
     """Return a message if a rule, or a method of a class, has all parameters except `self`; or else ""."""
     version = original(family.version(rule))
@@ -126,9 +142,7 @@ def missing_self(family: Family, rule: Callable) -> str:
         if family.is_operation_based(rule):
             needs["apply"] = ["operation"]
     else:
-        fixed_rule = getattr(family.fixed, family.rule)
-        _, *arguments = signature(fixed_rule).parameters
-        needs = {family.rule: arguments}
+        needs = {family.rule: _arguments_of_rule(family)}
     for name, arguments in needs.items():
         method = getattr_static(version, name, None)
         if not isfunction(method) or takes(version, name, arguments):

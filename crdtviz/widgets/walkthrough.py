@@ -18,7 +18,7 @@ from ..base.guard import Case, users_call
 from ..base.words import capitalized, isolate, series
 from ..compat.importer import restore_names
 from ..pictures.player import Player
-from ..pictures.replicas import Recorded, refuse_beside_recording, refuse_replicas
+from ..pictures.replicas import Recorded, refuse_beside_recording, refuse_replicas, refuse_version
 from ..pictures.timeline import check_picture
 from ..runs.clocks import wrong_clock
 from ..runs.trace import Trace
@@ -91,6 +91,7 @@ class Walkthrough(Panel):
         elements: Sequence[str] = (),
     ):
         refuse_replicas(family, schedule, replicas, versions)
+        refuse_version(schedule)
         recording = None
         if isinstance(family, Recorded):
             refuse_beside_recording(schedule=schedule, replicas=replicas)

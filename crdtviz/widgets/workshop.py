@@ -42,7 +42,7 @@ from .report import CONSEQUENCE, TRIED, Report
 from .solved import solved
 from .stories import opening_story, replay_story
 from .symptoms import KINDS as KINDS  # it was released with this module
-from .symptoms import error_in, faults, misfit, missing_self, other_data, returned, source_of, unusual
+from .symptoms import error_in, faults, misfit, missing_self, other_data, other_method, returned, source_of, unusual
 from .variables import values_at
 from .watchdog import Stuck, watching_class, watching_rule
 
@@ -143,6 +143,8 @@ class Workshop:
         try:
             if not callable(rule):
                 self.refuse(f"Pass the function itself, as in Workshop({self.family!r}, {find(self.family).rule}).")
+            elif problem := other_method(find(self.family), rule):
+                self.refuse(problem)
             elif problem := missing_self(find(self.family), rule):
                 self.refuse(problem)
             elif not isinstance(rule, type) and (problem := misfit(find(self.family), rule)):

@@ -2,7 +2,7 @@
 
 import pytest
 
-from crdtviz import Player, ScheduleError, Trace, Workshop, draw_merge_graph, timeline
+from crdtviz import Player, ScheduleError, Trace, Walkthrough, Workshop, draw_merge_graph, timeline
 from crdtviz.models import DeltaFixed, DeltaSet
 from tests import says
 
@@ -25,3 +25,20 @@ def test_an_update_that_does_not_return_its_delta_is_told_so(method, number, res
     with pytest.raises(TypeError, match=message):
         Player("causal_context", f"{steps}; delta a b {number}", versions=version)
     assert says(Workshop("causal_context", version).reason, f"{method} … return its delta")
+
+
+def merge(self, source):
+    pass
+
+
+@pytest.mark.parametrize(("family", "rule"), [("or_set", "tag"), ("mv_register", "seen")])
+def test_a_function_for_another_method_is_told_to_become_a_subclass(family, rule):
+    assert says(" ".join(Workshop(family, merge).said), f"`{rule}` … `merge` … subclass")
+
+
+@pytest.mark.parametrize("version", [DeltaFixed, DeltaFixed.absorbs, "broken"])
+def test_a_version_in_the_place_of_the_schedule_is_told_the_order(version):
+    with pytest.raises(ScheduleError, match="schedule, replicas, versions"):
+        Player("causal_context", version, "add nora x", ["nora"])
+    with pytest.raises(ScheduleError, match="schedule, replicas, versions"):
+        Walkthrough("causal_context", version, "add nora x")

@@ -19,7 +19,7 @@ from ...runs.verdicts import Verdict, verdict
 from ...types import Family
 from ...types.family import Versions, version_list
 from ...types.roles import gone
-from ..replicas import Recorded, refuse_beside_recording, refuse_replicas
+from ..replicas import Recorded, refuse_beside_recording, refuse_replicas, refuse_version
 from ..timeline import Timeline, check_picture, neighbours
 from .graph import graph_view
 from .pages import PAGES, CellOutput, render
@@ -104,6 +104,7 @@ class Player(CellOutput):
         code: bool | Literal["calls"] = False,
     ):
         refuse_replicas(family, schedule, replicas, versions)
+        refuse_version(schedule)
         replay = None
         if isinstance(family, Recorded):
             refuse_beside_recording(schedule=schedule, replicas=replicas, clocks=clocks)
