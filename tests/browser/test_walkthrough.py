@@ -137,6 +137,7 @@ def test_before_the_first_step_a_graph_has_all_its_boxes_but_not_their_contents(
     plain.set_content(document([player_of(LESSONS[2])]))
     places = "all => all.map(box => JSON.stringify(box.getBoundingClientRect()))"
     empty = plain.locator(".outline rect:visible").evaluate_all(places)
-    assert set(plain.locator(".plot text:visible").all_text_contents()) == {"mia", "noah", "pia"}
+    texts = plain.locator(".plot text:visible").all_text_contents()
+    assert {text for text in texts if not text.startswith("step ")} == {"mia", "noah", "pia"}
     plain.locator("[name=step]").last.check(force=True)
     assert empty == plain.locator(".state:visible").evaluate_all(places) != []

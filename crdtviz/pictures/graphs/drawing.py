@@ -143,13 +143,16 @@ class Drawing:
         return [*self.shapes[k], *self.box_contents(k)]
 
     def outline(self) -> Iterator[Shape]:
-        """Yield the arrows and the empty boxes of the finished graph, without what marks a fault."""
+        """Yield the arrows and boxes of the finished graph, without faults. A box has the step that will reach it."""
         last = self.steps[-1]
         for link in self.links[last]:
             if link.style != "missed":
                 yield Arrow(self.positions.lines[link.track], "dotted" if link.style == "dotted" else "")
-        for place in self.reached(last):
-            yield self.positions.frames[place]._replace(style="")
+        for state in self.column.visible(last):
+            frame = self.frame(state)
+            yield frame._replace(style="")
+            if step := self.graph.states[state].step:
+                yield _step_label(step, frame)
 
     def frame(self, state: int) -> Rect:
         """Return the frame of a state."""
@@ -256,6 +259,16 @@ class Drawing:
             frame, content = self.positions.frames[dashed], self.missed[dashed]
             yield from centred(frame, content, content.shapes)
             yield from centred(frame, content, content.outlines(fault.missing_fields, "lacking"))
+
+
+def _step_label(step: int, frame: Rect) -> Text:
+    """Return the number of a step in the middle of a frame, with the word "step" if there is room."""
+    text = f"step {step}"
+    if text_width(text) + PAD > frame.width:
+        text = str(step)
+    x = frame.x + (frame.width - text_width(text)) / 2
+    y = frame.y + (frame.height - LEADING) / 2
+    return Text(x, y, text, "quiet")
 
 
 def centred(frame: Rect, content: Content, shapes: Iterable[Shape]) -> list[Shape]:

@@ -1,5 +1,6 @@
 """A legend has the symbols of its picture, and no others."""
 
+import re
 from dataclasses import replace
 
 import pytest
@@ -82,3 +83,9 @@ def test_the_legend_says_which_steps_have_no_arrow(step, is_explained):
     trace = Trace("or_set", "fixed", f"add a x; add a y; {step}; add a z")
     words = " ".join(text.get_text() for text in draw_merge_graph(trace).texts)
     assert ("earlier arrows" in words) == is_explained
+
+
+def test_before_the_first_step_each_box_names_the_step_that_will_reach_it():
+    page = Player("or_set", "add a x; a -> b; add b y", versions="fixed", graph=True).html()
+    outline = page.partition("<g class=outline>")[2].partition("<g class=replica")[0]
+    assert re.findall(r"step (\d+)</text>", outline) == ["1", "3"]
