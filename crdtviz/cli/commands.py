@@ -86,7 +86,8 @@ def do_check(options: argparse.Namespace) -> tuple[str, int]:
     (name,) = named(version)
     results = run_cases(options.family, version, options.variant) if law == "shows" else []
     if options.variant and not results:
-        raise ScheduleError(f"there are no published cases for {name} as {options.family}; leave out --variant")
+        problem = f"the data type {options.family} has no published cases that apply to {short(name)}"
+        raise ScheduleError(f"{problem}; leave out --variant")
     cases = [observation(case, result) for case, result in results]
     parts = [] if options.variant else marks(options.family, version, options.seconds, law=law)
     passed = all(one["passed"] for one in (*cases, *parts))

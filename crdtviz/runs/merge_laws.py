@@ -16,7 +16,7 @@ from ..base.messages import Message, combined
 from ..models.common import fields_of
 from .states import attribute_text, state_of
 from .trace import Trace
-from .wording import contrast
+from .wording import contrast, items
 from .world import as_version
 
 LAST_STEPS, MOST_PARTS = 15, 5  # how many steps are examined, and how many replicas and deltas are combined in each
@@ -152,9 +152,18 @@ class Experiments:
         for me, before, after, empty in self.update_at(k):
             both = self.merged(empty, after, before)
             if self.view(both) == self.view(self.merged(empty, before, after)):  # otherwise the merge is at fault
-                alone = f"a replica that merges {me}'s new state", self.merged(empty, after)
-                violation = f"The update in step {k} does not include the state before it"
+                only_new = self.merged(empty, after)
+                violation = f"After the update in step {k}, merging an older state {self._effect(only_new, both)}"
+                alone = f"a replica that merges {me}'s new state", only_new
                 yield Claim(violation, alone, ("one that also merges the old state", both))
+
+    def _effect(self, only_new: Any, both: Any) -> str:
+        """Say what an older state does to a replica that has the newer one."""
+        shown = self.view(only_new)
+        back = [item for item in self.view(both) if item not in shown]
+        if back and not self.trace.family.display.is_value:
+            return f"brings {items(back)} back"
+        return "changes the result"
 
     def associative(self, k: int) -> Iterator[Claim]:
         world = self.trace.worlds[k - 1]

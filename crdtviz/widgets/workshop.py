@@ -134,7 +134,7 @@ class Workshop:
             with suppress(KeyboardInterrupt, ScheduleError):  # the verdict must not get lost
                 self._report_prints(find(family).version(rule), replicas, elements)
         if callable(rule) and elsewhere(rule):
-            remark = f"(This cell does not define `{rule.__name__}`: the one from an earlier run was tested.)"
+            remark = f"(This tested `{rule.__name__}` from an earlier run. If you edit it, run its cell again.)"
             self.report.remarks.append(remark)
         self.said = self.score + self.report.summary()
 

@@ -15,7 +15,7 @@ from tests.search.corpus import example
     ("tested", "said"),
     [
         (("lww_element_set", "broken"), "commutative … shows x … shows nothing"),
-        (("mv_register", "attempt"), "step 3 … not include … y … x and y"),
+        (("mv_register", "attempt"), "step 3 … brings x back … y … x and y"),
         (("causal_context", "broken"), "associative … x and y … shows y"),
         (example("wrong_mv_twice"), "idempotent … shows x and x, … x, x and x"),
         (example("more_sets:DrainsSource"), "changes its source … nothing … x"),

@@ -8,7 +8,10 @@ import pytest
 
 from crdtviz import FAMILIES, Playground, Trace, Workshop
 from crdtviz.models import OrFixed
+from crdtviz.search.found import Found
+from crdtviz.search.stopping import SLOW
 from crdtviz.widgets.playground.form import LOAD
+from crdtviz.widgets.playground.playground import without_find
 from tests import says
 from tests.notebooks.designs import PassesAcksOn
 from tests.search.corpus import example
@@ -182,3 +185,8 @@ def test_a_pass_of_a_class_that_purges_has_the_assumption_beside_it(monkeypatch)
     assert workshop.solved and assumption in " ".join(workshop.report.remarks)
     unfolded, *_ = Playground(PassesAcksOn, "tombstone_gc").says.value.split("<details>")
     assert "✓" in unfolded and assumption in unfolded
+
+
+def test_a_search_that_is_too_slow_names_a_remedy_that_exists():
+    found = Found(None, 0, ("ana", "ben"), error=SLOW)
+    assert "Workshop" in without_find(found) and "seconds" not in without_find(found)

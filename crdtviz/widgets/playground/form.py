@@ -37,7 +37,7 @@ class Form(Panel):
         self.kind = w.Dropdown(options=titles, description="Data type", **look)
         self.report = w.Dropdown(options=reports, description="A public report", **look)
         self.names = w.Text(description="Who takes part", **field)
-        self.story = w.Textarea(description="The schedule", rows=7, **field)
+        self.story = w.Textarea(description="The schedule (tap outside to apply it)", rows=7, **field)
         self.controls = self.kind, self.report, self.names, self.story
         self.item = w.Text(description="A new item", placeholder="for example, oat milk", **field)
         self.new_item = w.HBox([self.item], layout=WRAP)

@@ -30,6 +30,7 @@ from ...search.found import Found
 from ...search.hunt import hunt
 from ...search.judge import Judge
 from ...search.shrink import endless, shrink
+from ...search.stopping import SLOW
 from ...types import FAMILIES, Family, find
 from ...types.roles import gone
 from .. import break_it
@@ -48,6 +49,7 @@ DEFAULT_REPLICAS = ("ana", "ben")
 ITEMS = ("milk", "eggs", "tea", "bread", "rice", "soap")
 THINGS = ("door", "car", "lamp", "wall", "coat", "cup")  # for data types in which an element has a colour
 SHOWN = "kind", "report", "names", "story"  # the fields of a draft that the controls show, in their order
+TIME_LIMIT = "The search reached the time limit of the playground. A Workshop gives your class more time."
 FRAME = '<div style="opacity:{}">{}</div>'  # while a schedule is invalid, the last picture stays, but dimmed
 
 
@@ -78,7 +80,7 @@ def _default_replicas(schedule: str, family: Family) -> Sequence[str]:
 def without_find(found: Found) -> str:
     """Describe a search that has found no counterexample. The long list of what it has tried is folded."""
     if found.outcome is not Outcome.PASSED:
-        return str(found)
+        return str(found).replace(SLOW, TIME_LIMIT)
     return Markup("<details><summary>What was tried, and what is assumed</summary>{}</details>").format(str(found))
 
 
