@@ -559,3 +559,15 @@ def test_one_value_does_not_read_like_two(value):
     for words in (text, cause, alt_text([trace])):
         assert f'"{value}"' in words and '""' not in words
     assert f'shows "{value}"' in alt_text([trace])
+
+
+@pytest.mark.parametrize("value", ["x", "z"])
+def test_a_vector_that_is_too_small_is_wrong_data_also_if_the_value_is_written_again(value):
+    trace = Trace("mv_register", "broken", f"write a x; write b y; b -> a; write a {value}")
+    box = StateTimeline([trace]).versions[0].box(4, "a")
+    assert box.stored.outlined and not box.missing.outlined
+
+
+def test_of_three_adds_with_one_tag_the_cause_names_the_one_that_is_lost():
+    trace = Trace(OR, "broken", "add b milk; add a tea; add c milk; rem c milk; c -> a")
+    assert says(last(trace).faults[3], "c's milk … tea")

@@ -110,7 +110,7 @@ AbsorbsTheFirst = type("AbsorbsTheFirst", (DELTA.base,), {"absorbs": lambda self
         (LWW, forgets(int.__gt__), "add a x 4\nrem a x 5\nmerge a b", []),
         (LWW, forgets(int.__ge__), "add a x 5\nrem a x 5\nmerge a b", ["b's merge ignores that x was added"]),
         (LWW, Empties, "add a x 1\nmerge a b", ["erases the add of x from a"]),
-        (OR, "broken", "add a x\nmerge a b\nrem a x\nadd b y", ["b's y … tag 1 … removed"]),
+        (OR, "broken", "add a x\nmerge a b\nrem a x\nadd b y", ["b's y … tag 1 … removed", "tag 1 … x"]),
         (OR, "broken", "add a x\nadd b y", ["b's y … tag 1 … a's x"]),
         (OR, "attempt", "add d x\nadd b x\nadd a x\nadd c x", ["c's x … tag (x, 1) … earlier add of x"]),
         (OR, TagsAlike, "add a x\nadd a x", ["a's x … tag 0 … another x"]),
