@@ -1,0 +1,239 @@
+"""Explanations stay true when a story or a class changes a little. The stories are random, with fixed seeds."""
+
+import re
+from collections import Counter
+from functools import cache
+
+import pytest
+
+from crdtviz import FAMILIES, Trace, Workshop
+from crdtviz.pictures.graphs.captions import captions
+from crdtviz.pictures.graphs.model import StateGraph
+from crdtviz.pictures.player.rules import Rules
+from crdtviz.pictures.timeline_states import StateTimeline
+from crdtviz.runs.calls import RecordedTrace
+from crdtviz.runs.diagnosis import all_faults, diagnose
+from crdtviz.runs.merge_laws import violated_law
+from crdtviz.runs.verdicts import verdict
+from tests.runs.random_schedules import at_random
+
+FIVE = LWW, OR, MV, DELTA, GC = list(FAMILIES)[:5]
+REPLICAS = ["ana", "ben", "cleo"]
+ELEMENTS = {"w": "eggs", "x": "milk", "y": "rice", "z": "tea"}
+
+five_models = pytest.mark.parametrize("family", FIVE)
+wrong_versions = pytest.mark.parametrize("version", ["broken", "attempt"])
+
+
+def renamed(schedule, names):
+    return [tuple(names.get(part, part) for part in event) for event in schedule]
+
+
+@cache
+def stories(family, count=30):
+    steps = 22 if family == GC else 12  # it has more kinds of events
+    return [renamed(at_random(family, steps, seed, REPLICAS), ELEMENTS) for seed in range(count)]
+
+
+def boxes(trace):
+    """The boxes of the timeline with states, by step and replica."""
+    steps = StateTimeline([trace]).steps
+    return {(step.number, card.replica): box for step in steps for card in step.cards for box in card.boxes}
+
+
+def causes(trace):
+    """All causes that are given after any step, each with the step at fault."""
+    return {fault for k in range(len(trace) + 1) for fault in diagnose(trace, k, True).faults.items()}
+
+
+def explanations(trace):
+    """All that the phones, the merge graph and the timeline say."""
+    texts = [" ".join(verdict(trace, k)) for k in range(len(trace) + 1)]
+    texts += [f"{caption.result} {caption.fault}" for caption in captions(StateGraph(trace))]
+    return "\n".join([*texts, StateTimeline([trace]).alt_text()])
+
+
+def outlines(trace):
+    return [(box.stored.outlined, box.missing.outlined) for box in boxes(trace).values()]
+
+
+def with_rule_of(family, version, **methods):
+    """A subclass as a student writes it: it has a rule of its own, which is a copy of one of ours."""
+    data_type = FAMILIES[family]
+    rule = getattr(data_type.versions[version], data_type.rule)
+    return type("Mine", (data_type.base,), {data_type.rule: rule, **methods})
+
+
+def ignores_adds(self, source):
+    self.removes = source.removes | self.removes
+
+
+# The wrong versions of the OR-set and the delta set are left out: an add would change their tags and dots, and their
+# mistake is a wrong tag or dot in any case. The attempt of lesson 05 keeps too much, so it never lacks data.
+@pytest.mark.parametrize(
+    ("family", "version"), [(LWW, "broken"), (LWW, "attempt"), (LWW, ignores_adds), (GC, "broken")]
+)
+def test_an_unrelated_update_does_not_turn_missing_data_into_wrong_data(family, version):
+    updates = [("add", "soap", 1), ("rem", "soap", 1)] if family == LWW else [("add", "soap")]
+    compared = 0
+    for story in stories(family):
+        trace = Trace(family, version, story, REPLICAS)
+        for (k, name), box in boxes(trace).items():
+            if not box.missing.outlined:
+                continue
+            for replica in filter(None, trace.parties(k)):
+                for kind, *arguments in updates:
+                    longer = [*story[: k - 1], (kind, replica, *arguments), *story[k - 1 :]]
+                    changed = boxes(Trace(family, version, longer, REPLICAS))
+                    assert not changed[k + 1, name].stored.outlined, longer
+                    compared += 1
+    assert compared
+
+
+def is_about(item, trace, step):
+    """Whether the cause that is given for a step at the end of a run is about an item."""
+    cause = all_faults(trace)[step]
+    if item in cause:
+        return True
+    _, replica = trace.parties(step)
+    if trace.family is FAMILIES[MV]:  # it may name a value that had replaced the item
+        received = [trace.schedule[k - 1][2] for k in trace.received_steps(step, replica)]
+        return item in received and item not in trace.view(step - 1, replica)
+    if trace.version is FAMILIES[DELTA].versions["attempt"]:  # it names the earlier add whose dot the item reuses
+        return ("add", replica, item) in trace.schedule
+    return False
+
+
+@five_models
+@wrong_versions
+def test_each_wrong_item_has_a_cause_about_it_also_after_a_repair(family, version):
+    for story in stories(family, 150):
+        trace = Trace(family, version, story, REPLICAS)
+        for k, screens in enumerate(trace.screens):
+            for name, views in screens.items():
+                seen, right = map(Counter, views)
+                steps = trace.why(k, replicas=[name])
+                for item in (seen - right) + (right - seen):
+                    assert any(is_about(item, trace, step) for step in steps), (story[:k], name, item)
+
+
+@five_models
+@wrong_versions
+def test_other_names_in_the_same_order_change_only_the_names(family, version):
+    names = dict(zip([*REPLICAS, *ELEMENTS.values()], "dora emil finn apples beans corn dates".split()))
+    for story in stories(family, 10):
+        trace = Trace(family, version, story, REPLICAS)
+        other = Trace(family, version, renamed(story, names), [names[name] for name in REPLICAS])
+        expected = re.sub(r"\w+", lambda word: names.get(word[0], word[0]), explanations(trace))
+        assert explanations(other) == expected
+        assert outlines(other) == outlines(trace)
+
+
+def harmless_methods(family):
+    """Yield methods that change nothing: one that adds an unused field, and each update or merge in a wrapper."""
+    base = FAMILIES[family].base
+
+    def with_unused_field(self, me, members):
+        base.__init__(self, me, members)
+        self.name = me
+
+    def wrapped(name):
+        return lambda self, *arguments: getattr(base, name)(self, *arguments)
+
+    yield {"__init__": with_unused_field}
+    for name in [*FAMILIES[family].updates, "merge", "view"]:
+        if hasattr(base, name):
+            yield {name: wrapped(name)}
+
+
+@five_models
+@pytest.mark.parametrize("version", ["broken", "attempt", "fixed"])
+def test_a_harmless_subclass_has_the_same_views_and_no_other_causes(family, version):
+    for story in stories(family, 5):
+        parent = Trace(family, version, story, REPLICAS)
+        for methods in harmless_methods(family):
+            copy = Trace(family, with_rule_of(family, version, **methods), story, REPLICAS)
+            assert copy.screens == parent.screens
+            assert causes(copy) == causes(parent), story
+            assert StateGraph(copy).places == StateGraph(parent).places, story
+            if "__init__" in methods:
+                assert violated_law(copy) == violated_law(parent), story
+
+            # Its stored data is not examined, so a merge that changes its source is described in fewer words.
+            child = Trace(family, type("Mine", (parent.version,), methods), story, REPLICAS)
+            assert child.screens == parent.screens
+            assert all_faults(child).keys() <= all_faults(parent).keys(), story
+
+
+def does_nothing(self, *arguments):
+    pass
+
+
+def overwrites_the_time(self, element, time):
+    self.adds = self.adds | {element: time}
+
+
+def ignores_tombstones(self, source):
+    self.live |= source.live
+
+
+def does_not_count(self, element):
+    self.live.add((element, self.tag(self.me, element, self.count)))
+
+
+def appends(self, value):
+    vector = dict(self.seen())
+    vector[self.me] = vector.get(self.me, 0) + 1
+    self.siblings.append((value, vector))
+
+
+def takes_the_siblings(self, source):
+    self.siblings = list(source.siblings)
+
+
+def ignores_the_cloud(self, replica, counter):
+    return counter <= self.vector.get(replica, 0)
+
+
+def purges_all(self):
+    self.tombstones = set()
+
+
+@pytest.mark.parametrize(
+    ("family", "name", "method"),
+    [
+        (LWW, "rem", does_nothing),
+        (LWW, "add", overwrites_the_time),
+        (OR, "merge", ignores_tombstones),
+        (OR, "add", does_not_count),
+        (MV, "write", appends),
+        (MV, "merge", takes_the_siblings),
+        (DELTA, "claims", ignores_the_cloud),
+        (GC, "merge", ignores_tombstones),
+        (GC, "purge", purges_all),
+    ],
+)
+def test_a_right_rule_is_not_blamed_for_a_mistake_in_another_method(family, name, method):
+    version = with_rule_of(family, "fixed", **{name: method})
+    blamed = 0
+    for story in stories(family):
+        trace = RecordedTrace(family, version, story, REPLICAS)
+        for step, cause in causes(trace):
+            assert "rule" not in cause, story
+            assert not any(violation in cause for _, violation in trace.violations[step]), story
+            blamed += 1
+        for (calls,) in Rules([trace], source=False, faults=True).calls:
+            assert not any(call.at_fault for call in calls), story
+    assert blamed  # the steps are still named
+
+
+def test_a_write_that_keeps_old_values_is_named_but_not_said_to_reuse_a_vector():
+    trace = Trace(MV, with_rule_of(MV, "fixed", write=appends), "write a x; write a y")
+    assert list(trace.why(2)) == [2] and not any(trace.violations)
+
+
+@pytest.mark.parametrize(("family", "methods"), [(MV, {"write": appends}), (OR, {"add": does_not_count})])
+def test_an_exercise_gives_no_hint_about_a_rule_that_is_right(family, methods):
+    workshop = Workshop(family, with_rule_of(family, "fixed", **methods))
+    assert not workshop.solved and not workshop.hints
+    assert f"`{FAMILIES[family].rule}`" not in " ".join(workshop.said)
