@@ -1,5 +1,6 @@
 """No class can freeze a widget, whichever thread handles the tap."""
 
+import gc
 from collections import UserList
 from concurrent.futures import ThreadPoolExecutor
 
@@ -31,6 +32,9 @@ def templates():
 @pytest.fixture(autouse=True)
 def short_time_for_a_tap(monkeypatch, short_limits, templates):
     monkeypatch.setattr("crdtviz.widgets.break_it.SECONDS", 0.25)
+    gc.disable()  # the time to collect the garbage of earlier tests would count towards that limit
+    yield
+    gc.enable()
 
 
 @pytest.fixture
