@@ -130,9 +130,10 @@ def shown(held: Any, number: str = "") -> str:
 def shown_item(item: Any) -> str:
     """Return an item of a list as text, in quotes if it would read like several."""
     text = shown(item)
-    if isinstance(item, str) and item == item.strip() and SEPARATOR.search(item):  # or else `visible` adds quotes
-        return f'"{text}"'
-    return text
+    if not isinstance(item, str) or not SEPARATOR.search(item):
+        return text
+    has_quotes = item != item.strip()  # from `visible`
+    return text if has_quotes else f'"{text}"'
 
 
 @recursive_repr()

@@ -92,7 +92,8 @@ def draw_merge_graph(
         that it merges, and the one to which it should have led. Raises ScheduleError if there is no such step.
 
     Equal states have the same place in every graph. A step has no arrow if it changes nothing, or if earlier arrows
-    already lead from its old state to its new one. A step at fault always has one, as does a change in the last step.
+    already lead from its old state to its new one. A step at fault always has an arrow, and so does the last step if
+    it changes a state.
     The box in which a faulty step should have ended has a green outline, which is dashed if no replica has been there.
     A step "goes sideways" if neither the old nor the new state includes the other, and brings "nothing new" if each
     includes the other.

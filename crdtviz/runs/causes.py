@@ -271,12 +271,15 @@ class ExplainedRun(Run):
         return found
 
     def _brings_removed_element(self, k: int) -> bool:
-        """Return whether the state that event k merges still has an element that some replica has removed."""
+        """Return whether the state that event k merges still has an element that some replica has removed.
+
+        A user's own merge may reject that state, so the element counts only if the receiver then shows it.
+        """
         sender, receiver = self.schedule[k - 1][1:3]
         steps = self.received_steps(self.source_step(k), sender)
         updates = [self.schedule[step - 1] for step in steps]
         held = _elements(updates, "add") - _elements(updates, "rem")
-        if "merge" in overridden(self.version, self.family.base):  # it may reject the state
+        if "merge" in overridden(self.version, self.family.base):
             held.intersection_update(self.view(k, receiver))
         return bool(held & _elements(self.schedule[:k], "rem"))
 

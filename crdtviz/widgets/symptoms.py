@@ -155,7 +155,10 @@ def missing_self(family: Family, rule: Callable) -> str:
 
 
 def faults(family: Family, version: type, schedule: Sequence[Event], replicas: Sequence[str]) -> str:
-    """Return the violations in a run, as one Message with their kinds; or "" if it stops, or the rule may be right."""
+    """Return the violations in a run, as one Message with their kinds.
+
+    Returns "" if the version cannot run the schedule, or if the mistake may be outside its rule.
+    """
 
     def violations() -> str:
         trace = Trace(family, version, schedule, replicas)

@@ -197,7 +197,8 @@ def find_fault(graph: StateGraph, fixed: StateGraph, step: int) -> Fault:
         if wrong_tag or not alike(Node(graph, move.end), right):
             if missing := missing_fields(graph, move, right):
                 return Fault(marked, move, right, missing_fields=missing)
-            if graph.exact and graph.contents[move.end] in fixed.contents:
+            in_fixed_run = graph.exact and graph.contents[move.end] in fixed.contents
+            if in_fixed_run:
                 return Fault(marked, move, right)
             rows = stored_rows(graph, move.end)
             return Fault(marked, move, right, wrong_fields(graph, move, right, rows))

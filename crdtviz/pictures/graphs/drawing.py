@@ -143,7 +143,7 @@ class Drawing:
         return [*self.shapes[k], *self.box_contents(k)]
 
     def outline(self) -> Iterator[Shape]:
-        """Yield the arrows and boxes of the finished graph, without faults. A box has the step that will reach it."""
+        """Yield the finished graph without marks. Each box shows only the number of the step that will reach it."""
         last = self.steps[-1]
         for link in self.links[last]:
             if link.style != "missed":

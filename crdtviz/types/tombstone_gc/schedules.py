@@ -13,8 +13,8 @@ NO_FORMER_MEMBER = "no state of a former member still arrives"
 def overtaken(schedule: Sequence[Event], *, same_receiver: bool = False) -> str:
     """Say so if the state that the last event delivers is older than an acknowledgement by its sender; else "".
 
-    same_receiver: whether to skip acknowledgements to other replicas. Without one, the receiver cannot have purged its
-        tombstone. It can still lose it in a reset.
+    same_receiver: whether to skip acknowledgements to other replicas. A receiver cannot purge its tombstone until the
+        sender has acknowledged to it. None are skipped if it was reset afterwards, because it then lost the tombstone.
     """
     _, sender, receiver, sent = schedule[-1]
     changed = False

@@ -35,7 +35,7 @@ class Evidence:
         return found
 
     def add_run(self, case: Case, player: Player, has_stopped: bool) -> None:
-        """Record a schedule if the class stops or goes wrong in it, and has to expect all of its steps."""
+        """Record a schedule if the class stops or goes wrong in it, although it should be able to handle it."""
         own, fixed = player.traces[0], player.traces[-1]
         if self.counterexample is not None:
             return
