@@ -227,7 +227,7 @@ def worksheet(lesson: Lesson) -> list[Part]:
     for section in lesson.sections:
         if any(piece.calls("BreakIt") for piece in section.pieces):  # it is played, not written
             continue
-        if any(piece.calls("Cases") for piece in section.pieces):  # it asks nothing, and its rows have to unfold
+        if any(piece.calls("Cases") for piece in section.pieces):  # the rows of its table have to unfold
             continue
         if section.heading == WHY:  # it answers the questions before it
             parts.append({"kind": "new page"})
