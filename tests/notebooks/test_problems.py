@@ -1,13 +1,18 @@
 """The answers in docs/homework.md, worked out with the models. The schedules are taken from that page."""
 
+import os
 import re
+import subprocess
+import sys
 from itertools import combinations, islice, permutations, product
+from pathlib import Path
 
 import pytest
 
-from crdtviz import FAMILIES, Trace, timeline, verify
+from crdtviz import FAMILIES, Trace, timeline
 from crdtviz.models import DeltaFixed, covers
 from crdtviz.search.random_runs import random_schedules
+from tests import REPOSITORY
 from tests.notebooks import designs
 from tests.notebooks.cells import Sources, variables
 from tests.notebooks.late_messages import tom_comes_back
@@ -15,7 +20,17 @@ from tests.notebooks.lessons import LESSONS
 from tests.project.manual import read
 
 PAGE = read("docs/homework.md")
-SCHEDULE = re.compile(r"`([^`]*; [^`]*)`")
+IN_COMMAND = re.compile(r'echo "(.*?)"')
+IN_TEXT = re.compile(r"`([^`\n]*; [^`\n]*)`")
+COMMANDS = re.compile(r"^```sh\n(.*?)^```$", re.DOTALL | re.MULTILINE)
+WRONG_DESIGNS = {
+    "01": designs.OnePair,
+    "02": designs.OwnTombstones,
+    "03": designs.OneVector,
+    "05": designs.PassesAcksOn,
+}
+
+each_lesson = pytest.mark.parametrize("path", LESSONS, ids=lambda path: path.stem)
 
 
 def answer(lesson, problem):
@@ -24,9 +39,9 @@ def answer(lesson, problem):
     return section.split("**Problem ")[problem]
 
 
-def steps_of(text, number=0):
-    """Return the steps of a schedule in a text."""
-    return SCHEDULE.findall(text)[number].split("; ")
+def steps_of(text, where=IN_COMMAND):
+    """Return the steps of the first schedule in a text."""
+    return where.findall(text)[0].split("; ")
 
 
 def run(lesson, version, steps):
@@ -48,7 +63,7 @@ def written(entries):
     return "`{" + ", ".join(pairs) + "}`"
 
 
-@pytest.mark.parametrize("path", LESSONS, ids=lambda path: path.stem)
+@each_lesson
 def test_the_recording_in_a_lesson_has_only_the_first_steps_of_its_answer(path):
     lesson = path.stem[:2]
     trace = run(lesson, "fixed", steps_of(answer(lesson, 1)))
@@ -249,7 +264,7 @@ def test_05_the_phone_needs_both_acknowledgements_of_its_own():
 
 def test_05_the_other_tombstone_takes_three_more_steps():
     steps = steps_of(answer("05", 1))
-    merge, ack, purge = steps_of(answer("05", 1), 1)
+    merge, ack, purge = steps_of(answer("05", 1), IN_TEXT)
     assert doors_tombstones([*steps, merge, ack, purge]) == set()
     assert doors_tombstones([*steps, "phone -> laptop", ack, purge]) == set()
 
@@ -267,31 +282,33 @@ def test_05_a_report_that_is_passed_on_overtakes_an_old_state():
 @pytest.mark.slow
 @pytest.mark.everyday
 def test_05_passing_reports_on_is_safe_if_late_states_are_rejected():
-    rejects_late = variables(Sources(LESSONS[4])["remedy"])["RejectsLate"]
-
-    class Both(designs.PassesAcksOn, rejects_late):
-        pass
+    from tests.notebooks.safe_acks import SafeAcks  # this draws a figure
 
     assert tom_comes_back(designs.PassesAcksOn, in_order=False, purging=["door"])
-    assert not tom_comes_back(Both, in_order=False, purging=["door"])
+    assert not tom_comes_back(SafeAcks, in_order=False, purging=["door"])
 
 
-# The designs that are said to be correct
+# The commands
 
 
 @pytest.mark.slow
 @pytest.mark.everyday
-@pytest.mark.parametrize(
-    ("family", "design"),
-    [
-        ("lww_element_set", designs.OrderedPair),
-        ("or_set", designs.AddReplaces),
-        ("mv_register", designs.TaggedValues),
-        ("causal_context", designs.NumberedRemoves),
-    ],
-)
-def test_a_correct_design_shows_the_same_as_the_fixed_version(family, design):
-    verify(family, design)
+@pytest.mark.parametrize("problem", [1, 2])
+@pytest.mark.parametrize("lesson", ["01", "02", "03", "04", "05"])
+def test_the_commands_of_an_answer_work_in_a_shell_and_show_its_counterexample(lesson, problem, tmp_path):
+    """`check` ends with an error unless a design that is said to be correct passes."""
+    (commands,) = COMMANDS.findall(answer(lesson, problem))
+    (tmp_path / "tests").symlink_to(REPOSITORY / "tests")
+    search_path = f"{Path(sys.executable).parent}{os.pathsep}{os.environ['PATH']}"
+    environment = os.environ | {"PATH": search_path}
+    done = subprocess.run(["sh", "-ec", commands], cwd=tmp_path, env=environment, capture_output=True, text=True)
+    assert done.returncode == 0, done.stdout + done.stderr
+
+    wrong = set(re.findall(r"(\w+): \w+ shows .* Should be", done.stdout))
+    if problem == 2 and lesson in WRONG_DESIGNS:
+        assert wrong == {WRONG_DESIGNS[lesson].__name__}
+    else:
+        assert "What each one stores" in (tmp_path / "answer.html").read_text(encoding="utf-8")
 
 
 # More tasks
@@ -299,7 +316,7 @@ def test_a_correct_design_shows_the_same_as_the_fixed_version(family, design):
 
 def task(lesson):
     (row,) = re.findall(rf"^\| {lesson} \|.*", PAGE, flags=re.M)
-    return "\n".join(steps_of(row))
+    return "\n".join(steps_of(row, IN_TEXT))
 
 
 def test_07_the_attempt_fails_even_if_each_door_counts_in_one_direction():
