@@ -79,6 +79,24 @@ def test_the_timeline_of_an_answer_shows_its_states(lesson):
     assert "only views" not in timeline(trace, states=True).get_label()
 
 
+# The cell of problem 2
+
+
+@each_lesson
+def test_the_outline_of_a_design_runs_and_shows_no_counterexample(path):
+    trace = variables(Sources(path)["design"])["problem"].replay()
+    assert len(trace) > 0 and not trace.fails()
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("path", "passes"), [*zip(LESSONS, [False, True, False, True])])
+def test_the_workshop_below_an_outline_passes_only_those_that_are_said_to_be_the_fixed_version(path, passes):
+    names = variables(Sources(path)["design"])
+    imports, call = re.search(r"```py\n(.*)\n\n(.*)\n```", Sources(path)["design-hint"]).groups()
+    exec(imports, names)
+    assert eval(call, names).solved == passes
+
+
 # 01 Last-writer-wins set
 
 
