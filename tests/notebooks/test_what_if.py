@@ -1,10 +1,14 @@
 """Each lesson's "what if" has the answer that its text gives, and its table is that of its record."""
 
+import re
+
 import pytest
 
 from binder.shared.lessons import execute
-from crdtviz.records.cases import RECORDS
+from crdtviz import Trace
+from crdtviz.records.cases import RECORDS, answer, fixtures
 from tests.cases import slow_except
+from tests.notebooks.cells import Sources
 from tests.notebooks.lessons import LESSONS, WITH_VERSIONS, prose
 from tests.notebooks.pictures import on_main_path, questions, walkthrough_at_what_if
 
@@ -104,3 +108,23 @@ def test_a_lesson_names_its_record_and_shows_its_cases(path):
     record = RECORDS[path.stem[3:]]
     (table,) = on_main_path(path, "Cases(").outputs
     assert record in table.data["text/plain"] and record in prose(path)
+
+
+@pytest.mark.parametrize("path", LESSONS, ids=lambda path: path.stem)
+def test_the_attempt_fails_the_published_case_that_the_answer_names(path):
+    family = path.stem[3:]
+    (name,) = re.findall(r"\*(.+?)\*", Sources(path)["record"])
+    (case,) = [case for case in fixtures(family) if case.case == name and case.variant == 1]
+    assert answer(family, "attempt", case) != case.expected
+
+
+@pytest.mark.parametrize("path", LESSONS[:3], ids=lambda path: path.stem)
+def test_both_schedules_of_the_prediction_are_published_and_the_attempt_fails_only_one(path):
+    family = path.stem[3:]
+    text = Sources(path)["record"]
+    fails = []
+    for steps in re.findall(r"^\d\. `(.*)`", text, flags=re.M):
+        events = [list(event) for event in Trace(family, "fixed", steps).schedule]
+        case = next(case for case in fixtures(family) if case.args[0] == events)
+        fails.append(answer(family, "attempt", case) != case.expected)
+    assert fails == ["The first," in text, "The second," in text]
