@@ -265,6 +265,20 @@ def test_03_a_vector_covers_exactly_the_writes_that_had_reached_its_writer():
             assert covers(vectors[other], vectors[one]) == (one in known)
 
 
+def test_03_without_mias_entry_her_replaced_title_returns():
+    world = Trace("mv_register", "fixed", "write mia Park; mia -> noah; write noah Garden").worlds[-1]
+    noah = deepcopy(world["noah"])
+    ((_garden, vector),) = noah.siblings
+    del vector["mia"]
+    noah.merge(world["mia"])
+    assert noah.view() == ["Garden", "Park"]
+
+
+def test_03_with_one_entry_for_a_server_the_second_client_replaces_the_write_of_the_first():
+    trace = Trace("mv_register", "fixed", "write server Lake; write server Park; write server Beach")
+    assert trace.worlds[-1]["server"].siblings == [("Beach", {"server": 3})]
+
+
 # 04
 
 
