@@ -72,7 +72,7 @@ def on_paper(text: str) -> str:
 
 def paragraph(text: str) -> str:
     """Return a paragraph up to where it tells what to press."""
-    if text.startswith(("**To do:**", "Next: ")):
+    if text.startswith(("**To do:**", "Next: ", "### Try other steps")):
         return ""
     if text.startswith("### "):  # Markdown would add a link to it
         return f"<h3>{text.removeprefix('### ')}</h3>"
