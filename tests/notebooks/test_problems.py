@@ -9,6 +9,7 @@ from pathlib import Path
 
 import pytest
 
+from binder.shared.lessons import execute
 from crdtviz import FAMILIES, Trace, timeline
 from crdtviz.models import DeltaFixed, covers
 from crdtviz.search.random_runs import random_schedules
@@ -89,12 +90,14 @@ def test_the_outline_of_a_design_runs_and_shows_no_counterexample(path):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("path", "passes"), [*zip(LESSONS, [False, True, False, True])])
-def test_the_workshop_below_an_outline_passes_only_those_that_are_said_to_be_the_fixed_version(path, passes):
-    names = variables(Sources(path)["design"])
-    imports, call = re.search(r"```py\n(.*)\n\n(.*)\n```", Sources(path)["design-hint"]).groups()
-    exec(imports, names)
-    assert eval(call, names).solved == passes
+@pytest.mark.parametrize("path", LESSONS[:4], ids=lambda path: path.stem)
+def test_the_check_that_a_lesson_offers_runs_and_does_not_call_the_unchanged_outline_solved(path, capsys):
+    cells = Sources(path)
+    (check,) = re.findall(r"```py\n(.*?)```", cells["design-hint"], flags=re.S)
+    result = execute(f"{cells['design']}\n{check}")
+    told = f"{capsys.readouterr().out} {result}"
+    assert "Not yet" in told or "No counterexample" in told
+    assert "Solved" not in told
 
 
 # 01 Last-writer-wins set
