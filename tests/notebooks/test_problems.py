@@ -93,10 +93,10 @@ def test_the_outline_of_a_design_runs_and_shows_no_counterexample(path):
 @pytest.mark.parametrize("path", LESSONS[:4], ids=lambda path: path.stem)
 def test_the_check_that_a_lesson_offers_runs_and_does_not_call_the_unchanged_outline_solved(path, capsys):
     cells = Sources(path)
-    (check,) = re.findall(r"```py\n(.*?)```", cells["design-hint"], flags=re.S)
+    (check,) = re.findall(r"```py\n(.*?)```", cells["design-check"], flags=re.S)
     result = execute(f"{cells['design']}\n{check}")
     told = f"{capsys.readouterr().out} {result}"
-    assert "Not yet" in told or "No counterexample" in told
+    assert "Not yet" in told or "No schedule" in told
     assert "Solved" not in told
 
 
