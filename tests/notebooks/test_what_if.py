@@ -119,12 +119,11 @@ def test_the_attempt_fails_the_published_case_that_the_answer_names(path):
 
 
 @pytest.mark.parametrize("path", LESSONS[:3], ids=lambda path: path.stem)
-def test_both_schedules_of_the_prediction_are_published_and_the_attempt_fails_only_one(path):
+def test_of_the_two_schedules_to_predict_the_attempt_fails_the_one_that_the_answer_says(path):
     family = path.stem[3:]
     text = Sources(path)["record"]
     fails = []
     for steps in re.findall(r"^\d\. `(.*)`", text, flags=re.M):
-        events = [list(event) for event in Trace(family, "fixed", steps).schedule]
-        case = next(case for case in fixtures(family) if case.args[0] == events)
-        fails.append(answer(family, "attempt", case) != case.expected)
+        trace = Trace(family, "attempt", steps)
+        fails.append(bool(trace.wrong(len(trace))))
     assert fails == ["The first," in text, "The second," in text]
