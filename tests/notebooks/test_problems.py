@@ -237,6 +237,12 @@ def test_04_a_lost_remove_with_a_dot_leaves_a_gap():
     assert context(world["ben"]) == ({"ana": 3}, {("ana", 5)})
 
 
+def test_04_the_gap_closes_when_the_lost_remove_arrives():
+    steps = [*steps_of(answer("04", 1)), "delta ana ben 4"]
+    world = run("04", designs.NumberedRemoves, steps).worlds[-1]
+    assert context(world["ana"]) == context(world["ben"])
+
+
 def equal_contexts_have_equal_lists(version):
     """Compare all states of some random runs, in which deltas are lost, repeated and reordered."""
     names = ["a", "b", "c"]
