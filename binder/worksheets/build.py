@@ -227,6 +227,8 @@ def worksheet(lesson: Lesson) -> list[Part]:
     for section in lesson.sections:
         if any(piece.calls("BreakIt") for piece in section.pieces):  # it is played, not written
             continue
+        if any(piece.calls("Cases") for piece in section.pieces):  # the rows of its table have to unfold
+            continue
         if section.heading == WHY:  # it answers the questions before it
             parts.append({"kind": "new page"})
         if section.heading:
@@ -239,8 +241,6 @@ def worksheet(lesson: Lesson) -> list[Part]:
             elif piece.kind == "quiz":
                 asked = questions()[piece.text]
                 parts.append(asked | {"kind": "quiz", "options": options(asked)})
-            elif piece.calls("Cases"):  # its rows have to unfold, and the text after it answers the question before it
-                break
             elif piece.calls("Vectors"):  # it is played too, but the text around it is needed
                 continue
             elif piece.kind == "exercise":

@@ -111,6 +111,7 @@ def test_the_pictures_of_the_dots_become_an_example_and_a_table_to_fill_in(pages
 @pytest.mark.parametrize("name", LESSONS)
 def test_what_a_lesson_folds_is_only_in_the_answers(pages, name):
     text, _ = main_path(name)
+    text = re.sub("## The published cases.*?</details>", "", text, flags=re.DOTALL)  # sheets leave this section out
     folded = re.findall("</summary>(.*?)</details>", text, re.DOTALL)
     told = [part for answer in folded for part in re.sub("```.*?```", "", answer, flags=re.DOTALL).split("\n\n")]
     told = [part for part in told if part.strip()]
