@@ -24,12 +24,7 @@ PAGE = read("docs/homework.md")
 IN_COMMAND = re.compile(r'echo "(.*?)"')
 IN_TEXT = re.compile(r"`([^`\n]*; [^`\n]*)`")
 COMMANDS = re.compile(r"^```sh\n(.*?)^```$", re.DOTALL | re.MULTILINE)
-WRONG_DESIGNS = {
-    "01": designs.OnePair,
-    "02": designs.OwnTombstones,
-    "03": designs.OneVector,
-    "05": designs.PassesAcksOn,
-}
+WRONG_DESIGNS = {"01": "OnePair", "02": "OwnTombstones", "03": "OneVector", "05": "PassesAcksOn"}
 
 each_lesson = pytest.mark.parametrize("path", LESSONS, ids=lambda path: path.stem)
 
@@ -74,10 +69,13 @@ def test_the_recording_in_a_lesson_has_only_the_first_steps_of_its_answer(path):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("lesson", ["01", "02", "03", "04", "05"])
-def test_the_timeline_of_an_answer_shows_its_states(lesson):
+@each_lesson
+def test_the_timeline_of_an_answer_shows_its_states(path):
+    lesson = path.stem[:2]
     trace = run(lesson, "fixed", steps_of(answer(lesson, 1)))
-    assert "only views" not in timeline(trace, states=True).get_label()
+    last_line = Sources(path)["problem"].splitlines()[-1]
+    picture = eval(last_line, {"timeline": timeline, "problem": trace})
+    assert "only views" not in picture.get_label()
 
 
 # The cell of problem 2
@@ -333,7 +331,7 @@ def test_the_commands_of_an_answer_work_in_a_shell_and_show_its_counterexample(l
 
     wrong = set(re.findall(r"(\w+): \w+ shows .* Should be", done.stdout))
     if problem == 2 and lesson in WRONG_DESIGNS:
-        assert wrong == {WRONG_DESIGNS[lesson].__name__}
+        assert wrong == {WRONG_DESIGNS[lesson]}
     else:
         assert "What each one stores" in (tmp_path / "answer.html").read_text(encoding="utf-8")
 
