@@ -106,7 +106,7 @@ FORMER = {
     "widgets": "folded=widgets.source.folded",
     "widgets.failed_tests": "records.failed_tests",
     "widgets.panel": "RUN_CELL=compat.wrappers.RUN_CELL",
-    "widgets.playground.edits": "runs.arrows",
+    "widgets.playground.edits": "shifted=widgets.typed_steps.shifted runs.arrows",
     "widgets.walkthrough": "WIDGET_VIEW=widgets.panel.WIDGET_VIEW",
     "words": "base.words schedules.writing",
     "workshop": "widgets.workshop",

@@ -31,6 +31,12 @@ def without_arrows(text: str) -> str:
     return respelled(text, ARROW, MERGE)
 
 
+def own_or_typed(text: str, family: Family) -> str:
+    """Return a schedule in our own format if only its arrows differ from that, and else as it was typed."""
+    plain = without_arrows(text)
+    return plain if own_lines(plain, family.events) else text
+
+
 def respelled(text: str, old: str, new: str) -> str:
     """Rewrite the lines that have exactly the form `old` in the form `new`. Each form has places for two names."""
     lines = []

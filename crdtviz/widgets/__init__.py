@@ -1,10 +1,14 @@
 """The parts of a lesson that need a kernel.
 
+These files belong to the core:
 `walkthrough` puts controls above the comparison of the three versions. `examples` has the schedules that it offers,
-`typed_steps` reads and writes the text in its `steps_field`, and `next_steps` fills its menu.
+`typed_steps` reads and writes the text in its `steps_field`, and `next_steps` fills its menu. `panel` is the base class
+of all widgets, and `own_code` runs a user's rule or class for them.
+
+The others are extras:
 `workshop` tests a learner's rule, and `hints` chooses a hint from `hints.toml`. `exercises` checks smaller answers,
 `break_it` and `vectors` are games, `editors` are text fields to type into, `playground/` builds and edits schedules,
-and `source` shows code. They share `panel`, `phones` and `solved`. `report` is the page with the result of an exercise;
+and `source` shows code. They share `phones` and `solved`. `report` is the page with the result of an exercise;
 `reasons`, `counterexamples` and `stories` provide its parts. `symptoms` examines a wrong rule, and `watchdog` notices
 an endless loop in it. `variables` lists its values at an error. `acknowledgements` is the table of lesson 05.
 

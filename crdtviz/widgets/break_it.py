@@ -2,18 +2,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Sequence
 from functools import partial
-from math import inf
 from typing import Any
 
 import ipywidgets as w
 from markupsafe import Markup
 
 from ..base.errors import ScheduleError
-from ..base.guard import Case, Outcome, Result, guarded
-from ..base.tracebacks import YOURS, describe
-from ..base.words import capitalized, series, steps
+from ..base.guard import Case, Outcome, guarded
+from ..base.words import capitalized, steps
 from ..models.lww_map import MapAttempt, MapBroken
 from ..pictures.player import Player
 from ..pictures.timeline import STEPS, check_picture
@@ -28,33 +26,15 @@ from ..search.trial import Subject
 from ..search.user_classes import check_class
 from ..types import FAMILIES, Family, find
 from ..types.family import Version
+from .own_code import SECONDS, run_versions
+from .own_code import what_stopped as what_stopped  # it was defined here
 from .panel import AGAIN, Panel, focus, paragraphs, touchable
 from .phones import Phones, instructions
 from .solved import solved
 
-SECONDS = 10  # for what a user's own class does after one tap
 # for the first event of a data type, in "Add something on each phone"
 VERBS = {"add": "add", "write": "write", "set": "set", "increment": "count", "insert": "type"}
 LATER_TIMES = "Each tap gets a later time than the one before"
-
-
-def run_versions(action: Callable, versions: Sequence[Version]) -> tuple[Result, str]:
-    """Call a function that runs some versions. Return its result and, if a user's own class fails, the problem."""
-    has_users_code = any(map(callable, versions))
-    result = guarded(action, seconds=SECONDS if has_users_code else inf, quiet=True)
-    if not result.failed:
-        return result, ""
-    if not has_users_code:
-        raise result.error
-    where = f"In step {len(result.origin.schedule)}" if result.origin.replicas else "While it was drawn"
-    return result, f"{where}, {what_stopped(result, versions)}"
-
-
-def what_stopped(result: Result, versions: Sequence[Version]) -> str:
-    """Say which of a user's classes may have failed in a call, and how."""
-    names = [getattr(version, "__name__", YOURS) for version in versions if callable(version)]
-    how = "did not finish" if result.timed_out else f"stopped with {describe(result.error)}"
-    return f"{series(names, 'or')} {how}"
 
 
 def check_own_class(family: Family, version: type, *arguments: Any) -> None:

@@ -1,38 +1,16 @@
-"""Show what a search has found: in a player or, if the code has stopped, as a list of steps.
-
-The last counterexample of each exercise is kept, so that a walkthrough can offer it.
-"""
+"""Show what a search has found: in a player or, if the code has stopped, as a list of steps."""
 
 from __future__ import annotations
 
-from collections.abc import Callable
 from typing import Literal
 
-from ..base.guard import Case
 from ..pictures.player import Player
 from ..schedules.writing import sentence
 from ..search.found import Found
 from ..types import Family
 from . import reasons
+from .own_code import keep_counterexample, kept_counterexample  # noqa: F401 (they were defined here)
 from .report import Report
-
-_last: dict[tuple, tuple[Callable, Case]] = {}  # by `_exercise`: the code that was tested, and its counterexample
-
-
-def _exercise(family: Family, code: Callable) -> tuple:
-    """Return what stays the same when a learner changes a rule or a class, and runs its cell again."""
-    return family.fixed, family.network, getattr(code, "__name__", "")
-
-
-def keep_counterexample(family: Family, code: Callable, case: Case) -> None:
-    """Remember the counterexample for a rule or a class. A case without steps stands for none."""
-    _last[_exercise(family, code)] = code, case
-
-
-def kept_counterexample(family: Family, code: Callable) -> Case | None:
-    """Return the counterexample that an exercise has found for exactly this rule or class, if there is one."""
-    tested, case = _last.get(_exercise(family, code), (None, Case()))
-    return case if tested is code and case.schedule else None
 
 
 def player_of(family: Family, version: type, found: Found) -> Player:

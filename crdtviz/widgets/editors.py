@@ -16,7 +16,7 @@ from ..pictures.player.pages import css
 from ..runs.run import Run
 from ..schedules.events import Event
 from ..types.text import FAMILY, tree
-from .break_it import run_versions, what_stopped
+from .own_code import run_versions, what_stopped
 from .panel import Panel, paragraphs, touchable
 from .phones import WIRES
 

@@ -5,11 +5,13 @@ from __future__ import annotations
 import re
 from collections.abc import Sequence
 from contextlib import suppress
+from difflib import SequenceMatcher
 from typing import NamedTuple
 
 from ..base.errors import ScheduleError, bounded
 from ..base.words import short
 from ..pictures.timeline import STEPS, check_picture
+from ..runs.arrows import own_or_typed
 from ..schedules.doubts import Doubt
 from ..schedules.events import EVENTS, Event
 from ..schedules.formats import TEXT, Reading, parse_with_doubts, without_comment
@@ -17,7 +19,6 @@ from ..schedules.reading import check_events, named_replicas, read_schedule
 from ..schedules.spelling import same_name
 from ..schedules.writing import show_schedule, show_step
 from ..types import Family
-from .playground.edits import own_or_typed
 
 QUOTED_OR_SEMICOLON = re.compile(r"""("(?:\\.|[^"\\])*"|(?<!\w)'[^']*')|;\s*""")
 
@@ -87,3 +88,21 @@ def one_line(text: str) -> str:
     """Return the lines of a schedule without their comments, and with semicolons between them."""
     lines = [without_comment(line).strip() for line in text.splitlines()]
     return "; ".join(filter(None, lines))
+
+
+def shifted(old: Sequence[Event], new: Sequence[Event], family: Family) -> str:
+    """Return a warning if an edit has moved the step that a late state names, or else "".
+
+    The number is not corrected, because the user may mean it.
+    """
+    blocks = SequenceMatcher(None, old, new, autojunk=False).get_matching_blocks()
+    kept = {was + n: now + n for was, now, size in blocks for n in range(1, size + 1)}  # old step -> new step
+    said = []
+    for was, now in kept.items():
+        if family.is_late(old[was - 1]) and (sent := old[was - 1][3]):
+            names = f"Step {now} still delivers the copy from step {sent}"
+            if kept.get(sent, sent) != sent:
+                said.append(f"{names}, but the former step {sent} is now step {kept[sent]}.")
+            elif sent not in kept and now != was:
+                said.append(f"{names}, but the former step {sent} is gone.")
+    return " ".join(said)

@@ -30,14 +30,12 @@ from ..schedules.samples import present_names
 from ..schedules.writing import show_event, show_step
 from ..types import Family, find
 from ..types.family import Version, Versions, labelled_versions
-from .break_it import run_versions
-from .counterexamples import kept_counterexample
 from .examples import Example, example, further_example, published_examples
 from .next_steps import next_steps
+from .own_code import kept_counterexample, run_versions
 from .panel import STYLE, TEMPLATES, Panel, paragraphs
-from .playground.edits import shifted
 from .steps_field import StepsField
-from .typed_steps import read_steps, split_steps, write_steps
+from .typed_steps import read_steps, shifted, split_steps, write_steps
 
 FIRST, EDITED = "The lesson's example", "Your own steps"  # in the list of examples
 EARLIER = "Your earlier steps"  # followed by a number

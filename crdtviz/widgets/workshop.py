@@ -35,8 +35,9 @@ from ..search.stopping import LOOP, STUCK, Tally
 from ..types import Family, find
 from ..types.operations import Logged, original
 from . import reasons
-from .counterexamples import keep_counterexample, player_of, report_stop
+from .counterexamples import player_of, report_stop
 from .hints import LOOP_HINTS, hints
+from .own_code import keep_counterexample
 from .panel import Result, cell_request, paragraphs
 from .report import CONSEQUENCE, TRIED, Report
 from .solved import solved

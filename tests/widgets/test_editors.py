@@ -9,7 +9,7 @@ from hypothesis import strategies as st
 
 from crdtviz import Editors, ScheduleError
 from crdtviz.types.text import TextFixed
-from crdtviz.widgets import break_it
+from crdtviz.widgets import own_code
 from crdtviz.widgets.editors import LETTERS, edits
 from tests import says
 
@@ -143,7 +143,7 @@ def never_ends(self, new):
 def test_an_error_in_a_rule_is_shown_and_keeps_what_was_typed(rule, said, monkeypatch):
     editors = Editors(rule, "tea")
     with monkeypatch.context() as patch:
-        patch.setattr(break_it, "SECONDS", 0.25)
+        patch.setattr(own_code, "SECONDS", 0.25)
         editors.fields["ana"].value = "tea! Now"
     assert says(editors.says.value, said) and texts(editors) == ["tea! Now", "tea"]
     assert editors.fields["ana"].disabled

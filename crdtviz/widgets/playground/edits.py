@@ -6,13 +6,12 @@ import json
 import re
 import sys
 from collections.abc import Callable, Mapping, Sequence
-from difflib import SequenceMatcher
 from typing import Any
 
 from ...base.errors import ScheduleError
 from ...base.words import isolate, series, short
 from ...compat.importer import restore_names
-from ...runs.arrows import without_arrows
+from ...runs.arrows import own_or_typed
 from ...schedules.events import EVENTS, REPLICA_ROLES, Event, with_common
 from ...schedules.formats import COMMENT, is_json, own_lines, parse_with_doubts, split_words, without_comment
 from ...schedules.reading import check_event, named_replicas, parse_text, read_schedule
@@ -25,12 +24,6 @@ CHANGES = ("add", "rem", "write", "set")  # (kind, replica, item) and, in some d
 SAME = {"add": "write", "write": "add"}  # where a data type lacks one, it may have the other
 AS_SET = {"add": (2, "yes"), "write": (1, "value")}  # where it has only `set`: the missing argument, and its place
 GRAMMAR = with_common({kind: roles for family in FAMILIES.values() for kind, roles in family.events.items()})
-
-
-def own_or_typed(text: str, family: Family) -> str:
-    """Return a schedule in our own format if only its arrows differ from that, and else as it was typed."""
-    plain = without_arrows(text)
-    return plain if own_lines(plain, family.events) else text
 
 
 def as_json(events: Sequence) -> str:
@@ -196,24 +189,6 @@ def _has_time(event: list) -> bool:
     """Return whether an event is an update that has a time as its last argument."""
     untimed = 4 if event[0] == "set" else 3
     return event[0] in CHANGES and len(event) > untimed
-
-
-def shifted(old: Sequence[Event], new: Sequence[Event], family: Family) -> str:
-    """Return a warning if an edit has moved the step that a late state names, or else "".
-
-    The number is not corrected, because the user may mean it.
-    """
-    blocks = SequenceMatcher(None, old, new, autojunk=False).get_matching_blocks()
-    kept = {was + n: now + n for was, now, size in blocks for n in range(1, size + 1)}  # old step -> new step
-    said = []
-    for was, now in kept.items():
-        if family.is_late(old[was - 1]) and (sent := old[was - 1][3]):
-            names = f"Step {now} still delivers the copy from step {sent}"
-            if kept.get(sent, sent) != sent:
-                said.append(f"{names}, but the former step {sent} is now step {kept[sent]}.")
-            elif sent not in kept and now != was:
-                said.append(f"{names}, but the former step {sent} is gone.")
-    return " ".join(said)
 
 
 class Mismatch(ScheduleError):

@@ -19,7 +19,7 @@ from ...base.words import isolate, steps
 from ...compat.playgrounds import FormerPlayground
 from ...pictures.player import Player
 from ...pictures.timeline import STEPS, check_picture
-from ...runs.arrows import with_arrows
+from ...runs.arrows import own_or_typed, with_arrows
 from ...runs.possible import following, latest
 from ...runs.trace import Trace
 from ...schedules.events import Event, keyed
@@ -33,12 +33,14 @@ from ...search.shrink import endless, shrink
 from ...search.stopping import SLOW
 from ...types import FAMILIES, Family, find
 from ...types.roles import gone
-from .. import break_it
-from ..break_it import check_own_class, play, run_versions
+from .. import own_code
+from ..break_it import check_own_class, play
+from ..own_code import run_versions
 from ..panel import close, paragraphs
 from ..phones import Phones
+from ..typed_steps import shifted
 from .draft import Draft
-from .edits import as_json, left_out, misread, own_or_typed, rename, replicas_in, shifted, tidied, translate
+from .edits import as_json, left_out, misread, rename, replicas_in, tidied, translate
 from .evidence import Evidence
 from .fits import data_type_of, fits, judged
 from .form import LOAD, TOOLS, Form
@@ -313,7 +315,7 @@ class Playground(FormerPlayground, Form):
         """Search for a short counterexample. The user's own class gets the full search, as in an exercise."""
         version, replicas = self.versions[0], self.draft.listed()[:2]
         scope = self.draft.kind, version, "shows", replicas, self._items_to_offer()[:3]
-        seconds = 2 * break_it.SECONDS
+        seconds = 2 * own_code.SECONDS
         if self._evidence:
             return self._evidence.search(Judge(*scope, keep_names=self._keeps_names, total=seconds))
         return guarded(partial(hunt, *scope, seconds=seconds), quiet=True).value
@@ -463,7 +465,7 @@ class Playground(FormerPlayground, Form):
         """Shrink the schedule as long as some versions violate a law, and say what has happened."""
         schedule, replicas = self.draft.read()
         family = self.draft.kind
-        search = partial(shrink, family, versions, schedule, replicas, law, seconds=break_it.SECONDS)
+        search = partial(shrink, family, versions, schedule, replicas, law, seconds=own_code.SECONDS)
         try:
             short = guarded(search, quiet=True).value
         except TimeoutError as error:
