@@ -28,6 +28,18 @@ for name in sys.argv[1:]:
 assert importlib.util.find_spec("crdtviz") is None
 """
 
+DESCRIBE_MODELS = """
+import importlib, inspect, sys
+models = importlib.import_module(sys.argv[1])
+for name, model in inspect.getmembers(models, inspect.isclass):
+    print(name, sorted(vars(model)))
+    for _, method in inspect.getmembers(model, inspect.isfunction):
+        print(inspect.getsource(method))
+plain = models.DeltaSet("ana")
+plain.merge(models.DeltaFixed("ben").add("x"))
+print(plain.add("y"), plain)
+"""
+
 
 def python(*arguments, folder=None, seed="0"):
     """Run a Python without any installed package, and return what it prints."""
@@ -44,6 +56,13 @@ def test_a_copy_of_the_folder_passes_the_examples_of_each_file_without_any_packa
     names = [f"copied.{file.stem}".removesuffix(".__init__") for file in sorted(FOLDER.glob("*.py"))]
     assert len(names) > len(NAMES) >= 8
     python("-c", RUN_EXAMPLES, *names, folder=tmp_path, seed=seed)
+
+
+def test_importing_the_package_changes_no_model(tmp_path):
+    shutil.copytree(FOLDER, tmp_path / "copied")
+    copied = python("-X", "utf8", "-c", DESCRIBE_MODELS, "copied", folder=tmp_path)
+    installed = python("-X", "utf8", "-c", DESCRIBE_MODELS, "crdtviz.models", folder=FOLDER.parents[1])
+    assert copied == installed
 
 
 @each_family
@@ -132,11 +151,24 @@ def test_deltas_can_be_collected_in_an_empty_one(empty):
     assert ben.view() == ["x", "y"]
 
 
-@pytest.mark.parametrize("state", [DeltaSet("ana"), DeltaFixed("ana").add("x")], ids=["no version", "a delta"])
-def test_only_a_replica_can_add(state):
+def test_a_delta_cannot_add():
+    delta = DeltaFixed("ana").add("x")
     with pytest.raises(TypeError, match="DeltaFixed"):
-        state.add("y")
-    assert "y" not in state.view()
+        delta.add("y")
+    assert delta.view() == ["x"]
+
+
+@pytest.mark.parametrize(("removed", "left"), [("x", []), ("nothing", ["x"])])
+def test_a_plain_delta_set_adds_once_and_refuses_to_reuse_its_dot(removed, left):
+    plain, ben = DeltaSet("ana"), DeltaFixed("ben")
+    plain.merge(ben.add("z"))
+    plain.merge(ben.rem("z"))
+    ben.merge(plain.add("x"))
+    assert plain.view() == ben.view() == ["x"]
+    plain.rem(removed)
+    with pytest.raises(TypeError, match="DeltaFixed"):
+        plain.add("y")
+    assert plain.view() == left
 
 
 def test_a_subclass_of_the_delta_set_needs_its_rule_or_a_merge_of_its_own():
