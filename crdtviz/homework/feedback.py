@@ -16,9 +16,9 @@ from ..base.guard import Case, Outcome, guarded
 from ..base.messages import Message, kinds, message_of, without_kinds
 from ..base.tracebacks import describe
 from ..compat.importer import restore_names
+from ..pictures.arguments import STEPS
 from ..pictures.player import Player
 from ..pictures.player.pages import PAGES
-from ..pictures.timeline import STEPS
 from ..runs.prints import prints
 from ..runs.verdicts import wrong_screens
 from ..schedules.writing import plot, sentence, show_schedule

@@ -11,10 +11,11 @@ from ..base.errors import ScheduleError
 from ..base.words import short
 from ..runs.states import states
 from ..types.family import Versions
+from .arguments import Traces, figure_traces
 from .graphs.drawing import why_not_drawn
 from .graphs.focus import figure_graphs
 from .graphs.sheet import Sheet
-from .timeline import Traces, alt_text, figure_traces
+from .timeline import alt_text
 from .timeline_sheet import TimelineSheet
 
 with loading("matplotlib", "from crdtviz.figures import timeline"):

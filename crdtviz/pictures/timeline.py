@@ -3,26 +3,23 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterable, Iterator, Mapping, Sequence
-from copy import copy
+from collections.abc import Iterator, Sequence
 from itertools import groupby
-from typing import Any, Protocol, runtime_checkable
+from typing import Any
 
-from ..base.errors import ScheduleError, bounded
-from ..base.words import filled, isolate, series, short, shown, visible
+from ..base.words import filled, isolate, series, shown, visible
 from ..runs.clocks import sentence_with_clock, stamped
 from ..runs.diagnosis import blamed_steps
-from ..runs.run import LONG
 from ..runs.trace import Trace
 from ..schedules.events import Event
 from ..schedules.writing import sentence
-from ..types.family import Version, Versions, labelled_versions
 from ..types.operations import sends_operations
+
+# These names were defined here.
+from .arguments import PEOPLE, STEPS, LabelledTraces, Traces, check_picture, figure_traces, one_schedule  # noqa: F401
 from .colours import replica_colours
 from .messages import departure, lost_deltas
-from .replicas import Recorded, Replay, as_trace, refuse_replicas
 
-STEPS, PEOPLE = LONG, 8  # most events and replicas in a picture: drawing time grows with the square
 LABEL = 14  # most characters that a page shows of an event's short form
 
 # The short form of an event: (sign, text). A narrow page shows only the sign.
@@ -42,62 +39,6 @@ def neighbours(items: Sequence) -> Iterator[tuple[int, Any, int]]:
         span = len(list(same))
         yield place, item, span
         place += span
-
-
-@runtime_checkable
-class LabelledTraces(Protocol):
-    """Traces with a label for each, as a Player has them."""
-
-    traces: list[Trace]
-    versions: list[str]
-
-
-Traces = Trace | Recorded | Sequence[Trace | Recorded] | LabelledTraces
-
-
-def _renamed(trace: Trace, name: str) -> Trace:
-    renamed = copy(trace)
-    renamed.name = name
-    return renamed
-
-
-def one_schedule(given: Traces) -> list[Trace]:
-    """Return the traces for a picture as a list. Raises ScheduleError if their schedules differ, or are too large."""
-    refuse_replicas(given)
-    if isinstance(given, LabelledTraces):
-        given = list(map(_renamed, given.traces, given.versions))
-    runs = list(given) if isinstance(given, Iterable) else [given]
-    traces = [as_trace(run) for run in runs]
-    if not all(isinstance(trace, Trace) for trace in traces):
-        raise ScheduleError(f"a picture needs a Recording, a Trace, a list of traces or a Player, not {short(given)}")
-    if not traces or any((one.schedule, one.replicas) != (traces[0].schedule, traces[0].replicas) for one in traces):
-        raise ScheduleError("a picture shows one schedule: give one trace, or several of the same schedule")
-    check_picture(traces[0].schedule, traces[0].replicas)
-    return traces
-
-
-def figure_traces(given: Traces, ax: object, versions: Versions | None) -> list[Trace]:
-    """Check the arguments of a figure. Return the given traces or, with `versions`, their runs of the same steps."""
-    example = 'versions=["broken", "fixed"]'
-    if isinstance(ax, (list, tuple, str, Mapping)):
-        raise ScheduleError(f"ax must be one matplotlib Axes, not {short(ax)}; to choose versions, write {example}")
-    traces = one_schedule(given)
-    if versions is None:
-        return traces
-    is_choice = isinstance(versions, Iterable) or callable(versions)
-    chosen = labelled_versions(versions) if is_choice else []
-    if not chosen:
-        raise ScheduleError(f"versions: {short(versions)} names no version; write, for example, {example}")
-    return [_renamed(_run_by(version, traces[0]), label) for label, version in chosen]
-
-
-def _run_by(version: Version, trace: Trace) -> Trace:
-    """Run the steps of a trace with a version. A recorded version keeps its replay, which has been checked."""
-    if isinstance(trace, Replay):
-        recorded = trace.recorded_versions
-        if version in recorded or trace.family.version(version) in recorded:
-            return trace
-    return Trace(trace.family, version, *trace.case)
 
 
 def mistakes(trace: Trace, k: int, name: str) -> set:
@@ -297,9 +238,3 @@ def _view_in_words(trace: Trace, k: int, name: str) -> str:
     if beside := trace.beside(k, name):
         text += f" and stores {shown(beside)}"
     return text
-
-
-def check_picture(schedule: Sequence[Event], replicas: Sequence[str]) -> None:
-    """Raise ScheduleError if a schedule has too many events or replicas for a picture."""
-    bounded(schedule, STEPS, "steps", "the picture")
-    bounded(replicas, PEOPLE, "replicas", "the picture")

@@ -13,8 +13,8 @@ from ..base.errors import ScheduleError
 from ..base.guard import Case, Outcome, guarded
 from ..base.words import capitalized, steps
 from ..models.lww_map import MapAttempt, MapBroken
+from ..pictures.arguments import STEPS, check_picture
 from ..pictures.player import Player
-from ..pictures.timeline import STEPS, check_picture
 from ..runs.possible import following
 from ..runs.trace import Trace
 from ..schedules.events import Event

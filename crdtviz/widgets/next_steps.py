@@ -7,7 +7,7 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import replace
 from itertools import chain, count, zip_longest
 
-from ..pictures.timeline import STEPS
+from ..pictures.arguments import STEPS
 from ..runs.possible import following, latest
 from ..runs.run import Run
 from ..schedules.events import Event

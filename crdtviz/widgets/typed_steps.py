@@ -10,7 +10,7 @@ from typing import NamedTuple
 
 from ..base.errors import ScheduleError, bounded
 from ..base.words import short
-from ..pictures.timeline import STEPS, check_picture
+from ..pictures.arguments import STEPS, check_picture
 from ..runs.arrows import own_or_typed
 from ..schedules.doubts import Doubt
 from ..schedules.events import EVENTS, Event

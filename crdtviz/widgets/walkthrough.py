@@ -17,14 +17,14 @@ from ..base.errors import Place, ScheduleError
 from ..base.guard import Case, users_call
 from ..base.words import capitalized, isolate, series
 from ..compat.importer import restore_names
+from ..pictures.arguments import THREE, Scene, read_scene
 from ..pictures.player import Player
-from ..pictures.replicas import Recorded, refuse_beside_recording, refuse_replicas, refuse_version
-from ..pictures.timeline import check_picture
+from ..pictures.replicas import Recorded
 from ..runs.clocks import wrong_clock
 from ..runs.trace import Trace
 from ..runs.world import identities
 from ..schedules.events import Event
-from ..schedules.reading import as_reading, check_replicas, read_schedule, replicas_or_named
+from ..schedules.reading import check_replicas
 from ..schedules.refusals import how_to_write
 from ..schedules.samples import present_names
 from ..schedules.writing import show_event, show_step
@@ -46,7 +46,6 @@ INSTRUCTIONS = (
     "Edit the steps, and press Enter. An arrow leads from sender to receiver. Edits are not saved with the notebook."
 )
 YOURS = "yours"  # the label of the learner's column
-THREE = "broken", "attempt", "fixed"
 REFUSED = "crdtviz-refused"  # the class of a message that says why the picture does not fit the controls
 # Each answer of the kernel replaces this element. If that takes long, controls.js writes a message into it.
 RECEIPT = Markup('<p role=status data-answer={} data-steps="{}"></p>')
@@ -88,53 +87,25 @@ class Walkthrough(Panel):
         explain: str | None = None,
         elements: Sequence[str] = (),
     ):
-        refuse_replicas(family, schedule, replicas, versions)
-        refuse_version(schedule)
-        recording = None
-        if isinstance(family, Recorded):
-            refuse_beside_recording(schedule=schedule, replicas=replicas)
-            recording = family
-            replay = recording.replay()
-            family = replay.family
-            schedule, replicas = replay.case
-            if versions is THREE:
-                versions = _with_recorded_version(replay)
-        if schedule is None:
+        scene = read_scene(family, schedule, replicas, versions)
+        if scene.schedule is None:
             raise ScheduleError("a walkthrough needs a data type and a schedule, or a Recording")
-        self._family = find(family)
+        self._family = find(scene.family)
         self._yours = yours
         self._elements = check_replicas(elements, "elements") if elements else ()
+        self._versions = _versions_by_label(versions, scene.replay)
+        events, replicas = scene.checked_steps()
+
         self._new_player = partial(Player, explain=explain, graph=True, code=True)
-        labelled = labelled_versions(versions)
-        self._versions = dict(labelled)
-        if len(self._versions) < len(labelled) or YOURS in self._versions:
-            raise ScheduleError(f'versions: give each a label of its own other than "{YOURS}", as {{label: version}}')
-        reading = as_reading(schedule, self._family.events) if isinstance(schedule, str) else schedule
-        replicas = replicas_or_named(replicas, reading, self._family.events)
-        events, replicas = read_schedule(reading, replicas, self._family.events)
-        check_picture(events, replicas)
-        if recording:
-            self.player = self._new_player(recording, versions=self._versions)
-        else:
+        if scene.replay is None:
             self.player = self._new_player(family, events, replicas, self._versions)
-        first = example(schedule, replicas, self._family)
-        self._examples = {RECORDED if recording else FIRST: first}
-        for label, steps in (examples or {}).items():
-            self._examples[label] = further_example(steps, self._family, replicas)
-        self._examples.update(published_examples(family))
-        self._examples[EDITED] = first
-        self._busy = False  # whether a control is being changed by this class, and not by the user
-        self._run: Trace | None = Trace(family, "fixed", events, replicas)  # None while the steps are invalid
-        self._live = w.HTML().add_class("crdtviz-live")  # empty until the first change
-        self._sheets = w.HTML(layout={"display": "none"})  # the style sheets that the stored picture lacks
-        self._stored = ""  # the page that the notebook saves, once it is displayed
-        controls = w.VBox(self._controls()).add_class("crdtviz-controls")
-        super().__init__([controls, self._sheets, self._live])
-        self.add_class("crdtviz-editor")
-        if self.former and self.former[0] == first:
-            _, former_examples = self.former
-            self._restore_own_steps(former_examples)
-        self.keeps = first, self._examples
+        else:  # `family` is the recording
+            self.player = self._new_player(family, versions=self._versions)
+        self._run: Trace | None = Trace(self._family, "fixed", events, replicas)  # None while the steps are invalid
+
+        self._examples = self._offered_examples(scene, replicas, examples or {})
+        self._build_panel()
+        self._restore_own_steps()
 
     def __str__(self) -> str:
         return str(self.player)
@@ -142,6 +113,31 @@ class Walkthrough(Panel):
     @property
     def _chosen(self) -> Example:
         return self._examples[self.example.value]
+
+    def _offered_examples(
+        self,
+        scene: Scene,
+        replicas: Sequence[str],
+        further: Mapping[str, Any],
+    ) -> dict[str, Example]:
+        """Return the examples by their labels. The first has the steps of the scene."""
+        first = example(scene.schedule, replicas, self._family)
+        examples = {FIRST if scene.replay is None else RECORDED: first}
+        for label, steps in further.items():
+            examples[label] = further_example(steps, self._family, replicas)
+        examples.update(published_examples(scene.family))
+        examples[EDITED] = first
+        return examples
+
+    def _build_panel(self) -> None:
+        """Create the controls and, below them, the place for the live picture."""
+        self._busy = False  # whether a control is being changed by this class, and not by the user
+        self._live = w.HTML().add_class("crdtviz-live")  # empty until the first change
+        self._sheets = w.HTML(layout={"display": "none"})  # the style sheets that the stored picture lacks
+        self._stored = ""  # the page that the notebook saves, once it is displayed
+        controls = w.VBox(self._controls()).add_class("crdtviz-controls")
+        super().__init__([controls, self._sheets, self._live])
+        self.add_class("crdtviz-editor")
 
     def _controls(self) -> list[w.Widget]:
         """Create the controls, and return their rows."""
@@ -175,8 +171,13 @@ class Walkthrough(Panel):
                 entries.append((isolate(text), event))
         return entries
 
-    def _restore_own_steps(self, former_examples: Mapping[str, Example]) -> None:
-        """Offer again what the reader typed before the cell ran."""
+    def _restore_own_steps(self) -> None:
+        """Offer again what the reader typed before the cell ran, unless the cell has other steps now."""
+        first = self._examples[EDITED]
+        self.keeps = first, self._examples  # for the next run
+        if not self.former or self.former[0] != first:
+            return
+        _, former_examples = self.former
         for label, former_example in former_examples.items():
             if str(label).startswith((EDITED, EARLIER)):
                 self._examples[label] = former_example
@@ -380,6 +381,17 @@ class Walkthrough(Panel):
         schedule, replicas = case
         player = self._new_player(self._family, schedule, replicas, versions, end=end, clocks=clocks)
         return player, player.html()
+
+
+def _versions_by_label(versions: Versions, replay: Trace | None) -> dict[str, Version]:
+    """Return the versions that get a checkbox. Raises ScheduleError unless each has a label of its own."""
+    if versions is THREE and replay is not None:  # the user has chosen none
+        return _with_recorded_version(replay)
+    labelled = labelled_versions(versions)
+    by_label = dict(labelled)
+    if len(by_label) < len(labelled) or YOURS in by_label:
+        raise ScheduleError(f'versions: give each a label of its own other than "{YOURS}", as {{label: version}}')
+    return by_label
 
 
 def _with_recorded_version(replay: Trace) -> dict[str, Version]:

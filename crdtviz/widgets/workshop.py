@@ -16,7 +16,7 @@ from ..base.messages import combined, kinds, message_of, parts, without_kinds
 from ..base.surroundings import stopped_clock
 from ..base.tracebacks import describe, loop_line
 from ..base.words import capitalized, short
-from ..pictures.timeline import STEPS
+from ..pictures.arguments import STEPS
 from ..records.cases import name_in_records, run_cases
 from ..records.failed_tests import examples, introduction
 from ..runs.causes import may_blame_rule

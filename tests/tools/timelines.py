@@ -5,7 +5,7 @@ from time import process_time
 from typing import Any
 
 from crdtviz import Trace, timeline
-from crdtviz.pictures.timeline import Traces
+from crdtviz.pictures.arguments import Traces
 from tests import write_figures
 from tests.notebooks.cells import Sources, variables
 from tests.notebooks.lessons import LESSONS

@@ -10,7 +10,7 @@ import ipywidgets.widgets.widget as live
 import pytest
 
 from crdtviz.base.errors import ScheduleError
-from crdtviz.pictures.timeline import STEPS
+from crdtviz.pictures.arguments import STEPS
 from crdtviz.records.bug_reports import links, project, reports
 from crdtviz.runs.trace import Trace
 from crdtviz.types import FAMILIES, find

@@ -5,7 +5,7 @@ import ipywidgets.widgets.widget as live
 import pytest
 
 from crdtviz import FAMILIES, Playground, ScheduleError
-from crdtviz.pictures.timeline import STEPS
+from crdtviz.pictures.arguments import STEPS
 from crdtviz.runs.arrows import with_arrows, without_arrows
 from crdtviz.schedules.reading import parse_text
 from crdtviz.schedules.writing import show_schedule

@@ -7,8 +7,8 @@ import pytest
 from matplotlib.figure import Figure
 
 from crdtviz import BreakIt, Exercise, Player, Playground, Quiz, ScheduleError, Trace, program
+from crdtviz.pictures.arguments import STEPS
 from crdtviz.pictures.player.graph import draw_merge_graph
-from crdtviz.pictures.timeline import STEPS
 from tests import says
 
 

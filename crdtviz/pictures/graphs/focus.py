@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from ...base.errors import ScheduleError, is_integer
 from ...base.words import short
-from ..timeline import Traces, one_schedule
+from ..arguments import Traces, one_schedule
 from .model import StateGraph
 
 Moment = tuple[int, str]  # a number of steps and a replica; in each version, it stands for the state of that replica

@@ -9,6 +9,7 @@ from markupsafe import Markup
 
 from ...runs.trace import Trace
 from ...types.family import Versions
+from ..arguments import Traces, figure_traces
 from ..graphs.captions import description, limitation
 from ..graphs.comparison import Comparison
 from ..graphs.drawing import why_not_drawn
@@ -17,7 +18,6 @@ from ..graphs.legend import Symbol, legend
 from ..graphs.model import StateGraph
 from ..graphs.sheet import Sheet
 from ..graphs.svg import element, frames
-from ..timeline import Traces, figure_traces
 from ..timeline_sheet import TimelineSheet
 from .pages import PAGES, render
 

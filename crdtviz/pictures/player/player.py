@@ -8,7 +8,7 @@ from typing import Any, Literal, cast
 
 from markupsafe import Markup
 
-from ...base.errors import ScheduleError, pick
+from ...base.errors import pick
 from ...base.words import isolate, series, shown
 from ...runs.calls import RecordedTrace
 from ...runs.diagnosis import blamed_steps
@@ -17,10 +17,11 @@ from ...runs.states import states
 from ...runs.trace import Trace
 from ...runs.verdicts import Verdict, verdict
 from ...types import Family
-from ...types.family import Versions, version_list
+from ...types.family import Versions
 from ...types.roles import gone
-from ..replicas import Recorded, refuse_beside_recording, refuse_replicas, refuse_version
-from ..timeline import Timeline, check_picture, neighbours
+from ..arguments import THREE, check_picture, read_scene
+from ..replicas import Recorded
+from ..timeline import Timeline, neighbours
 from .graph import graph_view
 from .pages import PAGES, CellOutput, render
 from .quiz import question
@@ -30,7 +31,7 @@ from .signs import sign_meanings, sign_of, timeline_widths
 
 EXPLAINS = ("nothing", "convergence", "faults", "storage")
 BELOW = {"convergence": "A letter for each state: same letter, same state", "storage": "What each one stores"}
-USUAL = {"replicas": None, "versions": ("broken", "attempt", "fixed"), "explain": "storage"}
+USUAL = {"replicas": None, "versions": THREE, "explain": "storage"}
 ALONE = {"broken": "broken version", "fixed": "fixed version"}  # the label of a version that has none next to it
 STYLE, GRAPH_STYLE = ("page", "phones", "steps"), ("graph", "plot")  # the second for graphs and code
 
@@ -46,6 +47,22 @@ def _matters(trace: Trace, k: int) -> bool:
     """Return whether step k changes a screen, or is at fault."""
     before, after = trace.screens[k - 1], trace.screens[k]
     return before != after or k in blamed_steps(trace)
+
+
+def _column_labels(versions: Versions, traces: list[Trace]) -> list[str]:
+    """Return the labels that were given with the versions, or else the names of their traces."""
+    if isinstance(versions, Mapping):
+        return list(versions)
+    names = [trace.name for trace in traces]
+    if len(names) == 1:
+        return [ALONE.get(names[0], names[0])]
+    return names
+
+
+def _first_mentions(schedule: Sequence[tuple]) -> dict:
+    """Return where a schedule first mentions each item. The rows of a phone have that order."""
+    mentioned = [part for event in schedule for part in event[2:]]  # the first part is a replica
+    return {part: place for place, part in reversed([*enumerate(mentioned)])}
 
 
 class Player(CellOutput):
@@ -103,53 +120,33 @@ class Player(CellOutput):
         graph: bool | Literal["offered"] = False,
         code: bool | Literal["calls"] = False,
     ):
-        refuse_replicas(family, schedule, replicas, versions)
-        refuse_version(schedule)
-        replay = None
-        if isinstance(family, Recorded):
-            refuse_beside_recording(schedule=schedule, replicas=replicas, clocks=clocks)
-            replay = family.replay()
-            family = replay.family
-            schedule, replicas = replay.case
-            if versions is None:
-                versions = [replay.version]
+        scene = read_scene(family, schedule, replicas, versions, clocks)
         self.graph = pick(graph, (False, True, "offered"), "value of graph")
         self.code = pick(code, (False, True, "calls"), "value of code")
-        asked = question(ask) if ask else {}
-        given = {"family": family, "schedule": schedule, "replicas": replicas, "versions": versions, "explain": explain}
-        scene: dict[str, Any] = USUAL | asked | {name: value for name, value in given.items() if value is not None}
-        if missing := [name for name in given if name not in scene]:
-            raise ScheduleError(f"a player needs {series(missing)}, or the name of a question that has them")
-        versions, explain = scene["versions"], scene["explain"]
-        called = dict(versions) if isinstance(versions, Mapping) else {}
-        case = scene["schedule"], scene["replicas"]
-        chosen = called.values() or version_list(versions)
-        if clocks is None:
-            clocks = asked.get("clocks")
-        run = RecordedTrace if self.code else Trace
-        self.traces: list[Trace] = []
-        for version in chosen:
-            if replay is not None and version is replay.version:  # with chance, another run could have other views
-                self.traces.append(replay)
-            else:
-                self.traces.append(run(scene["family"], version, *case, clocks))
-        if not self.traces:
-            raise ScheduleError('versions: name at least one, for example ["broken"]')
-        names = [trace.name for trace in self.traces]
-        if len(names) == 1:
-            names = [ALONE.get(names[0], names[0])]
-        self.versions = [*called] or names
-        self.ask, self.end, self.explain = asked, end or bool(asked), pick(explain, EXPLAINS, "explanation")
-        self.faults = explain in ("faults", "storage")
-        self.schedule, self.family = self.traces[0].schedule, self.traces[0].family
-        self._all_known = all(trace.is_known for trace in self.traces)
-        self.open = explain == "storage" and self.family.open and self._all_known  # else, storage is one click away
-        self.letters = [states(trace) for trace in self.traces] if explain == "convergence" else []
+        self.ask = question(ask) if ask else {}
+        self.end = end or bool(ask)
+
+        scene = scene.completed(USUAL | self.ask)
+        self.traces = scene.traces(RecordedTrace if self.code else Trace)
+        self.versions = _column_labels(scene.versions, self.traces)
+        self.schedule = self.traces[0].schedule
+        self.family = self.traces[0].family
+
+        self._choose_explanation(explain)
         letters = self.letters[0] if len(self.letters) == 1 else ()
         self.timeline = Timeline(self.traces, self.faults, letters, names=self.versions)
         self.lanes = self.timeline.lanes
-        mentioned = [part for event in self.schedule for part in event[2:]]  # the first part is a replica
-        self.order = {part: place for place, part in reversed([*enumerate(mentioned)])}  # of the first mention
+        self.order = _first_mentions(self.schedule)
+
+    def _choose_explanation(self, explain: str | None) -> None:
+        """Decide what the page tells besides the screens: faults, stored data, or a letter for each state."""
+        if explain is None:
+            explain = self.ask.get("explain", USUAL["explain"])
+        self.explain = pick(explain, EXPLAINS, "explanation")
+        self.faults = explain in ("faults", "storage")
+        self._all_known = all(trace.is_known for trace in self.traces)
+        self.open = explain == "storage" and self.family.open and self._all_known  # else, storage is one click away
+        self.letters = [states(trace) for trace in self.traces] if explain == "convergence" else []
 
     def __str__(self) -> str:
         return "\n".join(f"{k}. {line}" for k, line in enumerate(self.words(), 1))

@@ -5,8 +5,9 @@ from __future__ import annotations
 from typing import Any, Literal
 
 from ...types.family import Versions
+from ..arguments import Traces, figure_traces
 from ..replicas import Recorded
-from ..timeline import Traces, alt_text, figure_traces
+from ..timeline import alt_text
 from ..timeline_sheet import TimelineSheet
 from .graph import svg_output
 from .player import Player

@@ -17,8 +17,8 @@ from ...base.errors import ScheduleError, check_name
 from ...base.guard import Case, Outcome, guarded
 from ...base.words import isolate, steps
 from ...compat.playgrounds import FormerPlayground
+from ...pictures.arguments import STEPS, check_picture
 from ...pictures.player import Player
-from ...pictures.timeline import STEPS, check_picture
 from ...runs.arrows import own_or_typed, with_arrows
 from ...runs.possible import following, latest
 from ...runs.trace import Trace
