@@ -19,7 +19,7 @@ FORMER = {
     "exercises": "widgets.exercises",
     "figures": """
         folded=pictures.timeline_figure.wrapped pictures.figures pictures.graphs.export pictures.timeline_figure
-        pictures.canvas
+        pictures.canvas one_schedule=pictures.arguments.one_schedule
     """,
     "fits": "widgets.playground.fits",
     "formats": "record=compat.wrappers.record schedules.formats schedules.tokens",
@@ -107,6 +107,9 @@ FORMER = {
     "widgets.failed_tests": "records.failed_tests",
     "widgets.panel": "RUN_CELL=compat.wrappers.RUN_CELL",
     "widgets.playground.edits": "shifted=widgets.typed_steps.shifted runs.arrows",
+    "widgets.playground.playground": """
+        Panel=widgets.panel.Panel touchable=widgets.panel.touchable choices=widgets.playground.incidents.choices
+    """,
     "widgets.walkthrough": "WIDGET_VIEW=widgets.panel.WIDGET_VIEW",
     "words": "base.words schedules.writing",
     "workshop": "widgets.workshop",

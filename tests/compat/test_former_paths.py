@@ -42,3 +42,22 @@ def test_a_folder_that_git_left_behind_does_not_hide_a_former_path(tmp_path):
     copytree(REPOSITORY / "crdtviz", tmp_path / "crdtviz")
     (tmp_path / "crdtviz/player/__pycache__").mkdir(parents=True, exist_ok=True)
     subprocess.run([sys.executable, "-c", "from crdtviz.player import Player"], cwd=tmp_path, check=True, timeout=60)
+
+
+MOVED = {
+    "figures": "one_schedule",
+    "graphs.drawing": "too_large",
+    "pictures.graphs.drawing": "too_large",
+    "pictures.timeline": "check_picture figure_traces one_schedule LabelledTraces",
+    "playground": "Panel choices touchable",
+    "widgets.break_it": "run_versions what_stopped",
+    "widgets.counterexamples": "keep_counterexample kept_counterexample",
+    "widgets.playground.edits": "own_or_typed shifted",
+}
+
+
+@pytest.mark.parametrize("path", MOVED)
+def test_a_helper_that_has_moved_can_be_imported_from_its_former_place(path):
+    module = import_module(f"crdtviz.{path}")
+    for name in MOVED[path].split():
+        assert callable(getattr(module, name))
