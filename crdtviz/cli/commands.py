@@ -6,7 +6,7 @@ import argparse
 import json
 import os
 import sys
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from functools import partial
 from itertools import islice
 from pathlib import Path
@@ -67,21 +67,31 @@ def as_json(answer: Any) -> str:
 
 
 def do_check(options: argparse.Namespace) -> tuple[str, int]:
+    law = options.law or "shows"
+    _refuse_conflicting_flags(options, law)
+    if options.family is None:
+        return table()
+    if options.table or options.version is None:
+        return _table_of_cases(options)
+    return _check_version(options, law)
+
+
+def _refuse_conflicting_flags(options: argparse.Namespace, law: str) -> None:
+    """Raise ScheduleError if the flags of `check` contradict each other, or need an argument that is missing."""
     if options.json and options.table:
         raise ScheduleError("--json and --table are two forms of the answer; choose one")
     if options.json and options.version is None:
         raise ScheduleError("name a data type and a version, as in: check or_set broken --json")
-    law = options.law or "shows"
     if law != "shows" and options.version is None:
         raise ScheduleError("name a data type and a version or class, as in: check or_set broken --law agrees")
     if law != "shows" and (options.table or options.variant):
         raise ScheduleError("the published cases test only the law shows; leave out --law, or --table and --variant")
-    if options.family is None:
-        if options.variant or options.table:
-            raise ScheduleError("name a data type, as in: check or_set --variant 2")
-        return table()
-    if options.table or options.version is None:
-        return _table_of_cases(options)
+    if options.family is None and (options.table or options.variant):
+        raise ScheduleError("name a data type, as in: check or_set --variant 2")
+
+
+def _check_version(options: argparse.Namespace, law: str) -> tuple[str, int]:
+    """Test one version with the published cases and, unless a variant is chosen, with the searches."""
     version = version_of(options)
     (name,) = named(version)
     results = run_cases(options.family, version, options.variant) if law == "shows" else []
@@ -90,24 +100,30 @@ def do_check(options: argparse.Namespace) -> tuple[str, int]:
         raise ScheduleError(f"{problem}; leave out --variant")
     cases = [observation(case, result) for case, result in results]
     parts = [] if options.variant else marks(options.family, version, options.seconds, law=law)
-    passed = all(one["passed"] for one in (*cases, *parts))
+    passed = all(one["passed"] for one in cases + parts)
+    status = 0 if passed else 1
     if options.json:
-        return as_json({"observations": cases + parts, "passed": passed}), 0 if passed else 1
-    failed = [case for case in cases if not case["passed"]]
-    lines = [_verdict(name, [*cases, *parts])]
+        return as_json({"observations": cases + parts, "passed": passed}), status
+    lines = [_verdict(name, cases + parts)]
     if cases:
-        lines.append(f"{'✗' if failed else '✓'} {len(cases) - len(failed)} of {len(cases)} published cases pass")
-    for (case, result), difference in zip(results, differences(results)):
-        if difference:
-            lines.append(f"    {case.case}, variant {case.variant}: {difference}")
-        if result.timed_out:
-            lines.append("    The cases after it were not run.")
-            break
+        lines += _lines_of_cases(cases, results)
     for part in parts:
         lines += _lines_of_part(part)
     if any(part.get("unfinished") for part in parts):
         lines.append(f"Each stage had {amount(options.seconds, 'second')}; --seconds sets another limit.")
-    return "\n".join(lines), 0 if passed else 1
+    return "\n".join(lines), status
+
+
+def _lines_of_cases(cases: list[dict], results: list[tuple]) -> Iterator[str]:
+    """Say how many published cases pass, and what is wrong in the others."""
+    passed = sum(case["passed"] for case in cases)
+    yield f"{'✓' if passed == len(cases) else '✗'} {passed} of {len(cases)} published cases pass"
+    for (case, result), difference in zip(results, differences(results)):
+        if difference:
+            yield f"    {case.case}, variant {case.variant}: {difference}"
+        if result.timed_out:
+            yield "    The cases after it were not run."
+            break
 
 
 def _verdict(name: str, results: list[dict[str, Any]]) -> str:
