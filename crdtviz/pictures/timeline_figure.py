@@ -163,54 +163,106 @@ def backdrop(colour: str) -> dict[str, Any]:
 
 def draw(traces: list[Trace], letters: Sequence[dict[str, str]], ax: Axes | None, *, note: str = "") -> Axes:
     """Draw a timeline, with the `letters` of the states if there are any, and a note below it. See `figures`."""
-    first, family = traces[0], traces[0].family
-    events = Timeline(traces, letters=letters)
-    steps = [events.column(k) for k in range(len(first) + 1)]
+    timeline = Timeline(traces, letters=letters)
+    heads = list(_headings(traces[0]))
+    steps = [timeline.column(k) for k in range(len(heads))]
     signs = {(name, k): here for k, step in enumerate(steps) for name, here in signs_of(step)}
-    times = [family.roles(event).get("timestamp") for event in first.schedule]
-    heads = ["0", *(f"{k}" if time is None else f"{k} (time {time})" for k, time in enumerate(times, 1))]
     losses = [(step["at"]["name"], k, way) for k, step in enumerate(steps) for way in step["lost"]]
-    x, lanes = plan(traces, heads, signs, boxes := [*boxes_of(traces)], losses=losses)
-    faults = any(mark["flag"] == "fault" for step in steps for mark in step["marks"])
+    boxes = list(boxes_of(traces))
+    x, y = plan(traces, heads, signs, boxes, losses=losses)
+
+    painter = _Painter(ax, x, y, _notes(steps, letters, note))
+    for box in boxes:
+        painter.box(box)
+    for name, lane in timeline.lanes.items():
+        painter.lane(name, lane["colour"], timeline.names)
+    for k, step in enumerate(steps):
+        painter.column(k, heads[k], step)
+    for name, k, way in losses:
+        draw_loss(painter.ax, painter.scale, painter.point(k, name), way)
+    return painter.ax
+
+
+def _headings(trace: Trace) -> Iterator[str]:
+    """Yield the number of each column, with the time of its event if it has one."""
+    yield "0"
+    for k, event in enumerate(trace.schedule, 1):
+        time = trace.family.roles(event).get("timestamp")
+        yield f"{k}" if time is None else f"{k} (time {time})"
+
+
+def _notes(steps: list[dict], letters: Sequence, note: str) -> list[str]:
+    """Return the lines below a timeline."""
     notes = []
     if letters:
         notes.append("Same letter: same state")
-    if faults:
+    if any(mark["flag"] == "fault" for step in steps for mark in step["marks"]):
         notes.append("! a fault that no screen shows yet")
     if note:
         notes.append(note)
-    right, bottom = max(x[-1], width(notes) + GAP) + GAP, lanes[first.replicas[-1]][-1] + (1 + 2 * len(notes)) * GAP
-    ax, scale = canvas(ax, right, bottom, 72)
-    font = FontProperties(family=font_families(), size=SIZE * scale)
-    write: Any = partial(ax.text, color="black", fontproperties=font, parse_math=False, usetex=False)
-    write(GAP, bottom - GAP / 2, "\n".join(notes), va="bottom")
-    for box in boxes:
-        top, low = lanes[box.replica][1 + box.top] + 1, lanes[box.replica][1 + box.bottom] - 1
+    return notes
+
+
+class _Painter:
+    """Draws the parts of a timeline at the positions from `plan`. At first, its canvas has only the notes."""
+
+    def __init__(self, ax: Axes | None, x: list, y: dict, notes: list):
+        self.x, self.y = x, y
+        right = max(x[-1], width(notes) + GAP) + GAP
+        *_, last_lane = y.values()
+        bottom = last_lane[-1] + (1 + 2 * len(notes)) * GAP
+        self.ax, self.scale = canvas(ax, right, bottom, 72)
+        font = FontProperties(family=font_families(), size=SIZE * self.scale)
+        text: Any = self.ax.text
+        self.write = partial(text, color="black", fontproperties=font, parse_math=False, usetex=False)
+        self.write(GAP, bottom - GAP / 2, "\n".join(notes), va="bottom")
+
+    def point(self, k: int, name: str) -> Point:
+        """Return where a message leaves or reaches a lane in column k."""
+        return self.x[k] + 2, self.y[name][0]
+
+    def box(self, box: Box) -> None:
+        """Draw what a replica shows."""
+        _, *rows = self.y[box.replica]
+        top, low = rows[box.top] + 1, rows[box.bottom] - 1
+        left = self.x[box.start]
+        sides = left + 5, self.x[box.end] - 1
         ink, weight, fill = (WRONG, "bold", "#f6e4e3") if box.wrong else ("black", "normal", "#f1f1f1")
-        border = scale if box.wrong else 0
-        ax.fill_between([x[box.start] + 5, x[box.end] - 1], top, low, fc=fill, ec=ink, lw=border, zorder=0.5)
-        top = (top + low - len(box.lines) * LEADING) / 2 + SIZE
-        for line, text in enumerate(box.lines):
-            write(x[box.start] + 1.5 * GAP, top + line * LEADING, text, color=ink, weight=weight, bbox=backdrop(fill))
-    for lane in events.lanes.values():
-        y, *rows = lanes[lane["name"]]
-        ax.hlines(y, x[0] - GAP, x[-1], lane["colour"], lw=2 * scale, alpha=0.6, zorder=1)
-        ax.plot(GAP + 3, y, "s", ms=6 * scale, color=lane["colour"])
-        write(GAP + 10, y, lane["name"], weight="bold", va="center_baseline")
-        for top, low, trace in zip(rows, rows[1:], traces):
-            write(x[0] - 2 * GAP, (top + low) / 2, trace.name, ha="right", va="center_baseline")
-    for k, step in enumerate(steps):
-        write(x[k], LEADING, heads[k], weight="bold", color="#555555")
-        for lane in (mark["lane"] for mark in step["marks"]):
-            place = x[k] if lane is step["at"] else x[k] + 1.5 * GAP  # next to the dot where an arrow starts
-            for text, ink, fill, edge, shape in signs[lane["name"], k]:
-                style = {"color": ink, "bbox": {"boxstyle": shape, "fc": fill, "ec": edge, "lw": 1.2 * scale}}
-                write(place, lanes[lane["name"]][0], text, weight="bold", va="center", zorder=4, **style)
-                place += width([text]) + 1.8 * GAP
+        style: dict = {"fc": fill, "ec": ink, "lw": self.scale if box.wrong else 0}
+        self.ax.fill_between(sides, top, low, zorder=0.5, **style)
+        x = left + 1.5 * GAP
+        y = (top + low - len(box.lines) * LEADING) / 2 + SIZE
+        for text in box.lines:
+            self.write(x, y, text, color=ink, weight=weight, bbox=backdrop(fill))
+            y += LEADING
+
+    def lane(self, name: str, colour: str, versions: Sequence[str]) -> None:
+        """Draw the line of a replica, with its name and the names of the versions."""
+        y, *rows = self.y[name]
+        start, *_, end = self.x
+        style: dict = {"lw": 2 * self.scale, "alpha": 0.6, "zorder": 1}
+        self.ax.hlines(y, start - GAP, end, colour, **style)
+        self.ax.plot(GAP + 3, y, "s", ms=6 * self.scale, color=colour)
+        self.write(GAP + 10, y, name, weight="bold", va="center_baseline")
+        for top, low, version in zip(rows, rows[1:], versions):
+            middle = (top + low) / 2
+            self.write(start - 2 * GAP, middle, version, ha="right", va="center_baseline")
+
+    def column(self, k: int, heading: str, step: dict) -> None:
+        """Draw the heading of a step, its signs and its message."""
+        left = self.x[k]
+        self.write(left, LEADING, heading, weight="bold", color="#555555")
+        for name, signs in signs_of(step):
+            x, y = left, self.y[name][0]
+            if k == 0 or name != step["at"]["name"]:
+                x += 1.5 * GAP  # next to the dot where an arrow starts
+            for text, ink, fill, edge, shape in signs:
+                frame = {"boxstyle": shape, "fc": fill, "ec": edge, "lw": 1.2 * self.scale}
+                style = {"color": ink, "weight": "bold", "bbox": frame}
+                self.write(x, y, text, va="center", zorder=4, **style)
+                x += width([text]) + 1.8 * GAP
         if step["source"]:
             sent = k if step["sent"] is None else step["sent"]
-            start, end = (x[sent] + 2, lanes[step["source"]["name"]][0]), (x[k] + 2, lanes[step["at"]["name"]][0])
-            draw_message(ax, scale, step, start, end)
-    for name, k, way in losses:
-        draw_loss(ax, scale, (x[k] + 2, lanes[name][0]), way)
-    return ax
+            start = self.point(sent, step["source"]["name"])
+            end = self.point(k, step["at"]["name"])
+            draw_message(self.ax, self.scale, step, start, end)
