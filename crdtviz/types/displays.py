@@ -79,7 +79,6 @@ class Items:
     example: str = "self.data"  # of what an adapter's `view` returns
 
     is_value = False
-    has_parts = True  # whether a picture can strike through what was removed
     judge = None  # the fixed version decides what is right
 
     def read(self, view: Any) -> list:
@@ -118,7 +117,6 @@ class Value:
 
     def __init__(self, kind: type, judge: type[TextJudge] | None = None) -> None:
         self.kind, self.judge = kind, judge
-        self.has_parts = kind is str
         self.type_name, noun = VALUES[kind]
         self.description = f"{noun} that"
         self.example = f"{kind.__name__}(self.data)"
