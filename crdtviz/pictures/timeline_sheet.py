@@ -18,7 +18,7 @@ from .colours import replica_colours
 from .fields import GONE, Row, Table
 from .graphs.boxes import Content, heading, words
 from .graphs.labels import badge
-from .graphs.legend import BOX, LINE, Symbol, field_symbols, legend_shapes
+from .graphs.legend import BOX, LINE, MISSING_DATA, WRONG_DATA, Symbol, field_symbols, legend_shapes
 from .graphs.shapes import LEADING, Arrow, Point, Rect, Shape, Text, extent, moved, paragraph, shortened
 from .graphs.sheet import MARGIN, ZOOM
 from .timeline_states import Box, Card, Data, Message, StateTimeline, Step, Summary
@@ -365,9 +365,9 @@ def _symbols(story: StateTimeline) -> Iterator[Symbol]:
         yield Symbol([BOX._replace(style="state")], "what a replica stores after the step")
     yield from _mark_symbols(box.fields for box in boxes if box.fields)
     if any(box.stored.outlined for box in boxes):
-        yield Symbol([BOX._replace(style="wrong")], "wrong data")
+        yield WRONG_DATA
     if any(box.missing.outlined for box in boxes):
-        yield Symbol([BOX._replace(style="lacking")], "missing data")
+        yield MISSING_DATA
     kinds = {step.message.kind for step in story.steps if step.message}
     for kind, meaning in DOTTED.items():
         if kind in kinds:

@@ -14,7 +14,8 @@ from ...types.operations import sends_operations
 from .model import Move, StateGraph
 
 ACTIONS = {"merge": "merges {0}", "reset": "is reset and renamed"}  # where the sentence of an event is too long
-REMARKS = {"same": "no change", "sideways": "goes sideways", "equivalent": "nothing new"}
+NO_CHANGE = "no change"
+REMARKS = {"same": NO_CHANGE, "sideways": "goes sideways", "equivalent": "nothing new"}
 UNKNOWN_CAUSE = "a screen turns wrong; the cause may be in an earlier step"
 
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from itertools import chain, product
 
-from .captions import action, remark
+from .captions import NO_CHANGE, action, remark
 from .column import Fault, Link, Track, within
 from .drawing import Drawing
 from .model import Move
@@ -117,7 +117,7 @@ def current_labels(drawing: Drawing, k: int) -> Iterator[Shape]:
             yield from space.place_near([[drawing.number(move)]], anchors)
     elif drawing.reached(k) and not at_fault and evidence_of(drawing, k):
         move = drawing.graph.moves_in(k)[0]
-        words = _numbered_forms(drawing, move, "no change")
+        words = _numbered_forms(drawing, move, NO_CHANGE)
         anchors = beside(drawing.frame(move.end))
         yield from free_space(drawing, [k]).place_near(words, anchors)
 
@@ -125,7 +125,7 @@ def current_labels(drawing: Drawing, k: int) -> Iterator[Shape]:
 def arrow_label(drawing: Drawing, link: Link, space: Space) -> Form:
     """Return the label of a current arrow. Where it is crowded, that is its number: the step's heading has the rest."""
     move, anchors = link.move, along(drawing.positions.lines[link.track])
-    says = "no change" if move.start == move.end else action(drawing.graph.trace, move)
+    says = NO_CHANGE if move.start == move.end else action(drawing.graph.trace, move)
     words = _numbered_forms(drawing, move, says)
     if label := space.place_near(words, anchors):
         return label

@@ -35,6 +35,10 @@ class Symbol(NamedTuple):
         return ceil(extent(self.shapes).right) if self.shapes else 0
 
 
+WRONG_DATA = Symbol([BOX._replace(style="wrong")], "wrong data")
+MISSING_DATA = Symbol([BOX._replace(style="lacking")], "missing data")
+
+
 def legend(drawings: Sequence[Drawing], steps: Sequence[int]) -> list[Symbol]:
     """Return the symbols that some drawings have after any of these steps."""
     return [*_boxes_and_arrows(drawings, steps), *_marks(drawings, steps), *_notation(drawings)]
@@ -96,9 +100,9 @@ def _marks(drawings: Sequence[Drawing], steps: Sequence[int]) -> Iterator[Symbol
     if green:
         yield Symbol(green, "the state that a step should have reached")
     if "wrong" in frames:
-        yield Symbol([BOX._replace(style="wrong")], "wrong data")
+        yield WRONG_DATA
     if "lacking" in frames:
-        yield Symbol([BOX._replace(style="lacking")], "missing data")
+        yield MISSING_DATA
 
 
 def _notation(drawings: Sequence[Drawing]) -> Iterator[Symbol]:
