@@ -12,13 +12,20 @@ IPYTHON_LINE = re.compile(r"(?P<indent>\s*)(([\w, ]+=\s*)?[%!]|\?|(pip|conda) \w
 OTHER_LANGUAGE = re.compile(r"\s*%%(bash|sh|script|html|javascript|js|latex|markdown|svg)\b")
 
 
-def code_cells(notebook: str) -> dict[int, str]:
-    """Return the Python code in a notebook, by the number of each cell."""
+def sources(notebook: str | bytes, *, code: bool) -> dict[int, str]:
+    """Return what is written in the code cells of a notebook, or in its other cells, by the number of each cell."""
     cells = {}
     for number, cell in enumerate(json.loads(notebook)["cells"], 1):  # nbformat would take longer to load than all else
-        if cell["cell_type"] == "code":
-            cells[number] = as_python("".join(cell["source"]))
+        is_code = cell["cell_type"] == "code"
+        if is_code == code:
+            cells[number] = "".join(cell["source"])
     return cells
+
+
+def code_cells(notebook: str) -> dict[int, str]:
+    """Return the Python code in a notebook, by the number of each cell."""
+    cells = sources(notebook, code=True)
+    return {number: as_python(source) for number, source in cells.items()}
 
 
 def as_python(cell: str) -> str:

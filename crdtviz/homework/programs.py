@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import ast
-import json
 import re
 import warnings
 from pathlib import Path
@@ -12,7 +11,7 @@ from typing import NamedTuple
 from ..schedules.formats import decoded
 from ..search.user_classes import calls
 from ..types import find
-from .cells import code_cells
+from .cells import code_cells, sources
 from .files import CODE, Files
 
 
@@ -83,8 +82,7 @@ def _text_in(file: Path) -> str:
     if file.suffix != ".ipynb":
         return data.decode("latin-1")
     try:
-        cells = json.loads(data)["cells"]
-        return "\n".join("".join(cell["source"]) for cell in cells if cell["cell_type"] != "code")
+        return "\n".join(sources(data, code=False).values())
     except (ValueError, LookupError, TypeError, RecursionError):
         return ""
 
