@@ -1,25 +1,18 @@
 // The script of a panel that is not a walkthrough: its button "run the cell", the keys of its controls, and scrolling.
-/* global jupyter, handleKeysInTextFields, CellRunner */
+/* global jupyter, handleKeysInTextFields, CellRunner, onRedraw */
 const stored = document.currentScript?.previousElementSibling;
 const area = jupyter.areaOf(stored);
-
-// Widgets appear some time after this script has run. Call a function now, and whenever they have changed.
-const onChange = (signal, action) => {
-  const observer = new MutationObserver(action);
-  observer.observe(area, {childList: true, subtree: true, attributeFilter: ["class"]});
-  signal.addEventListener("abort", () => observer.disconnect());
-  action();
-};
+const CLASS_CHANGES = {attributeFilter: ["class"]};
 
 // ipywidgets opens a part of an accordion only with the mouse.
 const handleKeysOnFolds = signal => {
-  onChange(signal, () => {
+  onRedraw(area, signal, () => {
     for (const fold of jupyter.foldsIn(area)) {
       fold.tabIndex = 0;
       fold.setAttribute("role", "button");
       fold.setAttribute("aria-expanded", jupyter.isUnfolded(fold));
     }
-  });
+  }, CLASS_CHANGES);
   const press = event => {
     const hasModifier = event.shiftKey || event.ctrlKey || event.metaKey;
     if (hasModifier || ![" ", "Enter"].includes(event.key)) return;
@@ -34,7 +27,7 @@ const handleKeysOnFolds = signal => {
 // Below a long class, nobody would see the verdict of a playground and its schedule.
 const scrollToVerdict = signal => {
   let hasAppeared = false;
-  onChange(signal, () => {
+  onRedraw(area, signal, () => {
     const parts = [".full textarea", ".full .phone", ".full .result p"].map(part => area.querySelector(part));
     if (hasAppeared || parts.includes(null)) return;
     hasAppeared = true;
@@ -42,7 +35,7 @@ const scrollToVerdict = signal => {
     const [schedule, , verdict] = parts;
     schedule.scrollIntoView({block: "nearest"});
     verdict.scrollIntoView({block: "nearest"});
-  });
+  }, CLASS_CHANGES);
 };
 
 if (area) {

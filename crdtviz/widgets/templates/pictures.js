@@ -1,5 +1,5 @@
 // The pictures of a walkthrough, and what the reader has chosen in them: the step, the view and the checkboxes.
-/* exported PICTURES, fullScreenIn, shownPlayer, stepsOf, NO_ROOM, noRoomNote, choicesIn, onRedraw, Choices */
+/* exported PICTURES, fullScreenIn, shownPlayer, stepsOf, NO_ROOM, noRoomNote, choicesIn, Choices */
 const PICTURES = ":is(.crdtviz-walkthrough, .crdtviz-live) .crdtviz";
 const OPTIONS = [".views [value=graph]", ".views [value=code]", ".views [name=view]", "[name=legend]", ".more input"];
 
@@ -24,14 +24,6 @@ const choicesIn = player => ({
   step: stepsOf(player).findIndex(step => step.checked),
   options: OPTIONS.map(option => isChosen(player, player.querySelector(option))),
 });
-
-// Call a function now, and whenever a picture or a widget has been replaced. Functions are called in the order given.
-const onRedraw = (area, signal, action) => {
-  const observer = new MutationObserver(action);
-  observer.observe(area, {childList: true, subtree: true});
-  signal.addEventListener("abort", () => observer.disconnect());
-  action();
-};
 
 // Carries the reader's choices from one picture to the next. `chosen` may come from before the cell ran.
 class Choices {
