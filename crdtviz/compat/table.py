@@ -105,12 +105,10 @@ FORMER = {
     "verdicts": "runs.verdicts",
     "widgets": "folded=widgets.source.folded",
     "widgets.failed_tests": "records.failed_tests",
-    "widgets.panel": "RUN_CELL=compat.wrappers.RUN_CELL",
     "widgets.playground.edits": "shifted=widgets.typed_steps.shifted runs.arrows",
     "widgets.playground.playground": """
         Panel=widgets.panel.Panel touchable=widgets.panel.touchable choices=widgets.playground.incidents.choices
     """,
-    "widgets.walkthrough": "WIDGET_VIEW=widgets.panel.WIDGET_VIEW",
     "words": "base.words schedules.writing",
     "workshop": "widgets.workshop",
 }

@@ -42,7 +42,6 @@ apart = formerly(said="text")(isolate)
 
 SHRUNK = 10  # so many failing schedules are shrunk, the shortest first: it takes time
 ITEMS = 10_000  # a limit on the lists in a case, which no longer applies
-RUN_CELL = '<button class=crdtviz-run data-lm-suppress-shortcuts data-commandlinker-command="notebook:run-cell">'
 
 
 @with_names

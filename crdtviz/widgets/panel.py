@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import re
-import sys
 from collections.abc import Sequence
 from typing import Any
 from uuid import uuid4
@@ -13,11 +12,12 @@ import ipywidgets as w
 from jinja2 import FileSystemLoader
 from markupsafe import Markup
 
-from ..compat.importer import restore_names
 from ..pictures.player.pages import HERE, NO_FORMULAS, PAGES, SCOPE, SHEETS, WIDGET_FOLDER, marked_up
 
 TEMPLATES = PAGES.overlay(loader=FileSystemLoader([WIDGET_FOLDER, HERE]))
 WIDGET_VIEW = "application/vnd.jupyter.widget-view+json"
+# Only earlier programs use this.
+RUN_CELL = '<button class=crdtviz-run data-lm-suppress-shortcuts data-commandlinker-command="notebook:run-cell">'
 PARAGRAPHS = {"✓": "<p role=status><b>{}</b></p>", "✗": "<p role=status class=crdtviz-problem>{}</p>"}
 
 
@@ -144,6 +144,3 @@ def close(widget: w.Widget) -> None:
     for part in filter(None, (*inside, *styles)):
         close(part)
     widget.close()
-
-
-restore_names(sys.modules[__name__])

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import re
-import sys
 from collections.abc import Callable, Mapping, Sequence
 from functools import partial
 from html import escape
@@ -16,7 +15,6 @@ from markupsafe import Markup
 from ..base.errors import Place, ScheduleError
 from ..base.guard import Case, users_call
 from ..base.words import capitalized, isolate, series
-from ..compat.importer import restore_names
 from ..pictures.arguments import THREE, Scene, read_scene
 from ..pictures.player import Player
 from ..pictures.replicas import Recorded
@@ -34,6 +32,7 @@ from .examples import Example, example, further_example, published_examples
 from .next_steps import next_steps
 from .own_code import kept_counterexample, run_versions
 from .panel import STYLE, TEMPLATES, Panel, paragraphs
+from .panel import WIDGET_VIEW as WIDGET_VIEW  # it was defined here
 from .steps_field import StepsField
 from .typed_steps import read_steps, shifted, split_steps, write_steps
 
@@ -457,6 +456,3 @@ def _page(player: Player) -> str:
     """Return a player as HTML, with the script for its buttons and its size, and the style of the controls."""
     template = TEMPLATES.get_template("walkthrough.html")
     return template.render(player=Markup(player.html()), panel_style=Markup(STYLE))
-
-
-restore_names(sys.modules[__name__])
