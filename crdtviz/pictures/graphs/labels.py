@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 from itertools import chain, product
 
 from .captions import NO_CHANGE, action, remark
-from .column import Fault, Link, Track, within
+from .column import Fault, Link, Track
 from .drawing import Drawing
 from .model import Move
 from .shapes import LEADING, Arrow, Rect, Shape, Text, extent, moved, shifted, shortened, text_width, wrap
@@ -143,16 +143,17 @@ def _numbered_forms(drawing: Drawing, move: Move, says: str) -> list[Form]:
 
 
 def _covered_moves(drawing: Drawing, k: int) -> dict[Link, Move]:
-    """If k is the last step, return the earlier move that each of its arrows covers, unless it is at fault."""
+    """If k is the last step, return the earlier move that each of its arrows covers, unless it is at fault.
+
+    Such a move gets its number only if the labels leave room. A blamed one always gets it, and before the labels.
+    """
     if k < len(drawing.graph.trace):
         return {}
-    current = {link.track: link for link in drawing.links[k] if link.style == "now"}
     numbered = {k, drawing.captions[k].step, *drawing.column.blamed}
     covered = {}
-    for move in within(drawing.column.lasting, drawing.column.states):
-        track = drawing.column.track(move, drawing.grid)
-        if track in current and move.step not in numbered:
-            covered[current[track]] = move
+    for move, link in product(drawing.column.lasting, drawing.links[k]):
+        if link.style == "now" and link.move.is_parallel_to(move) and move.step not in numbered:
+            covered[link] = move
     return covered
 
 
