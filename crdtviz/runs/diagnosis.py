@@ -56,7 +56,6 @@ class Diagnosis(NamedTuple):
     faults: the steps at fault, in order, each with its cause.
     wrong: the replicas with a wrong screen, each with the faults that cause it. In a long run, only those for which
         this step has changed something.
-    since: if a screen is wrong, the step after which the screens were never all right again.
     remark: why a right result is right, if it may be surprising.
     converged: whether all replicas have received the same updates, and have equal states.
     """
@@ -64,7 +63,6 @@ class Diagnosis(NamedTuple):
     status: str
     faults: dict[int, str]
     wrong: Mapping[str, dict[int, str]] = {}
-    since: int = 0
     remark: str = ""
     converged: bool = False
 
@@ -131,16 +129,7 @@ def _wrong_screens(trace: Trace, k: int, explain: bool) -> Diagnosis:
 
     faults = causes(*names)
     by_replica = {name: causes(name) for name in names}
-    return Diagnosis("bad", faults, by_replica, since=_wrong_since(trace)[k])
-
-
-@remembered
-def _wrong_since(trace: Trace) -> list[int]:
-    """Return `Diagnosis.since` for each step."""
-    since = [0]
-    for k in range(1, len(trace) + 1):
-        since.append(since[-1] if trace.wrong(k - 1) else k)
-    return since
+    return Diagnosis("bad", faults, by_replica)
 
 
 def _hidden_faults(trace: Trace, k: int) -> dict[int, str]:

@@ -149,8 +149,11 @@ def _caption(graph: StateGraph, k: int, faults: bool) -> Caption:
     result = corrections(graph.trace, k) if status == "bad" else "No screen is wrong."
     if faults and diagnosis.first_fault:
         return Caption(status, result, diagnosis.first_fault, _faults(graph, diagnosis))
-    if faults and diagnosis.since:
-        return Caption(status, result, diagnosis.since, f"In step {diagnosis.since}, {UNKNOWN_CAUSE}.")
+    since = k  # the step after which the screens were never all right again
+    while since and graph.trace.wrong(since - 1):
+        since -= 1
+    if faults and since:
+        return Caption(status, result, since, f"In step {since}, {UNKNOWN_CAUSE}.")
     return Caption(status, result)
 
 
