@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import sys
 import threading
+from collections import deque
 from collections.abc import Callable
 from contextlib import AbstractContextManager
 from inspect import isfunction
@@ -25,8 +26,7 @@ class Stuck(TooLong):
 
 def watching_rule(rule: Callable) -> AbstractContextManager[None]:
     """Return a block that raises Stuck in a call of a function that lasts more than about two seconds."""
-    watchdog = _Watchdog({rule.__code__}, CHECKS)
-    return at_most(AGAIN, error=Stuck, when=watchdog.is_stuck)
+    return _watching({rule.__code__}, CHECKS)
 
 
 def watching_class(version: type) -> AbstractContextManager[None]:
@@ -36,34 +36,22 @@ def watching_class(version: type) -> AbstractContextManager[None]:
         for member in vars(ancestor).values():
             if isfunction(member) and not member.__code__.co_filename.startswith(OURS):
                 methods.add(member.__code__)
-    watchdog = _Watchdog(methods, CHECKS_OF_CLASS)
-    return at_most(AGAIN, error=Stuck, when=watchdog.is_stuck)
+    return _watching(methods, CHECKS_OF_CLASS)
 
 
-class _Watchdog:
-    """Counts how often it finds the thread that created it in the same call of one of some functions."""
+def _watching(functions: set[CodeType], most_checks: int) -> AbstractContextManager[None]:
+    """Return a block that raises Stuck once so many checks find this thread in the same call of a function."""
+    thread = threading.get_ident()
+    calls: deque[FrameType | None] = deque(maxlen=most_checks)
 
-    def __init__(self, functions: set[CodeType], most_checks: int) -> None:
-        self._functions = functions
-        self._most_checks = most_checks
-        self._thread = threading.get_ident()
-        self._call: FrameType | None = None
-        self._checks = 0
-
-    def is_stuck(self) -> bool:
-        call = self._outermost_call()
-        if call is not self._call:
-            self._call = call
-            self._checks = 0
-        self._checks += 1
-        return call is not None and self._checks >= self._most_checks
-
-    def _outermost_call(self) -> FrameType | None:
-        """Return the frame of the running call. A loop may call other methods, each of which ends."""
-        call = None
-        frame = sys._current_frames().get(self._thread)
+    def is_stuck() -> bool:
+        call = None  # the outermost one, because a loop may call other methods, each of which ends
+        frame = sys._current_frames().get(thread)
         while frame:
-            if frame.f_code in self._functions:
+            if frame.f_code in functions:
                 call = frame
             frame = frame.f_back
-        return call
+        calls.append(call)
+        return call is not None and calls.count(call) == most_checks
+
+    return at_most(AGAIN, error=Stuck, when=is_stuck)
