@@ -171,7 +171,7 @@ def _filled(lines: Lines) -> list[tuple[int, str]]:
     return [(number, code) for number, code in lines if code.strip(",;|:-= \t`")]
 
 
-def _wrong_clock(lines: Sequence[tuple[int, str]]) -> list[Doubt]:
+def _wrong_clock(lines: Lines) -> list[Doubt]:
     """Return a doubt if the lines are our own output for a run with a wrong clock, which is not part of its steps."""
     for number, line in lines:
         if OUR_CLOCK.search(line):
@@ -191,7 +191,7 @@ def name_called_at(own: Parsed, text: str, grammar: Grammar) -> list[Doubt]:
     return found
 
 
-def data_or_lines(text: str, lines: Sequence[tuple[int, str]], reader: Reader) -> Parsed:
+def data_or_lines(text: str, lines: Lines, reader: Reader) -> Parsed:
     """Parse a text, which has these lines without comments, as data such as JSON; or else line by line."""
     body = "\n".join(line for _, line in lines)
     if DATA.match(body) and not IN_FRONT.match(body.lstrip()):
@@ -308,7 +308,7 @@ def record_events(item: Any, reader: Reader, before: int) -> list:
 
 
 def foreign_lines(
-    lines: Sequence[tuple[int, str]],
+    lines: Lines,
     reader: Reader,
     *,
     text: str = "",
@@ -458,7 +458,7 @@ def _check_cells(code: str, reader: Reader) -> None:
                 raise empty_cell(kind, role)
 
 
-def skip(lines: Sequence[tuple[int, str]], reader: Reader) -> None:
+def skip(lines: Lines, reader: Reader) -> None:
     """Note the steps in lines that are not part of the schedule, because they may be meant as a part of it."""
     for number, line in lines[:EVENTS]:
         with suppress(ScheduleError):
