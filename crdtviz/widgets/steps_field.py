@@ -11,7 +11,10 @@ Callback = Callable[[w.Text], object]
 
 
 class StepsField(w.Textarea, w.Text):
-    """A `Textarea`, so that a long schedule wraps. It is also a `Text`, because earlier releases offered one."""
+    """A `Textarea`, so that a long schedule wraps. It is also a `Text`, because earlier releases offered one.
+
+    `on_submit` is for earlier programs. The walkthrough itself observes `value`.
+    """
 
     def __init__(self, steps: str):
         super().__init__(steps, description="Steps", rows=2, continuous_update=False)
