@@ -1,4 +1,4 @@
-"""What the widgets share about a user's rule or class: how it is run safely, and its last counterexample.
+"""What the widgets share about a user's rule or class: its time limit, and its last counterexample.
 
 An exercise leaves that counterexample here, so that a walkthrough can offer it without importing the search.
 """
