@@ -1,7 +1,7 @@
 """Turn what a user passes to a picture into traces.
 
 A player or a walkthrough takes a recording or a schedule, and begins with `read_scene`. A figure takes a recording or
-finished traces, and begins with `figure_traces`. All of them run a version with `Scene.run`.
+finished traces, and begins with `figure_traces`.
 """
 
 from __future__ import annotations
@@ -22,16 +22,15 @@ from ..types.family import Version, Versions, labelled_versions
 from .replicas import Recorded, Replay, as_trace, refuse_beside_recording, refuse_replicas, refuse_version
 
 STEPS, PEOPLE = LONG, 8  # most events and replicas in a picture: drawing time grows with the square
-THREE = "broken", "attempt", "fixed"
 
 
 class Scene(NamedTuple):
-    """What a picture shows, as the arguments of a Player. One that was left out is None."""
+    """The arguments that say what a player or a walkthrough shows. An argument that was left out is None."""
 
     family: Any
     schedule: Any
     replicas: Any
-    versions: Any = None
+    versions: Any
     clocks: Any = None
     replay: Trace | None = None  # of the recording, if the steps come from one
 
@@ -54,18 +53,19 @@ class Scene(NamedTuple):
         check_picture(events, replicas)
         return Case(events, replicas)
 
-    def run(self, version: Version, trace_class: type[Trace] = Trace) -> Trace:
-        """Run the steps with a version. A replay is not run again, because with chance it could have other views."""
-        if self.replay is not None and version is self.replay.version:
-            return self.replay
-        return trace_class(self.family, version, self.schedule, self.replicas, self.clocks)
-
     def traces(self, trace_class: type[Trace]) -> list[Trace]:
         """Return a run for each version. Raises ScheduleError if there is none."""
         labelled = labelled_versions(self.versions)
         if not labelled:
             raise ScheduleError('versions: name at least one, for example ["broken"]')
-        return [self.run(version, trace_class) for _, version in labelled]
+        traces = []
+        for _, version in labelled:
+            if self.replay is not None and version is self.replay.version:
+                trace = self.replay  # if the version uses random numbers, another run could have other views
+            else:
+                trace = trace_class(self.family, version, self.schedule, self.replicas, self.clocks)
+            traces.append(trace)
+        return traces
 
 
 def read_scene(
@@ -137,7 +137,7 @@ def _run_by(version: Version, trace: Trace) -> Trace:
         recorded = trace.recorded_versions
         if version in recorded or trace.family.version(version) in recorded:
             return trace
-    return Scene(trace.family, *trace.case).run(version)
+    return Trace(trace.family, version, *trace.case)
 
 
 def _renamed(trace: Trace, name: str) -> Trace:

@@ -9,7 +9,7 @@ from ..runs.calls import RecordedTrace
 from ..runs.trace import Trace
 from ..schedules.events import Event
 from ..types import FAMILIES
-from ..types.family import Version
+from ..types.family import THREE, Version
 from .fields import FieldHistory, fields_in_run
 
 
@@ -67,7 +67,7 @@ def refuse_replicas(*arguments: Any) -> None:
 
 def refuse_version(schedule: Any) -> None:
     """Raise ScheduleError if a version is given in the place of the schedule, which is where a Trace takes it."""
-    is_name = isinstance(schedule, str) and schedule in ("broken", "attempt", "fixed")
+    is_name = isinstance(schedule, str) and schedule in THREE
     if is_name or callable(schedule):
         order = "data type, schedule, replicas, versions=[…]"
         raise ScheduleError(f"the second argument is a version; pass the arguments in this order: {order}")

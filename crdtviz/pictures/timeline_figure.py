@@ -254,7 +254,7 @@ class _Painter:
         self.write(left, LEADING, heading, weight="bold", color="#555555")
         for name, signs in signs_of(step):
             x, y = left, self.y[name][0]
-            if k == 0 or name != step["at"]["name"]:
+            if not step["at"] or name != step["at"]["name"]:
                 x += 1.5 * GAP  # next to the dot where an arrow starts
             for text, ink, fill, edge, shape in signs:
                 frame = {"boxstyle": shape, "fc": fill, "ec": edge, "lw": 1.2 * self.scale}

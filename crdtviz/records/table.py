@@ -9,7 +9,7 @@ from ..base.errors import ScheduleError, pick
 from ..base.guard import guarded
 from ..pictures.player.pages import PAGES, CellOutput, render
 from ..types import Family, find
-from ..types.family import Versions, labelled_versions
+from ..types.family import THREE, Versions, labelled_versions
 from .cases import RECORDS, VARIANTS, name_in_records, run_cases
 from .failed_tests import Difference, differences, expected_answer, steps_of
 
@@ -42,7 +42,7 @@ class Cases(CellOutput):
     def __init__(
         self,
         family: str | Family,
-        versions: Versions = ("broken", "attempt", "fixed"),
+        versions: Versions = THREE,
         *,
         variant: int = 1,
     ):

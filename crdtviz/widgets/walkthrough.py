@@ -15,7 +15,7 @@ from markupsafe import Markup
 from ..base.errors import Place, ScheduleError
 from ..base.guard import Case, users_call
 from ..base.words import capitalized, isolate, series
-from ..pictures.arguments import THREE, Scene, read_scene
+from ..pictures.arguments import Scene, read_scene
 from ..pictures.player import Player
 from ..pictures.replicas import Recorded
 from ..runs.clocks import wrong_clock
@@ -27,7 +27,7 @@ from ..schedules.refusals import how_to_write
 from ..schedules.samples import present_names
 from ..schedules.writing import show_event, show_step
 from ..types import Family, find
-from ..types.family import Version, Versions, labelled_versions
+from ..types.family import THREE, Version, Versions, labelled_versions
 from .examples import Example, example, further_example, published_examples
 from .next_steps import next_steps
 from .own_code import kept_counterexample, run_versions

@@ -40,7 +40,7 @@ def watching_class(version: type) -> AbstractContextManager[None]:
 
 
 def _watching(functions: set[CodeType], most_checks: int) -> AbstractContextManager[None]:
-    """Return a block that raises Stuck once so many checks find this thread in the same call of a function."""
+    """Return a block that raises Stuck when `most_checks` checks in a row find this thread in the same call."""
     thread = threading.get_ident()
     calls: deque[FrameType | None] = deque(maxlen=most_checks)
 

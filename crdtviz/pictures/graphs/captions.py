@@ -149,7 +149,7 @@ def _caption(graph: StateGraph, k: int, faults: bool) -> Caption:
     result = corrections(graph.trace, k) if status == "bad" else "No screen is wrong."
     if faults and diagnosis.first_fault:
         return Caption(status, result, diagnosis.first_fault, _faults(graph, diagnosis))
-    since = k  # the step after which the screens were never all right again
+    since = k  # go back to the step since which some screen has always been wrong
     while since and graph.trace.wrong(since - 1):
         since -= 1
     if faults and since:

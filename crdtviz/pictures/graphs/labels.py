@@ -145,7 +145,7 @@ def _numbered_forms(drawing: Drawing, move: Move, says: str) -> list[Form]:
 def _covered_moves(drawing: Drawing, k: int) -> dict[Link, Move]:
     """If k is the last step, return the earlier move that each of its arrows covers, unless it is at fault.
 
-    Such a move gets its number only if the labels leave room. A blamed one always gets it, and before the labels.
+    Such a move gets its number only if the labels leave room. A move at fault always gets its number first.
     """
     if k < len(drawing.graph.trace):
         return {}

@@ -17,9 +17,9 @@ from ...runs.states import states
 from ...runs.trace import Trace
 from ...runs.verdicts import Verdict, verdict
 from ...types import Family
-from ...types.family import Versions
+from ...types.family import THREE, Versions
 from ...types.roles import gone
-from ..arguments import THREE, check_picture, read_scene
+from ..arguments import check_picture, read_scene
 from ..replicas import Recorded
 from ..timeline import Timeline, neighbours
 from .graph import graph_view
