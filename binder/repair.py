@@ -1,4 +1,4 @@
-"""Undo what an interrupted pip has left in an environment, so that the next installation can finish its work.
+"""Undo what an interrupted pip has left in a virtual environment, so that the next installation can finish its work.
 
 Packages that were installed completely stay as they are.
 """
@@ -14,6 +14,9 @@ from pathlib import Path
 
 def repair() -> None:
     """Make pip install unfinished packages again, and restore pip itself if it is one of them."""
+    # Other package managers, such as conda, need not write INSTALLER, so their packages would look unfinished.
+    if sys.prefix == sys.base_prefix:
+        return
     packages = Path(sysconfig.get_path("purelib"))
     for backup in packages.glob("~*"):  # the old version of a package that was being upgraded
         shutil.rmtree(backup, ignore_errors=True)

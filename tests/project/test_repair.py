@@ -7,6 +7,7 @@ import sys
 
 import pytest
 
+from binder import repair
 from tests import REPOSITORY
 from tests.project.repository import make
 from tests.project.requirements import installed_in
@@ -83,3 +84,13 @@ def test_make_empties_an_environment_only_if_it_was_built_for_another_folder(tmp
     (clone / ".venv/bin/python").symlink_to(sys.executable)
     (clone / ".venv/.installed").write_text(f"{tmp_path / built_for}\n")
     assert ("rm -rf .venv" in make("-n", "lab", folder=clone)) == is_emptied
+
+
+def test_an_environment_of_conda_or_the_system_is_left_alone(tmp_path, monkeypatch):
+    folders = {tmp_path / name for name in ("tea-1.dist-info", "~ilk", "pip")}
+    for folder in folders:
+        folder.mkdir()
+    monkeypatch.setattr(sys, "base_prefix", sys.prefix)
+    monkeypatch.setattr(repair.sysconfig, "get_path", lambda _: str(tmp_path))
+    repair.repair()
+    assert set(tmp_path.iterdir()) == folders
