@@ -2,7 +2,7 @@
 
 # Another interpreter: make lab PYTHON=python3.12
 PYTHON ?= python3
-# A package index that does not answer is asked again, for about two minutes; pip says so each time.
+# A package index that does not answer is asked again, for about two minutes.
 export PIP_RETRIES ?= 9
 # Tests start Python hundreds of times: let it keep compiled modules, even where a container image turns that off.
 unexport PYTHONDONTWRITEBYTECODE

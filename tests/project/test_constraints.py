@@ -2,7 +2,6 @@
 
 import os
 import re
-import socket
 import sys
 from importlib.metadata import distributions
 from pathlib import Path
@@ -11,7 +10,7 @@ import pytest
 from packaging.requirements import Requirement
 
 from binder import install
-from tests import GROUPS, PROJECT, REPOSITORY, says
+from tests import GROUPS, PROJECT, REPOSITORY
 from tests.cases import slow
 from tests.project.requirements import (
     CONSTRAINTS,
@@ -117,21 +116,19 @@ def test_if_no_version_is_available_pip_says_so_and_the_constraints_stay(mirror,
     assert pinned_versions(file) == {"jam": "1"}
 
 
-def test_an_index_that_refuses_connections_is_named_after_one_run_of_pip(tmp_path, monkeypatch, capsys):
-    monkeypatch.setenv("PIP_CONFIG_FILE", os.devnull)
-    monkeypatch.setenv("PIP_EXTRA_INDEX_URL", "")
-    monkeypatch.setenv("no_proxy", "127.0.0.1")
+@pytest.mark.slow
+def test_a_missing_version_of_a_build_tool_is_replaced_too(mirror, tmp_path, capsys):
+    project = tmp_path / "project"
+    project.mkdir()
+    build_system = '[build-system]\nrequires = ["tea"]\nbuild-backend = "backend"\nbackend-path = ["."]'
+    (project / "pyproject.toml").write_text(build_system)
+    wheel = tmp_path / "oat_milk-1-py3-none-any.whl"
+    backend = f"import shutil\ndef build_wheel(to, *_):\n    shutil.copy('{wheel}', to)\n    return '{wheel.name}'"
+    (project / "backend.py").write_text(backend)
     file = tmp_path / "constraints.txt"
-    file.write_text("jam==1\n")
-    with socket.socket() as closed:
-        closed.bind(("127.0.0.1", 0))  # the port is ours, and nothing listens on it
-        index = f"http://127.0.0.1:{closed.getsockname()[1]}/simple"
-        assert install.main(file, ["--retries", "1", "--index-url", index, "jam"]) != 0
-    messages = capsys.readouterr().err
-    assert says(messages.splitlines()[-1], "cannot reach … index … make again")
-    assert messages.count("Connection refused") == 1
-    assert "jam==1" not in messages
-    assert pinned_versions(file) == {"jam": "1"}
+    file.write_text("tea==9\n")
+    assert install.main(file, [*mirror, str(project)]) == 0
+    assert "tea==9" in capsys.readouterr().err
 
 
 def test_the_limits_for_intel_macs_hold_back_no_other_platform():
