@@ -17,6 +17,7 @@ dependencies:
       - nbformat
       - networkx
       - notebook  # Binder comes with an older one, which does not accept this JupyterLab
+      - pillow
       - pip  # postBuild needs a newer one than Binder has
       - pycrdt
       - PyYAML

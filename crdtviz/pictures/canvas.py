@@ -9,18 +9,22 @@ from typing import Any
 
 from matplotlib import rc_context, rcParams
 from matplotlib.axes import Axes
+from matplotlib.collections import Collection
+from matplotlib.colors import to_hex, to_rgba_array
 from matplotlib.figure import Figure
 from matplotlib.font_manager import FontProperties
-from matplotlib.patches import Rectangle
+from matplotlib.patches import Patch, Rectangle
 from matplotlib.textpath import text_to_path
 from matplotlib.transforms import Bbox
 
 from ..base.errors import ScheduleError
 from ..base.words import short
+from .palette import small_png
 
 DATES = {".svg": {"Date": None}, ".pdf": {"CreationDate": None}, ".png": None}  # metadata that leaves out the date
 SCREEN_DPI = 96  # pixels per inch in a page
 MARGIN = 0.05  # in inches, around a figure that had to grow
+MOST_PIXELS = 10_000_000  # a larger figure gets no palette, because that would need too much memory
 NO_GLYPH = r"Glyph (\d+) .*missing"  # matplotlib's warning, for each use of a character that the font lacks
 
 
@@ -39,7 +43,7 @@ def canvas(ax: Axes | None, right: float, bottom: float, per_inch: int) -> tuple
         ax.title.set_color("black")  # the figure is white, also with a dark style
         # so a notebook displays both without pyplot, at the notebook's text size
         size = {"width": round(SCREEN_DPI * right / per_inch)}
-        vars(figure)["_repr_png_"] = vars(ax)["_repr_png_"] = lambda: (image(figure), size)
+        vars(figure)["_repr_png_"] = vars(ax)["_repr_png_"] = lambda: (notebook_png(figure), size)
     ax.axis("off")
     # the inks are dark, and matplotlib's settings can make a figure dark or transparent
     paper = Rectangle((0, 0), right, bottom, facecolor="white", linewidth=0)
@@ -72,9 +76,22 @@ def image(figure: Figure, ending: str = ".png", *, dpi: int = 200) -> bytes:
         file = BytesIO()
         kind = ending.removeprefix(".")
         area = _larger_area(figure)
-        figure.savefig(file, format=kind, dpi=dpi, metadata=DATES[ending], bbox_inches=area)
+        figure.savefig(file, format=kind, dpi=dpi, metadata=DATES.get(ending), bbox_inches=area)
     pass_on(caught)
     return file.getvalue()
+
+
+def notebook_png(figure: Figure, dpi: int = 200) -> bytes:
+    """Return a figure as a small PNG, for the output of a cell."""
+    if figure.get_figwidth() * figure.get_figheight() * dpi**2 > MOST_PIXELS:
+        return image(figure, dpi=dpi)
+    shapes: Any = figure.findobj(Patch) + figure.findobj(Collection)
+    backgrounds: set[str] = set()
+    for shape in shapes:
+        fills = to_rgba_array(shape.get_facecolor())
+        backgrounds.update(map(to_hex, fills))
+    uncompressed = image(figure, ".tiff", dpi=dpi)  # compressing it twice would take longer
+    return small_png(uncompressed, backgrounds)
 
 
 def _larger_area(figure: Figure) -> Bbox | None:

@@ -22,7 +22,7 @@ with loading("matplotlib", "from crdtviz.figures import timeline"):
     from matplotlib.axes import Axes
     from matplotlib.figure import Figure
 
-    from .canvas import DATES, SCREEN_DPI, canvas, image
+    from .canvas import DATES, SCREEN_DPI, canvas, image, notebook_png
     from .graphs.painter import paint
     from .timeline_figure import draw
 
@@ -139,7 +139,7 @@ def described(ax: Axes, sheet: Sheet | TimelineSheet) -> tuple[dict, dict]:
 def _cell_output(ax: Axes, width: float, dpi: int) -> tuple[dict, dict]:
     """Return a figure as a PNG that a notebook shows `width` pixels wide, with its label as alt text."""
     figure: Any = ax.figure
-    png = image(figure, dpi=dpi)
+    png = notebook_png(figure, dpi)
     alt = ax.get_label()
     data = {"image/png": b64encode(png).decode(), "text/plain": alt}
     metadata = {"image/png": {"width": round(width), "alt": alt}}

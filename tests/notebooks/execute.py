@@ -10,15 +10,12 @@ import argparse
 import os
 import re
 import sys
-from base64 import b64decode, b64encode
 from collections.abc import Iterable
-from io import BytesIO
 from pathlib import Path
 
 import nbformat
 from nbclient import NotebookClient
 from nbclient.exceptions import CellExecutionError
-from PIL import Image
 
 from crdtviz.cli.lab import trust
 from crdtviz.widgets.panel import WIDGET_VIEW
@@ -58,14 +55,6 @@ def client(notebook: nbformat.NotebookNode, folder: Path, timeout: int = 600) ->
     return made
 
 
-def smaller(png: str) -> str:
-    """A stored figure with a palette of 64 colours, so that its notebook loads faster."""
-    pixels = Image.open(BytesIO(b64decode(png))).convert("RGB")
-    reduced = pixels.quantize(64, Image.Quantize.MAXCOVERAGE, kmeans=1)  # without k-means, grey areas get a tint
-    reduced.save(file := BytesIO(), "png")
-    return b64encode(file.getvalue()).decode()
-
-
 def normalise(notebook: nbformat.NotebookNode) -> str:
     """The text to save: nothing random, nothing timed, and keys in order."""
     notebook.metadata.pop("widgets", None)  # no widget is stored: what needs a kernel is run first
@@ -78,9 +67,6 @@ def normalise(notebook: nbformat.NotebookNode) -> str:
             cell.outputs, cell.execution_count = [], None
         elif cell.cell_type == "code":  # the controls of a walkthrough are not stored
             cell.outputs = [output for output in cell.outputs if set(output.get("data", {})) != {WIDGET_VIEW}]
-        for output in cell.get("outputs", []):
-            if "image/png" in output.get("data", {}):
-                output.data["image/png"] = smaller(output.data["image/png"])
         # Where a cell has no id, nbformat would draw one at random each time.
         if not re.fullmatch(r"[a-zA-Z0-9_-]{1,64}", cell.get("id", "")):
             cell["id"] = f"cell-{number:02}"

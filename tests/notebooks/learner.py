@@ -33,10 +33,14 @@ class Learner:
         _print_result(self.cells[cell])
 
     def solve(self, cell: str, *, replace: str = "", by: str = "") -> None:
-        """Run an exercise after replacing its function or class by the solution below it, or one text by another."""
+        """Run an exercise with its solution."""
+        _print_result(self.solved_code(cell, replace=replace, by=by))
+
+    def solved_code(self, cell: str, *, replace: str = "", by: str = "") -> str:
+        """Return an exercise with its function or class replaced by the solution below it, or one text by another."""
         code = self.cells[cell]
         starter = replace or DEFINITION.findall(code)[0]
-        _print_result(code.replace(starter, by or self.solution(cell)))
+        return code.replace(starter, by or self.solution(cell))
 
     def play(self, cell: str, *taps: str) -> None:
         """Run a game or a playground, and tap the buttons that have these tooltips."""

@@ -15,29 +15,15 @@ from crdtviz.models import DeltaFixed, covers
 from crdtviz.search.random_runs import random_schedules
 from tests import REPOSITORY
 from tests.notebooks import designs
+from tests.notebooks.answers import DESIGNS, PAGE, answer, steps_of
 from tests.notebooks.cells import Sources, variables
 from tests.notebooks.late_messages import tom_comes_back
 from tests.notebooks.lessons import LESSONS
-from tests.project.manual import read
 
-PAGE = read("docs/homework.md")
-IN_COMMAND = re.compile(r'echo "(.*?)"')
 IN_TEXT = re.compile(r"`([^`\n]*; [^`\n]*)`")
 COMMANDS = re.compile(r"^```sh\n(.*?)^```$", re.DOTALL | re.MULTILINE)
-WRONG_DESIGNS = {"01": "OnePair", "02": "OwnTombstones", "03": "OneVector", "05": "PassesAcksOn"}
 
 each_lesson = pytest.mark.parametrize("path", LESSONS, ids=lambda path: path.stem)
-
-
-def answer(lesson, problem):
-    """Return the text of the answer to a problem."""
-    section = PAGE.split(f"### {lesson} ")[1].split("\n##")[0]
-    return section.split("**Problem ")[problem]
-
-
-def steps_of(text, where=IN_COMMAND):
-    """Return the steps of the first schedule in a text."""
-    return where.findall(text)[0].split("; ")
 
 
 def run(lesson, version, steps):
@@ -330,8 +316,8 @@ def test_the_commands_of_an_answer_work_in_a_shell_and_show_its_counterexample(l
     assert done.returncode == 0, done.stdout + done.stderr
 
     wrong = set(re.findall(r"(\w+): \w+ shows .* Should be", done.stdout))
-    if problem == 2 and lesson in WRONG_DESIGNS:
-        assert wrong == {WRONG_DESIGNS[lesson]}
+    if problem == 2 and lesson != "04":  # that problem asks for no counterexample
+        assert wrong == {DESIGNS[lesson]}
     else:
         assert "What each one stores" in (tmp_path / "answer.html").read_text(encoding="utf-8")
 

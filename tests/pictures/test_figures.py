@@ -132,7 +132,7 @@ def test_a_second_font_supplies_what_the_first_lacks(tmp_path):
 
 
 @pytest.mark.slow
-def test_files_are_the_same_in_every_run_and_a_notebook_shows_a_figure(tmp_path):
+def test_files_are_the_same_in_every_run_and_keep_all_colours(tmp_path):
     code = "import sys; from crdtviz import save, timeline; from tests.pictures.examples import MILK"
     code += "; [save(timeline(MILK), file) for file in sys.argv[1:]]"
     here, there = ([tmp_path / f"{run}.{ending}" for ending in ("svg", "pdf", "png")] for run in "ab")
@@ -140,7 +140,8 @@ def test_files_are_the_same_in_every_run_and_a_notebook_shows_a_figure(tmp_path)
         save(timeline(MILK), file)
     subprocess.run([sys.executable, "-c", code, *there], check=True)
     assert [file.read_bytes() for file in here] == [file.read_bytes() for file in there]
-    assert timeline(MILK).figure._repr_png_()[0] == here[2].read_bytes()
+    with Image.open(here[2]) as picture:
+        assert picture.mode == "RGBA"
     with pytest.raises(ScheduleError, match="milk.gif.*.svg, .pdf or .png"):
         save(timeline(MILK), "milk.gif")
 

@@ -1,0 +1,81 @@
+"""A figure in a notebook is much smaller than its file, and looks the same."""
+
+from base64 import b64decode
+from io import BytesIO
+
+import numpy as np
+import pytest
+from matplotlib import rc_context
+from matplotlib.patches import Rectangle
+from PIL import Image
+
+from crdtviz import draw_merge_graph, timeline
+from crdtviz.pictures import canvas
+from tests.cases import slow
+from tests.pictures.examples import MILK
+
+FIGURES = {  # with their dots per inch
+    "timeline": (lambda: timeline(MILK), 200),
+    "states": (lambda: timeline(MILK, states=True), 144),
+    "fields": (lambda: timeline(MILK, states="fields"), 144),
+    "graph": (lambda: draw_merge_graph(MILK), 144),
+}
+
+
+def pixels(png):
+    return np.asarray(Image.open(BytesIO(png)).convert("RGB"), dtype=int)
+
+
+def shown(ax):
+    data, _ = ax._repr_mimebundle_()
+    return b64decode(data["image/png"])
+
+
+@pytest.mark.parametrize("kind", ["timeline", "fields", slow("states"), slow("graph")])
+def test_only_the_edges_of_shapes_change_and_only_a_little(kind):
+    draw, dpi = FIGURES[kind]
+    ax = draw()
+    small, full = shown(ax), canvas.image(ax.figure, dpi=dpi)
+    assert len(small) < 0.4 * len(full)
+
+    original = pixels(full)
+    difference = abs(pixels(small) - original).max(axis=2)
+    assert difference.max() < 32
+    in_area = np.ones_like(difference, dtype=bool)
+    for shift in range(-4, 5):
+        for axis in (0, 1):
+            in_area &= (original == np.roll(original, shift, axis)).all(axis=2)
+    assert difference[in_area].max() == 0
+
+
+def test_a_small_pale_mark_keeps_its_colour():
+    ax = timeline(MILK)
+    ax.add_artist(Rectangle((0, 0), 4, 4, facecolor="#fffff0", linewidth=0))
+    assert pixels(shown(ax))[2, 2].tolist() == [255, 255, 240]
+
+
+def test_the_figure_of_an_axes_is_shown_in_the_same_way():
+    ax = timeline(MILK)
+    png, _ = ax.figure._repr_png_()
+    assert png == shown(ax)
+
+
+def test_a_title_does_not_get_a_black_background_from_a_setting_for_transparent_files():
+    ax = timeline(MILK)
+    ax.set_title("Milk")
+    with rc_context({"savefig.transparent": True}):
+        assert pixels(shown(ax))[0, 0].tolist() == [255, 255, 255]
+
+
+def test_a_photograph_keeps_all_its_colours():
+    ax = timeline(MILK)
+    ax.figure.figimage(np.random.default_rng(1).random((150, 150, 3)), zorder=9)
+    assert np.array_equal(pixels(shown(ax)), pixels(canvas.image(ax.figure)))
+
+
+def test_a_figure_that_pillow_would_refuse_as_too_large_is_shown(monkeypatch):
+    assert canvas.MOST_PIXELS < Image.MAX_IMAGE_PIXELS
+    monkeypatch.setattr(canvas, "MOST_PIXELS", 1000)
+    monkeypatch.setattr(Image, "MAX_IMAGE_PIXELS", 2000)
+    ax = timeline(MILK)
+    assert shown(ax) == canvas.image(ax.figure)
