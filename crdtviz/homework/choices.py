@@ -1,25 +1,7 @@
 """Mark one submission: choose its file and its class, and say if another choice would give other points.
 
 A sentence that says so is called a doubt. It is one of the remarks of a result, and the summary names the student.
-
-Student: the name that the system gives, or that of a file or folder. There is a doubt if a plain folder holds different
-solutions, or if a name occurs again, as in `ana.py`, `ana_final.py` and `late/ana.py`.
-
-File: on Canvas, the latest upload. Then a file with the class named by `--class`, and then the one with the most
-methods. Among equal files, the best counts. There is a doubt if another solution earns other points or cannot be read,
-or if an earlier upload earns more. On Canvas, `set-1.py` replaces `set.py`, but `task-1.py` and `task-2.py` are two
-files unless there is also a `task.py`.
-
-Class: the one that has the wanted name at the end of the file, or else the only suitable one. An empty outline is
-passed over. There is a doubt if another class earns more, a definition has an error, a method is missing or is outside
-the class, or there is only the outline.
-
-The dates of files play no part, and neither does the order in which a student ran the cells of a notebook. For each
-student, up to five files and five further classes are tried.
-
-A student is not marked if the last definition of the class has an error, unless an earlier one earns all points. A
-class is also not marked if it passes no test and its first update or view ends with an error, or if it needs a name
-from code that is not run, such as a loop in a notebook. IPython's commands, such as `%pip install`, are skipped.
+The rules for these choices are in docs/marking.md.
 """
 
 from __future__ import annotations

@@ -1,13 +1,8 @@
 """Work out who handed in what: in a download from Canvas, Moodle or Gradescope, or in a plain folder.
 
-On Gradescope, each member of a group gets a row; on Canvas and Moodle, the group gets one. If the name of a Canvas file
-begins with three numbers, as in `1_101_9001_set.py`, the first is read as the name of a group. Names such as
-`sheet_3_4711_ana.py` are not taken for those of Canvas if all begin with the same word. An archive may have all
-students in one inner folder, as in `cs/hw/ana.py`. Otherwise, each folder is one student.
-
-Hidden files, virtual environments, and links or names that lead out of an archive are left out. Zip and tar archives
-can be nested three deep. One student's archives may hold 200 MB and 10,000 files, and the whole download 4,000 MB and
-200,000 files. Hidden files count towards these limits, and so does a `.venv`, except for its `site-packages`.
+The formats and their limits are in docs/marking.md. Two cases are rare: if the name of a Canvas file begins with three
+numbers, as in `1_101_9001_set.py`, the first is read as the name of a group. Names such as `sheet_3_4711_ana.py` are
+not taken for those of Canvas if all begin with the same word.
 """
 
 from __future__ import annotations
