@@ -13,6 +13,7 @@ python -m tests.tools.benchmark timelines  # how long a timeline takes, with and
 from __future__ import annotations
 
 import asyncio
+import re
 import sys
 import tempfile
 from pathlib import Path
@@ -20,7 +21,6 @@ from random import Random
 from statistics import median
 from time import monotonic
 
-import nbformat
 from playwright.sync_api import sync_playwright
 
 from crdtviz import FAMILIES, Workshop
@@ -30,6 +30,7 @@ from tests.browser.conftest import CHROMIUM, FLAGS
 from tests.browser.lab import Lab, LabPage
 from tests.browser.screens import VIEWS, choose
 from tests.browser.walkthrough import comparison, run_it
+from tests.notebooks.answers import worked
 from tests.notebooks.execute import NOTEBOOKS, client
 from tests.tools import faults, long_input, long_use, mutated_classes, timelines, visits
 from tests.tools.long_use import memory, opened
@@ -138,14 +139,20 @@ def main() -> None:
     print(table)
 
 
+def peak_memory(process: int) -> float:
+    """The most megabytes that a process has held, including what it shares with others."""
+    status = Path(f"/proc/{process}/status").read_text()
+    return int(re.search(r"VmHWM:\s*(\d+)", status)[1]) / 1024
+
+
 async def learner(path: Path, done: asyncio.Barrier) -> float:
-    """Runs a lesson in a kernel of its own; its megabytes, once all who learn are done."""
-    runner = client(nbformat.read(path, as_version=4), path.parent)
+    """Runs a lesson with its answers in a kernel of its own; its peak megabytes, once all who learn are done."""
+    runner = client(worked(path), path.parent)
     async with runner.async_setup_kernel():
         for number, cell in enumerate(runner.nb.cells):
             await runner.async_execute_cell(cell, number)
         await done.wait()
-        return memory(runner.km.provisioner.pid)
+        return peak_memory(runner.km.provisioner.pid)
 
 
 async def together(paths: list[Path]) -> list[float]:
@@ -154,10 +161,10 @@ async def together(paths: list[Path]) -> list[float]:
 
 
 def classroom(size: int = 10) -> None:
-    """Prints what a kernel holds after each lesson, and what a class does to one server."""
+    """Prints the memory that a kernel needs for each lesson, and what a class does to one server."""
     every = sorted(NOTEBOOKS.glob("*.ipynb"))
     for path in every:
-        print(f"  kernel after {path.stem:22}{asyncio.run(together([path]))[0]:7.0f} MB", flush=True)
+        print(f"  peak of a kernel in {path.stem:22}{asyncio.run(together([path]))[0]:7.0f} MB", flush=True)
     began = monotonic()
     held = asyncio.run(together([every[1]] * size))
     print(f"  {size} kernels run {every[1].stem} at once: {monotonic() - began:.0f} s, {sum(held):.0f} MB", flush=True)

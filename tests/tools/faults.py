@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from functools import partial
+from itertools import chain
 from statistics import median
 from time import process_time
 
@@ -27,6 +29,8 @@ TABLE = """
 | Hypothesis's stateful search | {} of {} | {} | {} of {} | {} |
 
 """
+# Hypothesis also draws on the constants in our source, so the runs of a seed change with the code.
+SEEDS = range(1, 6)
 QUIET = {"database": None, "deadline": None, "suppress_health_check": [*HealthCheck], "report_multiple_bugs": False}
 EFFORT = {"max_examples": 100, "stateful_step_count": 50, "phases": [Phase.generate]}
 
@@ -35,7 +39,7 @@ def hunted(family: str, version: type) -> None:
     assert hunt(family, version).schedule is None
 
 
-def stateful(family: str, version: type) -> None:
+def stateful(family: str, version: type, random_seed: int = 1) -> None:
     """Let Hypothesis choose among the same names, clocks and events as our random runs, with a rule for each kind."""
     judge, failures = Judge(family, version), []
     choices = {"replicas": judge.names.replicas, "elements": judge.names.elements, "clock": CLOCKS}
@@ -73,8 +77,9 @@ def stateful(family: str, version: type) -> None:
         return rule(data=st.data())(happen)
 
     rules = {f"does_{kind}": rule_for(kind) for kind in [*judge.family.events, "deliver"]}
+    machine = type("Rules", (Machine,), rules)
     try:
-        run_state_machine_as_test(seed(1)(type("Rules", (Machine,), rules)), settings=settings(**QUIET, **EFFORT))
+        run_state_machine_as_test(seed(random_seed)(machine), settings=settings(**QUIET, **EFFORT))
     except Exception:  # also Hypothesis's own errors for a failure that it cannot repeat
         if not failures:
             raise
@@ -95,13 +100,21 @@ def successes(search: Callable, examples: list[Example]) -> list[float]:
     return seconds
 
 
+def cells(searches: list[Callable], examples: list[Example]) -> list[object]:
+    """How many classes the searches judge correctly, as a range if they differ; of how many; and in what time."""
+    runs = [successes(search, examples) for search in searches]
+    fewest, most = min(map(len, runs)), max(map(len, runs))
+    correct = most if fewest == most else f"{fewest} to {most}"
+    return [correct, len(examples), f"{median(chain(*runs)):.2f}"]
+
+
 def main() -> None:
     """Write the table into docs/benchmarks.md, and print it."""
     figures = []
-    for search in (verify, hunted, stateful):
-        for examples in (WRONG, RIGHT):
-            seconds = successes(search, examples)
-            figures += [len(seconds), len(examples), f"{median(seconds):.2f}"]
+    seeded = [partial(stateful, random_seed=number) for number in SEEDS]
+    for searches in ([verify], [hunted], seeded):
+        figures += cells(searches, WRONG)
+        figures += cells(searches[:1], RIGHT)
     table = TABLE.format(*(f"**{figure}**" for figure in figures))
     write_figures("bench ARGS=faults", table)
     print(table)

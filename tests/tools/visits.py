@@ -5,6 +5,7 @@ from __future__ import annotations
 import time
 from collections.abc import Callable
 from pathlib import Path
+from statistics import median
 from tempfile import TemporaryDirectory
 from threading import Lock
 from typing import BinaryIO
@@ -26,6 +27,7 @@ TABLE = """
 | the exercise has its answer | {} MB, {} s | {} MB, {} s |
 
 """
+RUNS = 5
 
 
 class Counting(Quiet):
@@ -62,10 +64,17 @@ def visit(window: Chromium, address: str) -> list[float]:
 
 def main() -> None:
     """Write the table into docs/benchmarks.md, and print it."""
+    first_visits, second_visits = [], []
     with TemporaryDirectory() as folder, sync_playwright() as playwright:
-        window = Chromium(playwright.chromium.launch(executable_path=CHROMIUM, args=FLAGS))
         with python_server(build(Path(folder, "site")), Counting) as address:
-            first, second = visit(window, address), visit(window, address)
+            for _ in range(RUNS):
+                browser = playwright.chromium.launch(executable_path=CHROMIUM, args=FLAGS)
+                window = Chromium(browser)
+                first_visits.append(visit(window, address))
+                second_visits.append(visit(window, address))
+                browser.close()
+    first = [median(values) for values in zip(*first_visits)]
+    second = [median(values) for values in zip(*second_visits)]
     pairs = zip(first[::2], first[1::2], second[::2], second[1::2])
     rounded = [f"{figure:.1f}" for pair in pairs for figure in pair]
     table = TABLE.format(*(f"**{figure}**" for figure in rounded))
