@@ -24,7 +24,7 @@ from .palette import small_png
 DATES = {".svg": {"Date": None}, ".pdf": {"CreationDate": None}, ".png": None}  # metadata that leaves out the date
 SCREEN_DPI = 96  # pixels per inch in a page
 MARGIN = 0.05  # in inches, around a figure that had to grow
-MOST_PIXELS = 10_000_000  # a larger figure gets no palette, because that would need too much memory
+MOST_PIXELS = 20_000_000  # a larger figure gets no palette, because that would need too much memory
 NO_GLYPH = r"Glyph (\d+) .*missing"  # matplotlib's warning, for each use of a character that the font lacks
 
 

@@ -14,7 +14,7 @@ from PIL import Image, ImageColor
 
 PALETTE_SIZE = 256  # the most that a PNG can have
 MOST_COLOURS = 10_000  # an image with more, such as a photograph, gets no palette
-TOLERANCE = 24  # how far a colour may be from the one that replaces it, with red, green and blue from 0 to 255
+TOLERANCE = 32  # how far a colour may be from the one that replaces it, with red, green and blue from 0 to 255
 
 
 def small_png(content: bytes, exact: set[str]) -> bytes:
@@ -30,5 +30,5 @@ def small_png(content: bytes, exact: set[str]) -> bytes:
         palette.putpalette(bytes(chain(*colours)))
         picture = picture.quantize(palette=palette, dither=Image.Dither.NONE)
     file = BytesIO()
-    picture.save(file, "png")
+    picture.save(file, "png", compress_level=8)  # 9 takes twice as long
     return file.getvalue()

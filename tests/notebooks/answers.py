@@ -13,6 +13,7 @@ from tests.project.manual import read
 
 PAGE = read("docs/homework.md")
 IN_COMMAND = re.compile(r'echo "(.*?)"')
+IN_TEXT = re.compile(r"`([^`\n]*; [^`\n]*)`")
 # the design that each lesson's problem 2 draws
 DESIGNS = {"01": "OnePair", "02": "OwnTombstones", "03": "OneVector", "04": "NumberedRemoves", "05": "PassesAcksOn"}
 # the cells of the exercises, with the arguments for Learner.solved_code
@@ -51,6 +52,7 @@ def worked(path: Path) -> nbformat.NotebookNode:
     cells["problem"].source = _completed(cells["problem"].source, _trace(path, 1, '"fixed"'))
     outline = re.search(r"^class (\w+)", cells["design"].source, re.MULTILINE)[1]
     design = getsource(getattr(designs, DESIGNS[lesson])).replace(DESIGNS[lesson], outline)
+    design = design.replace("(GcFixed)", "(RejectsLate)")  # part (b) in lesson 05, whose figure is larger
     cells["design"].source = _completed(cells["design"].source, design + _trace(path, 2, outline))
     for check in re.findall(r"```py\n(.*?)```", cells["design-check"].source, re.DOTALL):
         below = notebook.cells.index(cells["design-check"]) + 1
@@ -60,7 +62,9 @@ def worked(path: Path) -> nbformat.NotebookNode:
 
 def _trace(path: Path, problem: int, version: str) -> str:
     """Return code that runs the steps of an answer."""
-    steps = "; ".join(steps_of(answer(path.stem[:2], problem)))
+    text = answer(path.stem[:2], problem)
+    further_steps = IN_TEXT.findall(text)
+    steps = "; ".join(steps_of(text) + further_steps)
     return f'from crdtviz import Trace\nproblem = Trace("{path.stem[3:]}", {version}, "{steps}")'
 
 

@@ -15,12 +15,11 @@ from crdtviz.models import DeltaFixed, covers
 from crdtviz.search.random_runs import random_schedules
 from tests import REPOSITORY
 from tests.notebooks import designs
-from tests.notebooks.answers import DESIGNS, PAGE, answer, steps_of
+from tests.notebooks.answers import DESIGNS, IN_TEXT, PAGE, answer, steps_of
 from tests.notebooks.cells import Sources, variables
 from tests.notebooks.late_messages import tom_comes_back
 from tests.notebooks.lessons import LESSONS
 
-IN_TEXT = re.compile(r"`([^`\n]*; [^`\n]*)`")
 COMMANDS = re.compile(r"^```sh\n(.*?)^```$", re.DOTALL | re.MULTILINE)
 
 each_lesson = pytest.mark.parametrize("path", LESSONS, ids=lambda path: path.stem)

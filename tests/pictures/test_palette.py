@@ -40,7 +40,7 @@ def test_only_the_edges_of_shapes_change_and_only_a_little(kind):
 
     original = pixels(full)
     difference = abs(pixels(small) - original).max(axis=2)
-    assert difference.max() < 32
+    assert difference.max() < 40
     in_area = np.ones_like(difference, dtype=bool)
     for shift in range(-4, 5):
         for axis in (0, 1):
