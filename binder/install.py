@@ -69,7 +69,7 @@ def main(file: Path, arguments: list[str]) -> int:
     """Install, and return pip's exit status. If the installation fails, the file stays as it is."""
     lines = file.read_text(encoding="utf-8").splitlines()
     constraints = [line for line in lines if line and not line.startswith("#")]
-    # The first run has no log, which slows pip down, and no long wait, which pip would not always explain.
+    # A log slows pip down, and pip waits for a busy index in silence. So the first run has no log, and gives up early.
     status, _ = _pip_install(constraints, arguments, PIP_RETRIES="1")
     if status != 0:
         print("pip failed, so it runs again. It may wait some minutes for the package index ...", file=sys.stderr)

@@ -76,7 +76,8 @@ def image(figure: Figure, ending: str = ".png", *, dpi: int = 200) -> bytes:
         file = BytesIO()
         kind = ending.removeprefix(".")
         area = _larger_area(figure)
-        figure.savefig(file, format=kind, dpi=dpi, metadata=DATES.get(ending), bbox_inches=area)
+        metadata = DATES.get(ending)
+        figure.savefig(file, format=kind, dpi=dpi, metadata=metadata, bbox_inches=area)
     pass_on(caught)
     return file.getvalue()
 
