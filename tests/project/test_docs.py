@@ -16,7 +16,7 @@ from PIL import Image
 import crdtviz
 from crdtviz.cli.entry import main
 from crdtviz.records.cases import RECORDS
-from tests import README, REPOSITORY
+from tests import README, REPOSITORY, says
 from tests.notebooks.execute import CORE, EVERY
 from tests.notebooks.pictures import player_of
 from tests.project.manual import BLOCK, read
@@ -119,8 +119,12 @@ def test_the_figures_of_the_readme_follow_from_the_measured_ones():
     (seconds,) = re.findall(r"less than ([\d.]+) seconds", readme)
     (steps,) = re.findall(r"^\| a step.*", measured, re.MULTILINE)
     assert max(map(int, re.findall(r"\d+", steps))) < 1000 * float(seconds)
-    (wrong,) = re.findall(r"all (\d+) wrong classes", readme)
-    assert re.search(rf"^\| `verify`[^|]*\| \*\*{wrong}\*\* of \*\*{wrong}\*\*", measured, re.MULTILINE)
+    (memory,) = re.findall(r"a kernel during.* to (\d+ MB)", measured)
+    assert memory in readme
+    (until_steps,) = re.findall(r"the live lesson.*? MB, \*\*([\d.]+)", measured)
+    ((download, until_code),) = re.findall(r"Python is ready \| \*\*([\d.]+)\*\* MB, \*\*([\d.]+)", measured)
+    figures = [f"{float(figure):.0f}" for figure in (until_steps, until_code, download)]
+    assert says(readme, "about {} seconds … about {} … {} MB".format(*figures))
 
 
 @pytest.mark.parametrize(("version", "on_phone"), [("LwwBroken", ["milk"]), ("LwwFixed", [])])

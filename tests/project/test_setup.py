@@ -95,7 +95,7 @@ def test_git_ignores_what_uv_and_lab_write_into_a_clone(tmp_path, name):
 )
 def test_figures_stand_where_they_are_written(command, text):
     _, written, _ = FIGURES.read_text(encoding="utf-8").split(mark(command))
-    assert re.sub(r"\*\*[\d.]+\*\*", "{}", written) == text
+    assert re.sub(r"\*\*[\d.]+( to \d+)?\*\*", "{}", written) == text
 
 
 def test_the_changelog_begins_with_this_version_and_dates_each():
