@@ -91,7 +91,8 @@ def notebook_png(figure: Figure, dpi: int = 200) -> bytes:
     for shape in shapes:
         fills = to_rgba_array(shape.get_facecolor())
         backgrounds.update(map(to_hex, fills))
-    uncompressed = image(figure, ".tiff", dpi=dpi)  # compressing it twice would take longer
+    with rc_context({"savefig.transparent": False, "savefig.facecolor": "auto"}):  # the palette has no transparency
+        uncompressed = image(figure, ".tiff", dpi=dpi)  # compressing it twice would take longer
     return small_png(uncompressed, backgrounds)
 
 

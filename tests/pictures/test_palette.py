@@ -60,11 +60,13 @@ def test_the_figure_of_an_axes_is_shown_in_the_same_way():
     assert png == shown(ax)
 
 
-def test_a_title_does_not_get_a_black_background_from_a_setting_for_transparent_files():
+@pytest.mark.parametrize("setting", [{"savefig.transparent": True}, {"savefig.facecolor": "none"}])
+def test_a_setting_for_transparent_files_does_not_change_a_title(setting):
     ax = timeline(MILK)
     ax.set_title("Milk")
-    with rc_context({"savefig.transparent": True}):
-        assert pixels(shown(ax))[0, 0].tolist() == [255, 255, 255]
+    usual = shown(ax)
+    with rc_context(setting):
+        assert shown(ax) == usual
 
 
 def test_a_photograph_keeps_all_its_colours():
