@@ -40,7 +40,7 @@ def index_problem(log: str) -> str:
 
 
 def replaceable_pins(log: str) -> list[str]:
-    """Return the pins that pip could not meet. If an index failed, return only those of which it found a version."""
+    """Return the pins that pip could not meet. If an index failed, return only those that have another version."""
     _, _, error = log.partition("The conflict is caused by")  # before it, pip also names pins that it could meet
     pins = UNMET.findall(error)
     if index_problem(log):

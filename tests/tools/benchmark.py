@@ -146,7 +146,7 @@ def peak_memory(process: int) -> float:
 
 
 async def learner(path: Path, done: asyncio.Barrier) -> float:
-    """Runs a lesson with its answers in a kernel of its own; its peak megabytes, once all who learn are done."""
+    """Run a lesson with its answers in a new kernel, wait for the other learners, and return its peak memory."""
     runner = client(worked(path), path.parent)
     async with runner.async_setup_kernel():
         for number, cell in enumerate(runner.nb.cells):

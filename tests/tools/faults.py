@@ -101,7 +101,7 @@ def successes(search: Callable, examples: list[Example]) -> list[float]:
 
 
 def cells(searches: list[Callable], examples: list[Example]) -> list[object]:
-    """How many classes the searches judge correctly, as a range if they differ; of how many; and in what time."""
+    """Return the number of correct verdicts (or its range), the number of classes, and the median time."""
     runs = [successes(search, examples) for search in searches]
     fewest, most = min(map(len, runs)), max(map(len, runs))
     correct = most if fewest == most else f"{fewest} to {most}"
