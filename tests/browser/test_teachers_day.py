@@ -1,11 +1,13 @@
 """Whatever a teacher does with the comparison of lesson 03, its picture fits its steps."""
 
 import re
+from contextlib import closing
 from itertools import pairwise
 
 import pytest
 from playwright.sync_api import expect
 
+from tests.browser.lab import LabPage
 from tests.browser.screens import choose, whole
 from tests.browser.walkthrough import EXECUTE, comparison, edit, fills, leave, run_it, shows_its_steps, what_if
 from tests.notebooks.lessons import LESSONS, cell_of
@@ -127,23 +129,23 @@ def test_steps_can_be_typed_pasted_and_chosen(page):
     expect(area.get_by_role("radio", name="Phones")).to_be_checked()
 
 
-def close_and_reopen(page, name):
-    """Close the lesson and open it again.
+@pytest.fixture
+def tab_with_stopped_clock(context, lab):
+    """A new tab, in which ipywidgets never stops waiting for a widget.
 
-    On a busy machine, JupyterLab sometimes reports "model not found" although the kernel has sent the widgets. The
-    lesson is then opened a second time.
+    Its `get_model` polls for two seconds, and does not look again after its last pause. If the widgets are restored
+    during that pause, it reports "model not found" although it has them. That happens mostly on a busy machine.
     """
-    area = comparison(page)
-    not_found = area.get_by_text("model not found")
-    for _ in range(2):
-        page.switch(name, width=1366, height=768)
-        area.scroll_into_view_if_needed()
-        expect(area.locator(".crdtviz-editor").or_(not_found).first).to_be_attached()
-        if not_found.count() == 0:
-            return
+    with closing(LabPage(context, lab)) as tab:
+        tab.raw.add_init_script("{ const start = Date.now(); Date.now = () => start; }")
+        yield tab
+    lab.shutdown_kernels(tab.opened)
 
 
-def test_the_widgets_are_back_after_a_reload_and_after_the_lesson_was_closed(page, name):
+def test_the_widgets_are_back_after_a_reload_and_after_the_lesson_was_closed(tab_with_stopped_clock, name):
+    page = tab_with_stopped_clock
+    page.open(name, width=1366, height=768)
+    run_it(page)
     area = comparison(page)
     edit(page, REHEARSED)
     start_the_game(page)
@@ -154,7 +156,8 @@ def test_the_widgets_are_back_after_a_reload_and_after_the_lesson_was_closed(pag
     edit(page, "write noah Lake; noah -> mia")
     win_the_game(page)
 
-    close_and_reopen(page, name)
+    page.switch(name, width=1366, height=768)
+    area.scroll_into_view_if_needed()
     shows_its_steps(page, "write noah Lake; noah -> mia")
     area.get_by_role("button", name="Full screen").click()
     what_if(page)
