@@ -1,4 +1,4 @@
-"""The styles that the lessons store are up to date. nbval does not compare them."""
+"""The styles and scripts that the lessons store are up to date. nbval does not compare them."""
 
 import re
 
@@ -40,12 +40,12 @@ def style_of(page):
     return [re.findall(pattern, page) for pattern, _ in replacements]
 
 
-def test_stored_styles_are_up_to_date():
+def test_stored_styles_and_scripts_are_up_to_date():
     pages = [(name, code, page) for name, code, page in stored_pages() if any(style_of(page))]
     assert pages
     for name, code, page in pages:
         up_to_date = style_of(page) == style_of(new_page(code))
-        assert up_to_date, f"the stored styles are out of date, first in {name}: run `make notebooks`"
+        assert up_to_date, f"the stored styles or scripts are out of date, first in {name}: run `make notebooks`"
 
 
 def test_a_stored_style_takes_one_line():
