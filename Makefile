@@ -102,7 +102,7 @@ links: ## Print the links that open the lessons on Binder; with ARGS=https://…
 notebooks: $(TESTS) ## Execute every notebook again, in place
 	@$(IN_CLONE) $(BIN) -m tests.notebooks.execute $(ARGS_ALL)
 
-pictures: $(TESTS) ## Make the animation and the timelines of the manual again; needs Chromium
+pictures: $(TESTS) ## Draw the manual's timelines again, and for a new version its animation, which needs Chromium
 	@$(BIN) -m tests.tools.pictures
 
 bench: $(TESTS) ## Measure how long users wait, and write it into docs/benchmarks.md

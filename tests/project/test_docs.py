@@ -11,14 +11,12 @@ from pathlib import Path
 
 import nbformat
 import pytest
-from PIL import Image
 
 import crdtviz
 from crdtviz.cli.entry import main
 from crdtviz.records.cases import RECORDS
 from tests import README, REPOSITORY, says
 from tests.notebooks.execute import CORE, EVERY
-from tests.notebooks.pictures import player_of
 from tests.project.manual import BLOCK, read
 from tests.project.repository import files
 from tests.tools import pictures
@@ -159,11 +157,9 @@ def test_a_page_shows_the_timeline_that_its_example_draws(page, name, tmp_path):
     assert labels(pictures.FOLDER / name) == drawn, "run: make pictures"
 
 
-def test_the_picture_of_the_readme_shows_todays_comparison():
+def test_the_animation_of_the_readme_was_made_for_this_release():
     assert f'<img src="{pictures.ANIMATION.relative_to(REPOSITORY)}"' in README.read_text(encoding="utf-8")
-    player = player_of(pictures.LESSON)
-    with Image.open(pictures.ANIMATION) as picture:
-        assert picture.info["comment"] == pictures.fingerprint(player), "run: make pictures"
+    assert pictures.animated_version() == crdtviz.__version__, "run: make pictures"
 
 
 def anchor(heading: str) -> str:

@@ -2,14 +2,13 @@
 
 python -m tests.tools.pictures
 
-The animation has a fingerprint of the walkthrough and its styles, so that a test can tell when it is out of date.
+The animation is large, and git keeps each one, so it is made once for a release. To make it again, delete its file.
 """
 
 from __future__ import annotations
 
 from collections.abc import Iterator
 from contextlib import chdir
-from hashlib import sha256
 from io import BytesIO
 from pathlib import Path
 from tempfile import TemporaryDirectory
@@ -17,8 +16,7 @@ from tempfile import TemporaryDirectory
 from PIL import Image
 from playwright.sync_api import Locator, expect, sync_playwright
 
-from crdtviz import Player, save, timeline
-from crdtviz.widgets.walkthrough import _page
+from crdtviz import __version__, save, timeline
 from tests import REPOSITORY
 from tests.browser.conftest import CHROMIUM, FLAGS
 from tests.browser.lab import Lab, LabPage
@@ -38,8 +36,12 @@ WINDOW = {"width": 1100, "height": 720}  # small, because the README shows it at
 TYPING, STEP, VIEW, RESULT = 900, 1500, 3000, 5000  # milliseconds for which a frame is shown
 
 
-def fingerprint(player: Player) -> bytes:
-    return sha256(_page(player).encode()).hexdigest().encode()
+def animated_version() -> str:
+    """Return the version for which the animation was made, or "" if there is no animation."""
+    if not ANIMATION.exists():
+        return ""
+    with Image.open(ANIMATION) as picture:
+        return picture.info["comment"].decode()
 
 
 def photograph(area: Locator) -> Image.Image:
@@ -91,7 +93,7 @@ def save_animation() -> None:
     start = len(player.schedule) - 1
     pictures, durations = zip(*recorded[start:], *recorded[:start])
     first, *rest = pictures
-    first.save(ANIMATION, save_all=True, append_images=rest, duration=durations, loop=0, comment=fingerprint(player))
+    first.save(ANIMATION, save_all=True, append_images=rest, duration=durations, loop=0, comment=__version__)
 
 
 def save_timeline(page: str, file: Path) -> None:
@@ -106,7 +108,8 @@ def save_timeline(page: str, file: Path) -> None:
 def main() -> None:
     for page, name in TIMELINES.items():
         save_timeline(page, FOLDER / name)
-    save_animation()
+    if animated_version() != __version__:
+        save_animation()
     print(f"Saved the pictures in {FOLDER.relative_to(REPOSITORY)}")
 
 
