@@ -99,7 +99,7 @@ worksheets: $(TESTS) ## Write a sheet to print for each lesson, and the answers;
 links: ## Print the links that open the lessons on Binder; with ARGS=https://…, on that JupyterHub too
 	@$(PYTHON) -m binder.shared.links $(call quoted,$(ARGS_ALL))
 
-notebooks: $(TESTS) ## Execute every notebook again, in place
+notebooks: $(TESTS) ## Execute the lessons and exercises again, in place
 	@$(IN_CLONE) $(BIN) -m tests.notebooks.execute $(ARGS_ALL)
 
 pictures: $(TESTS) ## Draw the manual's timelines again, and for a new version its animation, which needs Chromium

@@ -1,4 +1,4 @@
-"""What the site, the slides and the worksheets share: reading a lesson, links, and the style of pages."""
+"""What the site, the slides and the worksheets share: finding and reading lessons, links, and the style of pages."""
 
 from pathlib import Path
 

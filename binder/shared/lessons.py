@@ -25,7 +25,7 @@ from crdtviz.pictures.player.pages import says_correct
 from crdtviz.pictures.player.quiz import questions
 from crdtviz.widgets.panel import WIDGET_VIEW
 
-from .links import ROOT
+from .course import ROOT
 
 FURTHER = ("Going further", "Further on")  # the heading that ends the main path, and its former wording
 WHY = "Why the fix works"  # the heading of the section that explains a lesson

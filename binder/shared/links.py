@@ -13,8 +13,9 @@ import sys
 from pathlib import Path
 from urllib.parse import quote, urlencode
 
-ROOT = Path(__file__).resolve().parents[2]
-LESSONS = sorted(path.stem for path in (ROOT / "notebooks").glob("*.ipynb"))
+from .course import ROOT, lesson_files
+
+LESSONS = [path.stem for path in lesson_files()]
 REMOTE = re.compile(r"(?:\w+://)?(?:[^@/]*@)?([\w-]+(?:\.[\w-]+)+)(?::\d+)?[:/](.+?)(?:\.git)?/?\n?")
 
 

@@ -18,7 +18,7 @@ from pathlib import Path
 from typing import Any
 from zipfile import ZIP_DEFLATED, ZipFile, ZipInfo
 
-from ..shared.links import ROOT
+from ..shared.course import ROOT
 
 HERE = Path(__file__).parent
 TOOLS = Path(sys.prefix) / "site"  # what `make site` installs: the group `site` in pyproject.toml

@@ -22,8 +22,9 @@ from crdtviz.pictures.colours import REPLICAS
 from crdtviz.pictures.player.pages import environment, read_sheet
 
 from ..shared import PAGE_STYLE
+from ..shared.course import ROOT
 from ..shared.lessons import lesson, read_notebook
-from ..shared.links import LESSONS, ROOT, remote
+from ..shared.links import LESSONS, remote
 from . import handouts
 from .browser_python import TOOLS
 from .jupyterlite import add_notebooks

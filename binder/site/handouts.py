@@ -19,8 +19,9 @@ from PIL import Image
 from crdtviz.pictures.player.pages import Unindent, read_sheet
 
 from ..shared import PAGE_STYLE
+from ..shared.course import ROOT, report_others
 from ..shared.lessons import read_code, read_notebook
-from ..shared.links import LESSONS, ROOT, on_binder, remote
+from ..shared.links import LESSONS, on_binder, remote
 
 INDEX = """# Why replicated data goes wrong
 
@@ -124,6 +125,7 @@ def main(folder: Path, live: bool = False) -> None:
         page = re.sub('(<div class="[^"]*highlight[^"]*"><pre)>', r'\1 tabindex="0">', page)  # keys can scroll it
         (folder / f"{name}.html").write_text(_without_repeated_styles(page), encoding="utf-8")
     print(f"{len(LESSONS)} lessons, and index.html, are in {folder}")
+    report_others()
 
 
 if __name__ == "__main__":

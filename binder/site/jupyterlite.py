@@ -13,8 +13,9 @@ from pathlib import Path
 
 from crdtviz.pictures.player.pages import read_sheet
 
+from ..shared.course import ROOT
 from ..shared.lessons import read_notebook
-from ..shared.links import LESSONS, ROOT
+from ..shared.links import LESSONS
 from .browser_python import START, TOOLS, add_python, run
 from .handouts import for_touch
 

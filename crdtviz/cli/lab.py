@@ -18,7 +18,8 @@ HERE = Path(__file__).parents[1]  # the package
 # A wheel has the lessons and the settings for JupyterLab inside the package; in a clone they are next to it.
 INSIDE = (HERE / "notebooks").exists()
 LESSONS, SETTINGS = (HERE / "notebooks", HERE) if INSIDE else (HERE.parent / "notebooks", HERE.parent / "binder")
-# Only these are signed. In a clone, their folder can also contain other people's notebooks.
+# Only these are copied, signed, tested and published. In a clone, their folder can also contain students' notebooks.
+# binder/shared/course.py reads this list without running it, so write out each name.
 COURSE = (
     "00_start_here",
     "01_lww_element_set",
@@ -101,23 +102,22 @@ def lay_out(folder: Path) -> None:
     untrusted = []
     not_kept = []
     for original in sorted(LESSONS.glob("*.ipynb")):
-        is_lesson = original.stem in COURSE
+        if original.stem not in COURSE:
+            continue
         if not _is_notebook(original):
-            if is_lesson:
-                _report_damage(original, _how_to_restore(original, changed))
+            _report_damage(original, _how_to_restore(original, changed))
             continue
         copy = folder / original.name  # with `make lab`, this is the original itself
         if not copy.exists():
             shutil.copyfile(original, copy)
         if not _is_notebook(copy):
             _report_damage(copy, "run this command again")
-        elif is_lesson:
-            if original.name not in changed and copy.read_bytes() == original.read_bytes():
-                _sign(copy, config)
-                if not _is_trusted(copy, config):
-                    not_kept.append(copy.name)
-            elif not _is_trusted(copy, config):
-                untrusted.append(copy.name)
+        elif original.name not in changed and copy.read_bytes() == original.read_bytes():
+            _sign(copy, config)
+            if not _is_trusted(copy, config):
+                not_kept.append(copy.name)
+        elif not _is_trusted(copy, config):
+            untrusted.append(copy.name)
     if untrusted:
         complain(UNTRUSTED.format(names=series(untrusted)))
     if not_kept:

@@ -14,7 +14,7 @@ from crdtviz.pictures.player.quiz import questions
 from tests.binder import run_tool
 from tests.binder.worksheets import LESSONS, TOOL, write_pages
 from tests.notebooks.cells import code_cell_with
-from tests.notebooks.execute import NOTEBOOKS
+from tests.notebooks.execute import EVERY, NOTEBOOKS
 
 
 @pytest.fixture(scope="module")
@@ -120,7 +120,7 @@ def test_what_a_lesson_folds_is_only_in_the_answers(pages, name):
         assert words(part) in words(pages["answers"]) and words(part) not in words(pages[name])
 
 
-@pytest.mark.parametrize("name", sorted(path.stem for path in NOTEBOOKS.glob("*.ipynb")))
+@pytest.mark.parametrize("name", [path.stem for path in EVERY])
 def test_no_lesson_relies_on_a_class_to_hide_an_answer(name):
     """JupyterLab would show it. An answer belongs in the reply to its question, or in a fold."""
     cells = nbformat.read(NOTEBOOKS / f"{name}.ipynb", as_version=4).cells

@@ -4,9 +4,9 @@ import os
 from unittest.mock import patch
 
 from tests.binder import run_tool
-from tests.notebooks.execute import NOTEBOOKS
+from tests.notebooks.execute import EVERY
 
-LESSONS = sorted(path.stem for path in NOTEBOOKS.glob("0[1-578]_*.ipynb"))
+LESSONS = [path.stem for path in EVERY if path.match("0[1-578]_*")]
 TOOL = "binder.worksheets.build"
 
 

@@ -10,9 +10,9 @@ import pytest
 from tests.binder import run_tool
 from tests.browser.lab import play
 from tests.cases import slow_except
-from tests.notebooks.execute import NOTEBOOKS
+from tests.notebooks.execute import EVERY, NOTEBOOKS
 
-LESSONS = sorted(path.stem for path in NOTEBOOKS.glob("*.ipynb"))
+LESSONS = [path.stem for path in EVERY]
 # Does what `play` does to each player, but by clicks and in one call. Returns the numbers of those that do not follow.
 STUCK = """players => {
   const last = (player, parts) => [...player.querySelectorAll(parts)].at(-1);

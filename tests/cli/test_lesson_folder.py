@@ -9,7 +9,8 @@ import pytest
 from nbformat.sign import NotebookNotary
 from nbformat.v4 import new_code_cell, new_notebook, new_output
 
-from crdtviz.cli.lab import COURSE, LESSONS, lay_out, trust
+from binder.shared.course import lesson_files
+from crdtviz.cli.lab import COURSE, lay_out, trust
 from tests import says
 
 FIRST, SECOND = "00_start_here.ipynb", "01_lww_element_set.ipynb"
@@ -54,8 +55,8 @@ def clone(download):
     return download
 
 
-def test_every_lesson_is_listed():
-    assert list(COURSE) == sorted(path.stem for path in LESSONS.glob("*.ipynb"))
+def test_every_lesson_of_the_course_exists():
+    assert sorted(COURSE) == [path.stem for path in lesson_files()]
 
 
 def test_lessons_are_copied_once_and_never_over_what_somebody_wrote(download, tmp_path):
@@ -70,12 +71,13 @@ def test_lessons_are_copied_once_and_never_over_what_somebody_wrote(download, tm
 
 @pytest.mark.parametrize("project", ["download", "clone"])
 @pytest.mark.parametrize("name", ["ana.ipynb", "01_lww_element_set_ana.ipynb", "09_homework.ipynb"])
-def test_a_submission_next_to_the_lessons_is_not_signed(request, tmp_path, project, name):
+def test_a_submission_next_to_the_lessons_is_neither_signed_nor_copied(request, tmp_path, project, name):
     lessons = request.getfixturevalue(project)
     write(lessons / name, SCRIPT)
     lay_out(lessons)
     lay_out(tmp_path / "mine")
     assert is_trusted(lessons / FIRST) and not is_trusted(lessons / name)
+    assert not (tmp_path / "mine" / name).exists()
 
 
 @pytest.mark.parametrize("staged", [False, True])

@@ -24,6 +24,8 @@ from pathlib import Path
 from types import FunctionType, ModuleType
 from typing import Any
 
+from binder.shared.course import lesson_files
+
 DOCS = ["README.md", "CONTRIBUTING.md", *Path("docs").glob("*.md")]
 METHODS = (FunctionType, classmethod, staticmethod, property, cached_property)
 
@@ -71,7 +73,7 @@ def public_members(held: type, docs: str) -> Iterator[str]:
 
 def imported(docs: str) -> Iterator[tuple[str, str]]:
     """Yield the module and the name of everything that the lessons and the docs import from the package."""
-    lessons = [json.loads(file.read_text(encoding="utf-8")) for file in Path("notebooks").glob("*.ipynb")]
+    lessons = [json.loads(file.read_text(encoding="utf-8")) for file in lesson_files()]
     cells = ["".join(cell["source"]) for lesson in lessons for cell in lesson["cells"]]
     for path, names in re.findall(r"from (crdtviz[\w.]*) import (\w+(?:, \w+)*)", "\n".join([docs, *cells])):
         yield from ((path, name) for name in names.split(", "))

@@ -1,7 +1,8 @@
 """Execute the notebooks and save them so that doing it again changes no byte.
 
-python -m tests.notebooks.execute             # all of them, in place
-python -m tests.notebooks.execute 01 02       # those whose names begin so
+python -m tests.notebooks.execute             # all lessons and exercises, in place
+python -m tests.notebooks.execute 01 02       # the lessons whose names begin so
+python -m tests.notebooks.execute my_02       # a notebook that is not a lesson
 """
 
 from __future__ import annotations
@@ -10,20 +11,19 @@ import argparse
 import os
 import re
 import sys
-from collections.abc import Iterable
+from collections.abc import Sequence
 from pathlib import Path
 
 import nbformat
 from nbclient import NotebookClient
 from nbclient.exceptions import CellExecutionError
 
+from binder.shared.course import COURSE, NOTEBOOKS, lesson_files, other_notebooks, report_others
 from crdtviz.cli.lab import trust
 from crdtviz.widgets.panel import WIDGET_VIEW
-from tests import REPOSITORY
 
-NOTEBOOKS = REPOSITORY / "notebooks"
-EVERY = sorted(NOTEBOOKS.glob("*.ipynb"))
-CORE = sorted(NOTEBOOKS.glob("0[0-8]_*.ipynb"))  # these share one form; any other lesson only has to work
+EVERY = lesson_files()
+CORE = [path for path in EVERY if path.match("0[0-8]_*")]  # these share one form; any other lesson only has to work
 RESULTS = Path(__file__).with_name("exercises.ipynb")  # stores what the lessons leave out
 KERNELSPEC = {"display_name": "Python 3 (ipykernel)", "language": "python", "name": "python3"}
 # No `version`: a patch release of Python is no change to a notebook.
@@ -79,23 +79,40 @@ def run(path: Path) -> str:
     return normalise(client(nbformat.read(path, as_version=4), path.parent).execute())
 
 
-def chosen(names: Iterable[str], folder: Path) -> list[Path]:
-    """The notebooks whose names begin with one of `names`; all of them where none is given."""
-    every = sorted(folder.glob("*.ipynb"))
+def chosen(names: Sequence[str], folder: Path) -> list[Path]:
+    """Return the notebooks that some names stand for. Without names, return those of the course."""
+    course = lesson_files(folder)
     if folder == NOTEBOOKS:
-        every.append(RESULTS)
-    names = [Path(name).stem for name in names]
+        course.append(RESULTS)
+    if not names:
+        return course
+    paths = set()
     for name in names:
-        if not any(path.stem.startswith(name) for path in every):
-            known = ", ".join(path.stem for path in every) or "none"
-            raise SystemExit(f"no notebook is named {name}…; there are: {known}")
-    return [path for path in every if not names or any(path.stem.startswith(name) for name in names)]
+        start = Path(name).name.removesuffix(".ipynb")
+        found = [path for path in course if path.stem.startswith(start)] or _named_other(start, folder)
+        if not found:
+            known = ", ".join(path.stem for path in course + other_notebooks(folder)) or "none"
+            raise SystemExit(f"no lesson is named {start}…; give one of these names in full: {known}")
+        paths.update(found)
+    return sorted(paths)
+
+
+def _named_other(start: str, folder: Path) -> list[Path]:
+    """Return the notebook outside the course that the start of a name stands for, or none if that is ambiguous."""
+    found = [path for path in other_notebooks(folder) if path.stem.startswith(start)]
+    fits_missing_lesson = any(lesson.startswith(start) for lesson in COURSE)
+    if len(found) > 1 or fits_missing_lesson:
+        return [path for path in found if path.stem == start]
+    return found
 
 
 def main(arguments: list[str] | None = None, folder: Path = NOTEBOOKS) -> int:
     parser = argparse.ArgumentParser(prog="python -m tests.notebooks.execute", description=__doc__.splitlines()[0])
-    parser.add_argument("names", nargs="*", help="notebooks, by the beginning of their names (default: all)")
-    paths = chosen(parser.parse_args(arguments).names, folder)
+    parser.add_argument("names", nargs="*", help="notebooks, by the beginning of their names (default: the course)")
+    names = parser.parse_args(arguments).names
+    if not names:
+        report_others(folder)
+    paths = chosen(names, folder)
     if not paths:
         print("there is no notebook to execute", file=sys.stderr)
         return 1

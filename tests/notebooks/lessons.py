@@ -9,7 +9,7 @@ from tests.notebooks.cells import Sources, code_cell_with
 from tests.notebooks.execute import EVERY, NOTEBOOKS
 
 LESSONS = [path for path in EVERY if path.stem[:2] in ("01", "02", "03", "04", "05")]
-WITH_VERSIONS = [*LESSONS, *NOTEBOOKS.glob("07_*.ipynb"), *NOTEBOOKS.glob("08_*.ipynb")]  # broken, attempt and fixed
+WITH_VERSIONS = [path for path in EVERY if path.match("0[1-578]_*")]  # broken, attempt and fixed
 COUNTER = Sources(NOTEBOOKS / "07_counter.ipynb")
 TEXT = Sources(NOTEBOOKS / "08_text.ipynb")
 

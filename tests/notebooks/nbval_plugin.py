@@ -15,6 +15,8 @@ from unittest.mock import patch
 
 import pytest
 
+from binder.shared import course
+
 REPLACEMENTS = Path(__file__).with_name("nbval.cfg")
 NOTEBOOKS = ("tests/notebooks/exercises.ipynb", "notebooks")  # the exercises take longest, so they come first
 OPTIONAL_IMPORT = "try:\n    from pycrdt import"
@@ -32,6 +34,26 @@ def pytest_configure(config: pytest.Config) -> None:
     # As an option in pyproject.toml, this path would depend on the current folder.
     if not config.getoption("nbval_sanitize_with", None) and not config.getoption("sanitize_with", None):
         config.option.nbval_sanitize_with = str(REPLACEMENTS)
+
+
+def _named_paths(config: pytest.Config) -> list[Path]:
+    folder = config.invocation_params.dir
+    return [(folder / argument).resolve() for argument in config.args]
+
+
+def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool | None:
+    """In the folder of the lessons, ignore whatever is neither a lesson nor named on the command line."""
+    if collection_path.parent.resolve() != course.NOTEBOOKS:
+        return None
+    if collection_path.stem in course.COURSE or collection_path.resolve() in _named_paths(config):
+        return None
+    return True
+
+
+def pytest_terminal_summary(config: pytest.Config) -> None:
+    """Say what was not checked."""
+    if course.NOTEBOOKS in _named_paths(config):
+        course.report_others()
 
 
 def pytest_itemcollected(item: Any) -> None:

@@ -20,7 +20,7 @@ from crdtviz.types.tombstone_gc import GcFixed, TombstoneGc
 from tests import says
 from tests.notebooks.cells import Sources
 from tests.notebooks.designs import OwnTombstones
-from tests.notebooks.execute import NOTEBOOKS
+from tests.notebooks.execute import EVERY, NOTEBOOKS
 from tests.notebooks.late_messages import DEVICES, tom_comes_back
 
 VERSIONS = ("broken", "attempt", "fixed")
@@ -28,7 +28,7 @@ VERSIONS = ("broken", "attempt", "fixed")
 
 def told(lesson, name):
     """A schedule, function or class that a cell of a lesson defines under a name."""
-    (path,) = NOTEBOOKS.glob(f"{lesson}_*.ipynb")
+    (path,) = [path for path in EVERY if path.match(f"{lesson}_*")]
     cells = [cell.source for cell in nbformat.read(path, as_version=4).cells if cell.cell_type == "code"]
     sources = [source for source in cells if re.search(rf"^({name} = |(class|def) {name}\b)", source, flags=re.M)]
     assert len(sources) == 1, f"exactly one cell of {path.name} has to define `{name}`, which this test checks"

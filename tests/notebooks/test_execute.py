@@ -34,13 +34,13 @@ def private(tmp_path, monkeypatch):
 def folder(tmp_path) -> Path:
     made = tmp_path / "notebooks"
     made.mkdir()
-    nbformat.write(notebook(PLAYER, SET), made / "01_player.ipynb")
+    nbformat.write(notebook(PLAYER, SET), made / "01_lww_element_set.ipynb")
     return made
 
 
 @pytest.mark.slow
 def test_executing_twice_gives_the_same_bytes(folder):
-    path = folder / "01_player.ipynb"
+    path = folder / "01_lww_element_set.ipynb"
     assert execute.main([], folder) == 0
     first = path.read_bytes()
     assert execute.main(["01"], folder) == 0
@@ -52,7 +52,7 @@ def test_executing_twice_gives_the_same_bytes(folder):
 
 
 def test_the_saved_notebook_is_valid_and_trusted(folder):
-    path = folder / "01_player.ipynb"
+    path = folder / "01_lww_element_set.ipynb"
     execute.main([], folder)
     saved = nbformat.read(path, as_version=nbformat.NO_CONVERT)
     nbformat.validate(saved)
@@ -62,16 +62,16 @@ def test_the_saved_notebook_is_valid_and_trusted(folder):
 
 @pytest.mark.slow
 def test_a_failing_cell_is_named_and_nothing_is_saved(tmp_path, capsys):
-    path = tmp_path / "02_wrong.ipynb"
+    path = tmp_path / "02_or_set.ipynb"
     nbformat.write(notebook("1 / 0"), path)
     before = path.read_bytes()
     assert execute.main([], tmp_path) == 1
-    assert "02_wrong.ipynb" in (said := capsys.readouterr().err) and "ZeroDivisionError" in said
+    assert "02_or_set.ipynb" in (said := capsys.readouterr().err) and "ZeroDivisionError" in said
     assert path.read_bytes() == before and list(tmp_path.glob("*.new")) == []
 
 
 def test_an_unknown_name_lists_the_known_ones(folder):
-    with pytest.raises(SystemExit, match=r"no notebook is named 09…; there are: 01_player"):
+    with pytest.raises(SystemExit, match=r"09….*01_lww_element_set"):
         execute.main(["09"], folder)
 
 
@@ -83,7 +83,30 @@ def test_no_notebook_at_all_is_an_error(tmp_path):
 def test_an_exercise_is_saved_without_a_result_and_without_its_widgets(tmp_path):
     made = notebook("from ipywidgets import IntSlider\n\nIntSlider()")
     made.cells[0].metadata["tags"] = [execute.EXERCISE]
-    nbformat.write(made, tmp_path / "03_exercise.ipynb")
+    nbformat.write(made, tmp_path / "03_mv_register.ipynb")
     assert execute.main([], tmp_path) == 0
-    saved = nbformat.read(tmp_path / "03_exercise.ipynb", as_version=nbformat.NO_CONVERT)
+    saved = nbformat.read(tmp_path / "03_mv_register.ipynb", as_version=nbformat.NO_CONVERT)
     assert saved.cells[0].outputs == [] and "widgets" not in saved.metadata
+
+
+@pytest.mark.parametrize(
+    ("names", "executed"),
+    [
+        ([], ["01_lww_element_set"]),
+        (["01"], ["01_lww_element_set"]),
+        (["notebooks/01_lww_element_set.ipynb"], ["01_lww_element_set"]),
+        (["01_lww_element_set-Copy1"], ["01_lww_element_set-Copy1"]),
+        (["01", "notebooks/Untitled.ipynb"], ["01_lww_element_set", "Untitled"]),
+        (["96"], ["96_votes"]),
+    ],
+)
+def test_a_notebook_outside_the_course_is_executed_only_if_it_is_named(folder, names, executed):
+    for other in ("01_lww_element_set-Copy1", "Untitled", "Untitled1", "96_votes"):
+        (folder / f"{other}.ipynb").touch()
+    assert [path.stem for path in execute.chosen(names, folder)] == executed
+
+
+def test_the_number_of_a_missing_lesson_does_not_stand_for_a_students_copy(folder):
+    (folder / "01_lww_element_set.ipynb").rename(folder / "01_mine.ipynb")
+    with pytest.raises(SystemExit, match="01_mine"):
+        execute.chosen(["01"], folder)

@@ -10,7 +10,7 @@ import pytest
 
 from binder.shared.lessons import run
 from crdtviz.cli.lab import lay_out
-from tests.notebooks.execute import NOTEBOOKS
+from tests.notebooks.execute import EVERY
 from tests.notebooks.saved import by_id, saved_playground
 
 
@@ -30,7 +30,7 @@ def test_its_counter_is_still_judged(monkeypatch):
 
 def test_each_of_its_cells_and_headings_is_in_lesson_06_or_07():
     """Except for the table of laws, which had no exercise and is no longer in the course."""
-    playground, counter = (nbformat.read(path, as_version=4) for path in sorted(NOTEBOOKS.glob("0[67]_*.ipynb")))
+    playground, counter = (nbformat.read(path, as_version=4) for path in EVERY if path.match("0[67]_*"))
     saved = saved_playground()
     rule = "lessons 06 and 07 keep the cells and headings of the former lesson 06, to which saved work refers"
     assert by_id(saved).keys() - {"laws", "summary"} <= by_id(playground).keys() | by_id(counter).keys(), rule

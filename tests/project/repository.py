@@ -7,16 +7,18 @@ from pathlib import Path
 
 import pytest
 
+from binder.shared.course import other_notebooks
 from tests import REPOSITORY
 
 
 def files() -> list[str]:
-    """The project's files: what git ignores, such as environments and caches, is no part of it."""
+    """The project's files, without students' notebooks and what git ignores, such as environments and caches."""
     if not (REPOSITORY / ".git").exists() or not shutil.which("git"):
         pytest.skip("this is not a clone, or git is missing, so the project's files are not known")
     listed = ["git", "ls-files", "--cached", "--others", "--exclude-standard"]
     names = subprocess.run(listed, cwd=REPOSITORY, capture_output=True, text=True, check=True).stdout.splitlines()
-    return [name for name in names if (REPOSITORY / name).exists()]
+    others = other_notebooks()
+    return [name for name in names if (REPOSITORY / name).exists() and REPOSITORY / name not in others]
 
 
 def outside_make() -> dict[str, str]:

@@ -87,7 +87,7 @@ def test_examples_do_what_the_page_says(page, reader, capsys):
 def test_every_public_name_has_an_example_in_the_docs_or_in_a_lesson():
     text = "\n".join(map(read, WITH_EXAMPLES))
     code = "\n".join(code for _, code in BLOCK.findall(text))
-    for file in (REPOSITORY / "notebooks").glob("*.ipynb"):
+    for file in EVERY:
         cells = nbformat.read(file, as_version=4).cells
         code += "".join(f"\n{cell.source}" for cell in cells if cell.cell_type == "code")
     exempt = {"run", "Found", "Family", "Replica"}  # a former name, and types that users do not call

@@ -171,6 +171,7 @@ def test_links_follow_the_remote(tmp_path, origin, address, where):
     (tmp_path / "notebooks").mkdir()
     (tmp_path / "notebooks" / "00_start_here.ipynb").touch()
     shutil.copytree(REPOSITORY / "binder", tmp_path / "binder")
+    shutil.copytree(REPOSITORY / "crdtviz/cli", tmp_path / "crdtviz/cli")
     for command in (["init", "-q"], ["remote", "add", "origin", origin]):
         subprocess.run(["git", "-C", tmp_path, *command], check=True)
     links = [sys.executable, "-m", "binder.shared.links", "https://hub.uni.edu/"]

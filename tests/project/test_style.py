@@ -6,6 +6,7 @@ from importlib.metadata import version
 
 import pytest
 
+from binder.shared.course import lesson_files
 from tests import REPOSITORY
 from tests.project.requirements import pinned_versions
 
@@ -17,5 +18,8 @@ def test_style(command):
     tool = command.split()[0].removesuffix("_lib")
     if version(tool) != pinned_versions()[tool]:
         pytest.skip(f"{tool} does not have the version in binder/constraints.txt, so its rules may differ")
-    done = subprocess.run([sys.executable, "-m", *command.split()], cwd=REPOSITORY, capture_output=True, text=True)
+    arguments = command.split()
+    if tool != "mypy":
+        arguments += [".", *lesson_files()]
+    done = subprocess.run([sys.executable, "-m", *arguments], cwd=REPOSITORY, capture_output=True, text=True)
     assert done.returncode == 0, done.stdout + done.stderr

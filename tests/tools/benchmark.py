@@ -31,7 +31,7 @@ from tests.browser.lab import Lab, LabPage
 from tests.browser.screens import VIEWS, choose
 from tests.browser.walkthrough import comparison, run_it
 from tests.notebooks.answers import worked
-from tests.notebooks.execute import NOTEBOOKS, client
+from tests.notebooks.execute import EVERY, client
 from tests.tools import faults, long_input, long_use, mutated_classes, timelines, visits
 from tests.tools.long_use import memory, opened
 
@@ -162,17 +162,16 @@ async def together(paths: list[Path]) -> list[float]:
 
 def classroom(size: int = 10) -> None:
     """Prints the memory that a kernel needs for each lesson, and what a class does to one server."""
-    every = sorted(NOTEBOOKS.glob("*.ipynb"))
-    for path in every:
+    for path in EVERY:
         print(f"  peak of a kernel in {path.stem:22}{asyncio.run(together([path]))[0]:7.0f} MB", flush=True)
     began = monotonic()
-    held = asyncio.run(together([every[1]] * size))
-    print(f"  {size} kernels run {every[1].stem} at once: {monotonic() - began:.0f} s, {sum(held):.0f} MB", flush=True)
+    held = asyncio.run(together([EVERY[1]] * size))
+    print(f"  {size} kernels run {EVERY[1].stem} at once: {monotonic() - began:.0f} s, {sum(held):.0f} MB", flush=True)
     with tempfile.TemporaryDirectory() as folder, Lab(Path(folder)) as lab, sync_playwright() as playwright:
         browser, began = playwright.chromium.launch(executable_path=CHROMIUM, args=FLAGS), monotonic()
         pages = [LabPage(browser.new_context(), lab) for _ in range(size)]
         for page in pages:
-            page.open(every[1].stem, wait=False)
+            page.open(EVERY[1].stem, wait=False)
         for page in pages:
             page.notebook.locator(".crdtviz").first.wait_for(timeout=300_000)
         print(f"  {size} pages open it: all show it after {monotonic() - began:.0f} s; ", end="")

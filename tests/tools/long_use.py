@@ -18,7 +18,7 @@ from crdtviz.types import FAMILIES
 from crdtviz.widgets.playground.playground import Playground
 from tests.browser.conftest import CHROMIUM, FLAGS
 from tests.browser.lab import Lab, LabPage, tiny
-from tests.notebooks.execute import NOTEBOOKS, client
+from tests.notebooks.execute import EVERY, NOTEBOOKS, client
 from tests.runs.random_schedules import at_random
 from tests.widgets.playground import begin, change
 
@@ -55,7 +55,7 @@ def opened(*sources: str) -> Iterator[LabPage]:
 
 def lessons() -> Iterator[dict[str, float]]:
     """All lessons in one kernel, again and again."""
-    cells = [cell for path in sorted(NOTEBOOKS.glob("*.ipynb")) for cell in nbformat.read(path, as_version=4).cells]
+    cells = [cell for path in EVERY for cell in nbformat.read(path, as_version=4).cells]
     sources = [cell.source for cell in cells if cell.cell_type == "code"]
     runner = client(tiny(*sources, COUNT), NOTEBOOKS)
     with runner.setup_kernel():

@@ -1,4 +1,4 @@
-"""A build hook that writes a type stub for each former import path, so that type checkers can follow them too."""
+"""A build hook that adds the lessons to a wheel, and a type stub for each former import path."""
 
 from __future__ import annotations
 
@@ -22,10 +22,20 @@ def stub(entries: str) -> str:
     return "\n".join([*lines, ""])
 
 
-class FormerPaths(BuildHookInterface):
-    """Adds the stubs as a partial stub package (PEP 561), which also works next to an editable installation."""
+class AddedFiles(BuildHookInterface):
+    """Adds the files that pyproject.toml cannot list."""
 
     def initialize(self, version: str, build_data: dict[str, Any]) -> None:
+        self._add_lessons(build_data)
+        self._add_stubs(build_data)
+
+    def _add_lessons(self, build_data: dict[str, Any]) -> None:
+        """Include the notebooks of the course. pyproject.toml excludes all notebooks."""
+        course = run_path(str(Path(self.root, "binder", "shared", "course.py")))
+        build_data["artifacts"] += [f"/notebooks/{name}.ipynb" for name in course["COURSE"]]
+
+    def _add_stubs(self, build_data: dict[str, Any]) -> None:
+        """Add a partial stub package (PEP 561), which also works next to an editable installation."""
         self.work = TemporaryDirectory()
         package, stubs = Path(self.root, "crdtviz"), Path(self.work.name)
         (stubs / "py.typed").write_text("partial\n")
