@@ -23,6 +23,13 @@ jobs:
       - run: git config --global --add safe.directory "$PWD"
       - name: Replay the lessons with nbval
         run: make nbval ARGS=notebooks
+      - name: Keep the figures that have changed
+        if: failure()
+        uses: actions/upload-artifact@v7
+        with:
+          name: changed-figures
+          path: test-results/nbval
+          if-no-files-found: ignore
       - name: Build the web site
         run: make site
       - uses: actions/upload-pages-artifact@v5

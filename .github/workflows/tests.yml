@@ -33,6 +33,13 @@ jobs:
         run: .ci/run
       - if: github.event_name == 'schedule'
         run: .ci/run all
+      - name: Keep the figures that have changed
+        if: failure()
+        uses: actions/upload-artifact@v7
+        with:
+          name: changed-figures-debian-${{ matrix.debian }}
+          path: test-results/nbval
+          if-no-files-found: ignore
   newest:
     # Users of pip and hubs get versions that binder/constraints.txt does not list yet.
     if: github.event_name == 'workflow_dispatch' || (github.event_name == 'schedule' && !github.event.repository.fork)
@@ -44,3 +51,10 @@ jobs:
         with:
           persist-credentials: false
       - run: make nbval CONSTRAINTS=/dev/null
+      - name: Keep the figures that have changed
+        if: failure()
+        uses: actions/upload-artifact@v7
+        with:
+          name: changed-figures-newest
+          path: test-results/nbval
+          if-no-files-found: ignore

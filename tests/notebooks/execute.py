@@ -21,6 +21,8 @@ from nbclient.exceptions import CellExecutionError
 from binder.shared.course import COURSE, NOTEBOOKS, lesson_files, other_notebooks, report_others
 from crdtviz.cli.lab import trust
 from crdtviz.widgets.panel import WIDGET_VIEW
+from tests.notebooks.figures import figures_in
+from tests.notebooks.renderer import DRAWN_WITH, renderer_in
 
 EVERY = lesson_files()
 CORE = [path for path in EVERY if path.match("0[0-8]_*")]  # these share one form; any other lesson only has to work
@@ -76,7 +78,13 @@ def normalise(notebook: nbformat.NotebookNode) -> str:
 
 def run(path: Path) -> str:
     """Execute one notebook file in memory and return what should be saved."""
-    return normalise(client(nbformat.read(path, as_version=4), path.parent).execute())
+    notebook = client(nbformat.read(path, as_version=4), path.parent).execute()
+    compared = [cell for cell in notebook.cells if EXERCISE not in cell.metadata.get("tags", [])]
+    if any(figures_in(cell.get("outputs", [])) for cell in compared):
+        notebook.metadata[DRAWN_WITH] = renderer_in(path.parent)
+    else:
+        notebook.metadata.pop(DRAWN_WITH, None)
+    return normalise(notebook)
 
 
 def chosen(names: Sequence[str], folder: Path) -> list[Path]:

@@ -1,5 +1,6 @@
-"""Set up nbval: it ignores styles, notices stripped outputs and unknown magic commands, and reports in a few lines.
+"""Set up nbval: it replays the course, compares figures too, and reports in a few lines.
 
+It ignores styles and scripts, and notices stripped outputs and unknown magic commands.
 pyproject.toml loads this plugin. A conftest.py would have to be in the learners' folder.
 """
 
@@ -16,6 +17,7 @@ from unittest.mock import patch
 import pytest
 
 from binder.shared import course
+from tests.notebooks.nbval_figures import changed_figures, report_skipped_pixels
 
 REPLACEMENTS = Path(__file__).with_name("nbval.cfg")
 NOTEBOOKS = ("tests/notebooks/exercises.ipynb", "notebooks")  # the exercises take longest, so they come first
@@ -24,6 +26,7 @@ MOST_LINES = 16  # of the difference in one cell
 REMEDY = "If this change is intended, run `make notebooks` to store it."
 REMEDY_IF_STRIPPED = "Run `make notebooks` to store it, and do not let a tool such as nbstripout remove it."
 FORMS = ("text/markdown", "text/plain", "text/html")  # a report shows the first one that has changed
+_CHANGED_FIGURES = pytest.StashKey[list[str]]()
 
 
 def pytest_configure(config: pytest.Config) -> None:
@@ -50,10 +53,11 @@ def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool 
     return True
 
 
-def pytest_terminal_summary(config: pytest.Config) -> None:
+def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter, config: pytest.Config) -> None:
     """Say what was not checked."""
     if course.NOTEBOOKS in _named_paths(config):
         course.report_others()
+    report_skipped_pixels(terminalreporter)
 
 
 def pytest_itemcollected(item: Any) -> None:
@@ -89,6 +93,24 @@ def pytest_runtest_call(item: Any) -> Generator[None, None, None]:
         item.raise_cell_error(f"The cell stopped with {reply['ename']}: {reply['evalue']}")
 
 
+@pytest.hookimpl(wrapper=True, specname="pytest_runtest_call")
+def pytest_runtest_call_with_figures(item: Any) -> Generator[None, None, None]:
+    """Compare the figures of a cell whenever nbval compares its other outputs."""
+    if not hasattr(item, "cell"):
+        return (yield)
+    compare_texts = item.compare_outputs
+
+    def compare_all(new: list[dict], stored: list[dict]) -> bool:
+        changes = changed_figures(item)
+        item.stash[_CHANGED_FIGURES] = changes
+        same_texts = compare_texts(new, stored)
+        item.comparison_traceback += changes
+        return same_texts and not changes
+
+    with patch.object(item, "compare_outputs", compare_all):
+        yield
+
+
 @pytest.hookimpl(wrapper=True)
 def pytest_runtest_makereport(item: Any, call: pytest.CallInfo) -> Generator[None, Any, Any]:
     """Replace nbval's report on a changed output, which can contain whole pages of HTML."""
@@ -99,14 +121,17 @@ def pytest_runtest_makereport(item: Any, call: pytest.CallInfo) -> Generator[Non
 
 
 def _short_report(item: Any) -> str:
-    """Return how the output of a cell differs from the stored one, or "" if the difference is in none of FORMS."""
+    """Return how the output of a cell differs from the stored one, or "" if FORMS and figures are the same."""
     _, _, last_line = item.cell.source.strip().rpartition("\n")
     if not item.cell.outputs:
         return f"No output is stored for: {last_line}\n{REMEDY_IF_STRIPPED}"
     for form in FORMS:
         if lines := _difference(item, form):
-            return "\n".join([f"The output has changed: {last_line}", *lines, REMEDY])
-    return ""
+            break
+    lines += item.stash[_CHANGED_FIGURES]
+    if not lines:
+        return ""
+    return "\n".join([f"The output has changed: {last_line}", *lines, REMEDY])
 
 
 def _difference(item: Any, form: str) -> list[str]:

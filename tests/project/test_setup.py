@@ -65,7 +65,7 @@ def test_every_import_is_a_direct_dependency(folder, allowed):
         name: str(path)
         for name, path in imported(folder).items()
         if name not in sys.stdlib_module_names | {"binder", "crdtviz", "tests"} | PUBLISHED | BROWSER | JUPYTER
-        and (folder, name) != ("tests", "numpy")  # students use it, because it comes with matplotlib
+        and (folder, name) != ("tests", "numpy")  # it comes with matplotlib
         and not known & {distribution(provider) for provider in providers.get(name, [name])}
     }
     assert missing == {}, f"{folder} imports what pyproject.toml does not ask for"

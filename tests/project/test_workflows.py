@@ -4,6 +4,7 @@ import pytest
 import yaml
 
 from tests import REPOSITORY, says
+from tests.notebooks.nbval_figures import RESULTS
 from tests.project.repository import make
 
 TEACHERS, MAINTAINERS = "pages.yml", "tests.yml"
@@ -41,3 +42,11 @@ def test_a_workflow_has_few_permissions_and_ends(name):
     assert settings.get("permissions") == {"contents": "read"}, "only the job that publishes may write"
     assert "concurrency" in settings
     assert all("timeout-minutes" in job for job in settings["jobs"].values())
+
+
+@pytest.mark.parametrize(("name", "job"), [(TEACHERS, "build"), (MAINTAINERS, "test"), (MAINTAINERS, "newest")])
+def test_a_job_that_fails_keeps_the_changed_figures(name, job):
+    steps = workflow(name)["jobs"][job]["steps"]
+    (upload,) = [step for step in steps if step.get("uses", "").startswith("actions/upload-artifact")]
+    assert upload["if"] == "failure()"
+    assert upload["with"]["path"] == RESULTS.as_posix()
