@@ -11,7 +11,7 @@ from PIL import Image, ImageDraw
 from crdtviz import Player, draw_merge_graph
 from crdtviz.pictures.palette import small_png
 from tests import REPOSITORY, says
-from tests.notebooks.execute import EVERY, EXERCISE, run
+from tests.notebooks.execute import EVERY, EXERCISE, RESULTS, run
 from tests.notebooks.figures import figures_in, look_the_same, save_comparison
 from tests.notebooks.lessons import code_cells, read
 from tests.notebooks.renderer import DRAWN_WITH
@@ -87,7 +87,7 @@ def test_figures_of_different_sizes_have_a_difference_too(figure, tmp_path):
     assert top >= half.height
 
 
-@pytest.mark.parametrize("path", EVERY, ids=lambda path: path.stem)
+@pytest.mark.parametrize("path", [*EVERY, RESULTS], ids=lambda path: path.stem)
 def test_the_lessons_were_drawn_as_in_ci_so_that_their_pixels_are_compared(path):
     has_figures = any(figures_in(cell.outputs) for cell in code_cells(path))
     drawn_with = read(path).metadata.get(DRAWN_WITH, "")
