@@ -31,7 +31,7 @@ def figures_in(outputs: list[dict]) -> list[Image.Image]:
 def look_the_same(stored: Image.Image, new: Image.Image) -> bool:
     """Return whether two figures differ by no more than rounding.
 
-    matplotlib's `compare_images` takes an average, in which another palette can outweigh a missing arrowhead.
+    matplotlib's `compare_images` takes an average, in which another palette can outweigh a small or pale shape.
     """
     if stored.size != new.size:
         return False
