@@ -8,7 +8,7 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.browser.lab import tiny
-from tests.project.manual import BLOCK, read
+from tests.project.manual import own_lesson
 
 pytestmark = pytest.mark.slow
 
@@ -20,7 +20,7 @@ Workshop("or_set", lambda self, replica, element, counter: (replica, counter))""
 
 @pytest.mark.everyday
 def test_nbval_replays_the_lesson_of_the_manual_and_no_exercise_erases_output(page, lab):
-    cells = [code for _, code in BLOCK.findall(read("docs/write-a-lesson.md"))]
+    cells, _ = own_lesson()
     page.open(lab.add("own_lesson.ipynb", tiny(*cells, TWO_EXERCISES)))
     page.run_all()
     outputs = page.output(len(cells) + 1)

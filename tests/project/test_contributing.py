@@ -12,7 +12,7 @@ from nbformat.v4 import new_code_cell, new_markdown_cell, new_notebook
 
 from tests import REPOSITORY
 from tests.notebooks.execute import EVERY
-from tests.project.manual import read
+from tests.project.manual import own_lesson, read
 from tests.project.repository import files
 from tests.types.flag import Flag, FlagAttempt, FlagBroken, FlagFixed, flag, own_tag
 
@@ -116,8 +116,7 @@ def test_data_types_become_a_part_of_the_package_in_the_order_of_the_page(copy):
 @pytest.mark.slow
 def test_a_new_lesson_needs_only_the_steps_of_the_page(copy):
     """One lesson is the bare minimum, and the other has the cells to which the page links, except the figure."""
-    manual = read("docs/write-a-lesson.md")
-    *recipe, _figure = re.findall("```python\n(.*?)\n```", manual, flags=re.S)
+    (*recipe, _figure), _ = own_lesson()
     lessons = {"97_short": ["print(1 + 1)"], "98_tags": recipe}
     for name, sources in lessons.items():
         cells = [new_markdown_cell(f"# {name}\n\n## Try it"), *map(new_code_cell, sources)]
