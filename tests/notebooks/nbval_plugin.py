@@ -23,8 +23,8 @@ REPLACEMENTS = Path(__file__).with_name("nbval.cfg")
 NOTEBOOKS = ("tests/notebooks/exercises.ipynb", "notebooks")  # the exercises take longest, so they come first
 OPTIONAL_IMPORT = "try:\n    from pycrdt import"
 MOST_LINES = 16  # of the difference in one cell
-REMEDY = "If this change is intended, run `make notebooks` to store it."
-REMEDY_IF_STRIPPED = "Run `make notebooks` to store it, and do not let a tool such as nbstripout remove it."
+REMEDY = "If this change is intended, run `{}` to store it."
+REMEDY_IF_STRIPPED = "Run `{}` to store it, and do not let a tool such as nbstripout remove it."
 FORMS = ("text/markdown", "text/plain", "text/html")  # a report shows the first one that has changed
 _CHANGED_FIGURES = pytest.StashKey[list[str]]()
 
@@ -123,15 +123,18 @@ def pytest_runtest_makereport(item: Any, call: pytest.CallInfo) -> Generator[Non
 def _short_report(item: Any) -> str:
     """Return how the output of a cell differs from the stored one, or "" if FORMS and figures are the same."""
     _, _, last_line = item.cell.source.strip().rpartition("\n")
+    command = "make notebooks"
+    if item.path in course.other_notebooks():
+        command += f" ARGS={item.path.name}"
     if not item.cell.outputs:
-        return f"No output is stored for: {last_line}\n{REMEDY_IF_STRIPPED}"
+        return f"No output is stored for: {last_line}\n{REMEDY_IF_STRIPPED.format(command)}"
     for form in FORMS:
         if lines := _difference(item, form):
             break
     lines += item.stash[_CHANGED_FIGURES]
     if not lines:
         return ""
-    return "\n".join([f"The output has changed: {last_line}", *lines, REMEDY])
+    return "\n".join([f"The output has changed: {last_line}", *lines, REMEDY.format(command)])
 
 
 def _difference(item: Any, form: str) -> list[str]:

@@ -32,7 +32,7 @@ def fork(tmp_path_factory):
     lab.write_text(code.replace("COURSE = (", f'COURSE = (\n    "{ADDED}",'), encoding="utf-8")
     shutil.copy(folder / "notebooks/00_start_here.ipynb", folder / f"notebooks/{ADDED}.ipynb")
     (folder / "notebooks/mine").mkdir()
-    cells = [new_markdown_cell("# Teh answer"), new_code_cell("x=undefined")]  # codespell:ignore
+    cells = [new_markdown_cell("# Teh answer"), new_code_cell("import os;print( 1 )")]  # codespell:ignore
     for name in OTHERS:
         nbformat.write(new_notebook(cells=cells), folder / f"notebooks/{name}.ipynb")
     return folder
@@ -58,6 +58,11 @@ def test_nbval_replays_the_lessons_or_what_is_named(fork, arguments, replayed):
     report = nbval("--collect-only", *arguments, folder=fork).stdout
     assert set(re.findall(r"notebooks/(\S+)\.ipynb::", report)) == replayed
     assert says(report, "Untitled.ipynb … COURSE") == (ADDED in replayed)
+
+
+def test_the_remedy_for_a_named_notebook_names_it_too(fork):
+    report = nbval("notebooks/my_02.ipynb", folder=fork).stdout
+    assert "make notebooks ARGS=my_02" in report
 
 
 def test_only_lessons_get_links_and_that_needs_no_installed_package(fork):
