@@ -14,6 +14,7 @@ from matplotlib.colors import to_hex, to_rgba_array
 from matplotlib.figure import Figure
 from matplotlib.font_manager import FontProperties
 from matplotlib.patches import Patch, Rectangle
+from matplotlib.text import Text
 from matplotlib.textpath import text_to_path
 from matplotlib.transforms import Bbox
 
@@ -78,8 +79,20 @@ def image(figure: Figure, ending: str = ".png", *, dpi: int = 200) -> bytes:
         area = _larger_area(figure)
         metadata = DATES.get(ending)
         figure.savefig(file, format=kind, dpi=dpi, metadata=metadata, bbox_inches=area)
+    if figure.canvas.manager is None:  # in a window of pyplot's, a text needs its renderer to react to the mouse
+        _release_buffer(figure)
     pass_on(caught)
     return file.getvalue()
+
+
+def _release_buffer(figure: Figure) -> None:
+    """Free the pixels of the last drawing, because a notebook keeps every figure that it has shown.
+
+    Each text refers to the renderer that holds them. matplotlib has no public way to reset that.
+    """
+    texts: Any = figure.findobj(Text)
+    for text in texts:
+        text._renderer = None
 
 
 def notebook_png(figure: Figure, dpi: int = 200) -> bytes:
