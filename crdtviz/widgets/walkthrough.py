@@ -41,9 +41,8 @@ EARLIER = "Your earlier steps"  # followed by a number
 RECORDED = "Your recording"
 COUNTEREXAMPLE = "The counterexample from your exercise"
 PROMPT, REMOVE = "add a step …", "remove the last step"  # in the menu of next steps
-INSTRUCTIONS = (
-    "Edit the steps, and press Enter. An arrow leads from sender to receiver. Edits are not saved with the notebook."
-)
+_NOT_SAVED = "Edits are not saved with the notebook."
+INSTRUCTIONS = f"Edit the steps, and press Enter. An arrow leads from sender to receiver. {_NOT_SAVED}"
 YOURS = "yours"  # the label of the learner's column
 REFUSED = "crdtviz-refused"  # the class of a message that says why the picture does not fit the controls
 # Each answer of the kernel replaces this element. If that takes long, controls.js writes a message into it.
@@ -180,9 +179,18 @@ class Walkthrough(Panel):
         for label, former_example in former_examples.items():
             if str(label).startswith((EDITED, EARLIER)):
                 self._examples[label] = former_example
+        if labels := self._labels_of_edits():
+            remark = f"To get your edits back, choose “{labels[0]}” under “Example”. {_NOT_SAVED}"
+            self.says.value = paragraphs([remark])
         self._busy = True
         _set_options(self.example, list(self._examples), self.example.value)
         self._busy = False
+
+    def _labels_of_edits(self) -> list[str]:
+        """Return the labels of the examples that the reader has typed, unless they have the steps of the first one."""
+        first, *_ = self._examples.values()
+        typed = [label for label in self._examples if str(label).startswith((EDITED, EARLIER))]
+        return [label for label in typed if self._examples[label].steps != first.steps]
 
     def _ipython_display_(self) -> None:
         self._stored = _page(self.player)
@@ -208,7 +216,10 @@ class Walkthrough(Panel):
             self.says.add_class(REFUSED)
         else:
             self.says.remove_class(REFUSED)
-        self.says.value = paragraphs([isolate(remark) for remark in remarks if remark])
+        remarks = [isolate(remark) for remark in remarks if remark]
+        if not refused and self.example.value in self._labels_of_edits():
+            remarks.append(_NOT_SAVED)
+        self.says.value = paragraphs(remarks)
         _set_options(self.then, self._menu(), PROMPT)
         self._answers += 1
         self._receipt.value = RECEIPT.format(self._answers, self.steps.value)

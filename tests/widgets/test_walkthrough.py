@@ -343,6 +343,29 @@ def test_typed_steps_can_be_had_back_after_another_example_was_changed(monkeypat
     assert again.example.value == FIRST and set(typed) <= set(steps_of_all_examples(again))
 
 
+def test_the_warning_that_edits_are_not_saved_stays_while_they_are_shown():
+    walkthrough = Walkthrough(*PARTY)
+    walkthrough.steps.value = "write mia Zoo"
+    assert "not saved" in walkthrough.says.value
+    walkthrough.then.value = ("reset", "mia")
+    assert says(walkthrough.says.value, "reset … not saved")
+    walkthrough.example.value = FIRST
+    assert "not saved" not in walkthrough.says.value
+    walkthrough.steps.value = "write noah Lake"
+    walkthrough.example.value = walkthrough.example.options[-1]  # what was typed before
+    assert "not saved" in walkthrough.says.value
+
+
+@pytest.mark.parametrize(("steps", "is_edited"), [("write mia Zoo", True), (PARTY[1], False)])
+def test_a_cell_that_runs_again_says_where_the_edits_are(monkeypatch, steps, is_edited):
+    walkthrough = Walkthrough(*PARTY)
+    walkthrough.steps.value = "write noah Lake"
+    walkthrough.steps.value = steps
+    monkeypatch.setattr(Walkthrough, "former", walkthrough.keeps)
+    said = Walkthrough(*PARTY).says.value
+    assert (EDITED in said) == is_edited and "not saved" in said
+
+
 def test_edits_of_the_same_steps_add_no_examples():
     walkthrough = Walkthrough(*PARTY)
     labels = walkthrough.example.options
