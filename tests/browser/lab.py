@@ -25,6 +25,7 @@ RESULTS = Path("test-results")
 SECOND = 1000
 PATIENCE = 120 * SECOND
 IN_BACKGROUND = "[style*='content-visibility: hidden']"  # how JupyterLab hides a tab that is not the current one
+OPEN = "async path => { await (await jupyterapp.commands.execute('docmanager:open', {path})).revealed }"
 THEMES = {"light": "JupyterLab Light", "dark": "JupyterLab Dark"}
 
 

@@ -35,6 +35,17 @@ const jupyter = {
     return stored.parentElement;
   },
 
+  // An output of a notebook that is HTML, and not a widget. Otherwise, lessons open more slowly.
+  htmlOutputOf(element) {
+    return element.closest(".jp-NotebookPanel .jp-RenderedHTML");
+  },
+
+  // CodeMirror writes this sheet again for the editor of each cell. Otherwise, lessons open more slowly.
+  editorsSheet() {
+    const sheets = [...document.head.querySelectorAll("style")];
+    return sheets.find(sheet => sheet.textContent.startsWith(".\u037c")); // its classes begin with this letter
+  },
+
   // This element scrolls. Otherwise, a picture keeps its usual size instead of fitting the window.
   windowOf(area) {
     return area.closest(".jp-WindowedPanel-outer");

@@ -2,7 +2,7 @@
 // A widget runs no scripts, so the script of the stored picture also serves the live pictures that replace it.
 /* global jupyter, handleKeysInTextFields, CellRunner, PICTURES, fullScreenIn, shownPlayer, onRedraw, Choices,
    stepsField, mustRunCell, isOpen, setOpen, showControls, prepareField, setUpControls, Fitter, scrollToTop,
-   leadLinksToPicture, canFillScreen, present, fillScreen */
+   leadLinksToPicture, canFillScreen, present, fillScreen, shareSheets, skipRewrites */
 const stored = document.currentScript?.parentElement;
 const area = jupyter.areaOf(stored) ?? document.body;
 
@@ -96,6 +96,10 @@ const whenControlsAppear = action => {
   });
 };
 
+if (jupyter.htmlOutputOf(stored ?? area)) {
+  shareSheets();
+  skipRewrites(jupyter.editorsSheet());
+}
 handleKeysInTextFields(area, signal);
 setUpControls(area, signal, runCell);
 leadLinksToPicture(area, signal);
