@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Any
 
+from matplotlib.artist import Artist
 from matplotlib.axes import Axes
 from matplotlib.colors import to_rgb
 from matplotlib.font_manager import FontProperties
@@ -75,6 +76,7 @@ def paint_text(ax: Axes, shape: Text, scale: float) -> None:
     written = ax.text(shape.x, shape.baseline, text, parse_math=False, usetex=False)
     written.set(family=font.get_family(), size=size, weight=weight, color=ink)
     written.set_in_layout(False)  # it is inside the picture, so saving need not measure it again
+    _share_clip_box(ax, written)
 
 
 def paint_rect(ax: Axes, shape: Rect, scale: float) -> None:
@@ -91,6 +93,7 @@ def paint_rect(ax: Axes, shape: Rect, scale: float) -> None:
     patch.set(fc=fill, ec=border, zorder=2)
     patch.set(lw=width * scale, ls=dashes)
     ax.add_artist(patch)
+    _share_clip_box(ax, patch)
 
 
 def paint_arrow(ax: Axes, shape: Arrow, scale: float) -> None:
@@ -103,3 +106,8 @@ def paint_arrow(ax: Axes, shape: Arrow, scale: float) -> None:
     (drawn,) = ax.plot(xs, ys, color=colour, zorder=1)
     drawn.set(lw=width, ls=dashes, marker="")
     ax.add_artist(Polygon(head, fc=colour, lw=0, zorder=1))
+
+
+def _share_clip_box(ax: Axes, artist: Artist) -> None:
+    """matplotlib gives each artist its own copy of this box. The copies would take half of a figure's memory."""
+    artist.set_clip_box(ax.bbox)
