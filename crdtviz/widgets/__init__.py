@@ -26,6 +26,8 @@ The front end, in `templates/` here and in `pictures/player/`, relies on these f
   only deletes the outputs.
 - The element around a cell's outputs survives a run, also in full screen.
 - Adding a large style sheet restyles the whole notebook. A selector that begins with `:has()` can make any change slow.
+- If any element has an animation, even one named `none`, Chromium restyles the page for each new cell. So the
+  variables with the names of animations have no fallback: without a value, the whole declaration is ignored.
 - Firefox does not evaluate container queries again when only `zoom` changes.
 - nbval compares all HTML that `tests/notebooks/nbval.cfg` does not mask, so it must be the same in every run.
 """

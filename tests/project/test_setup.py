@@ -21,7 +21,7 @@ from binder.shared.links import on_pages, remote
 from tests import FIGURES, PROJECT, REPOSITORY, mark
 from tests.project.repository import files, make
 from tests.project.requirements import DEPENDENCIES, RUNTIME, TEST, conda, distribution
-from tests.tools import benchmark, faults, visits
+from tests.tools import benchmark, course_memory, faults, open_lessons, visits
 
 PUBLISHED = {"nexus", "xotl"}  # the tests find them, where make has put them
 BROWSER = {"pyodide", "pyodide_js"}  # Python in a browser has them
@@ -89,6 +89,8 @@ def test_git_ignores_what_uv_and_lab_write_into_a_clone(tmp_path, name):
     ("command", "text"),
     [
         ("bench", benchmark.TABLE),
+        ("bench ARGS=tabs", open_lessons.TABLE),
+        ("bench ARGS=course", course_memory.TABLE),
         ("bench ARGS=site", visits.TABLE),
         ("bench ARGS=faults", faults.TABLE),
     ],

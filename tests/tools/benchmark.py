@@ -2,11 +2,13 @@
 
 python -m tests.tools.benchmark         # a step, an edit and a verdict; writes them into docs/benchmarks.md
 python -m tests.tools.benchmark class   # what a class of ten costs the machine that serves it
+python -m tests.tools.benchmark course  # how much memory one student needs for all lessons
 python -m tests.tools.benchmark faults  # how many wrong classes each search finds
 python -m tests.tools.benchmark input   # whether the time to read a line grows in proportion to its length
 python -m tests.tools.benchmark long    # whether anything piles up in long use
 python -m tests.tools.benchmark mutants # which faults in right classes the search misses
 python -m tests.tools.benchmark site    # what a visit of the web site costs
+python -m tests.tools.benchmark tabs    # what it costs to open five lessons in one window
 python -m tests.tools.benchmark timelines  # how long a timeline takes, with and without states
 """
 
@@ -32,7 +34,7 @@ from tests.browser.screens import VIEWS, choose
 from tests.browser.walkthrough import comparison, run_it
 from tests.notebooks.answers import worked
 from tests.notebooks.execute import EVERY, client
-from tests.tools import faults, long_input, long_use, mutated_classes, timelines, visits
+from tests.tools import course_memory, faults, long_input, long_use, mutated_classes, open_lessons, timelines, visits
 from tests.tools.long_use import memory, opened
 
 TABLE = """
@@ -181,11 +183,13 @@ def classroom(size: int = 10) -> None:
 if __name__ == "__main__":
     PARTS = {
         "class": classroom,
+        "course": course_memory.main,
         "faults": faults.main,
         "input": long_input.main,
         "long": long_use.main,
         "mutants": mutated_classes.main,
         "site": visits.main,
+        "tabs": open_lessons.main,
         "timelines": timelines.main,
     }
     sys.exit(PARTS.get(sys.argv[-1], main)())
