@@ -6,10 +6,9 @@ import sys
 from pathlib import Path
 from statistics import median
 from tempfile import TemporaryDirectory
-from typing import NamedTuple
 
 import nbformat
-from playwright.sync_api import CDPSession, Page, sync_playwright
+from playwright.sync_api import Playwright, sync_playwright
 
 from tests import write_figures
 from tests.browser.conftest import CHROMIUM, FLAGS
@@ -32,69 +31,76 @@ WATCH = """() => {
 }"""
 
 
-class Cost(NamedTuple):
-    """Seconds of the page's main thread."""
+class _Window:
+    """JupyterLab in a browser of its own, with the seconds that its main thread has spent on opening notebooks."""
 
-    total: float
-    longest_freeze: float
+    def __init__(self, playwright: Playwright, lab: Lab, workspace: str) -> None:
+        self.total = 0.0
+        self.longest_freeze = 0.0
+        browser = playwright.chromium.launch(executable_path=CHROMIUM, args=FLAGS)
+        self._page = browser.new_page(viewport={"width": 1366, "height": 768})
+        self._page.goto(f"{lab.url}/lab/workspaces/{workspace}?token={lab.token}")
+        self._page.wait_for_selector(".jp-Launcher", timeout=PATIENCE)
+        self._devtools = self._page.context.new_cdp_session(self._page)
+        self._devtools.send("Performance.enable", {"timeDomain": "threadTicks"})
+        self._wait_until_idle()
+        self._page.evaluate(WATCH)
+
+    def open(self, name: str) -> None:
+        start = self._processor_time()
+        self._page.evaluate(OPEN, name)
+        self._wait_until_idle()
+        self.total += self._processor_time() - start
+        self.longest_freeze = max(self._page.evaluate("freezes")) / 1000
+
+    def _processor_time(self) -> float:
+        metrics = self._devtools.send("Performance.getMetrics")["metrics"]
+        return next(metric["value"] for metric in metrics if metric["name"] == "TaskDuration")
+
+    def _wait_until_idle(self) -> None:
+        """Wait until the page has been almost idle for a second."""
+        readings: list[float] = []
+        while len(readings) < 3 or readings[-1] - readings[-3] > 0.05:
+            self._page.wait_for_timeout(500)
+            readings.append(self._processor_time())
 
 
-def _time_when_idle(page: Page, devtools: CDPSession) -> float:
-    """Wait until the page has been almost idle for a second, and return its processor time so far."""
-    readings: list[float] = []
-    while len(readings) < 3 or readings[-1] - readings[-3] > 0.05:
-        page.wait_for_timeout(500)
-        metrics = devtools.send("Performance.getMetrics")["metrics"]
-        readings += [metric["value"] for metric in metrics if metric["name"] == "TaskDuration"]
-    return readings[-1]
-
-
-def _open_all(page: Page, names: list[str]) -> Cost:
-    devtools = page.context.new_cdp_session(page)
-    devtools.send("Performance.enable", {"timeDomain": "threadTicks"})
-    start = end = _time_when_idle(page, devtools)
-    page.evaluate(WATCH)
-    for name in names:
-        page.evaluate(OPEN, name)
-        end = _time_when_idle(page, devtools)
-    return Cost(end - start, max(page.evaluate("freezes")) / 1000)
-
-
-def _read(path: Path, with_outputs: bool) -> nbformat.NotebookNode:
+def _without_outputs(path: Path) -> nbformat.NotebookNode:
     notebook = nbformat.read(path, as_version=4)
     for cell in notebook.cells:
-        if cell.cell_type == "code" and not with_outputs:
+        if cell.cell_type == "code":
             cell.outputs = []
     return notebook
 
 
-def measure(lessons: list[Path], our_settings: bool, with_outputs: bool) -> Cost:
-    """Open some lessons one after the other, with a new server and a new browser."""
+def _measure(courses: dict[str, list[nbformat.NotebookNode]], our_settings: bool) -> dict[str, _Window]:
+    """Open each course in its own window. They take turns, so that a busy minute does not slow down only one."""
     with TemporaryDirectory() as folder, sync_playwright() as playwright:
         root = Path(folder, "notebooks")
         root.mkdir()
         command = [] if our_settings else [*PLAIN_LAB, str(root)]
         with Lab(Path(folder), command) as lab:
-            names = [lab.add(path.name, _read(path, with_outputs)) for path in lessons]
-            browser = playwright.chromium.launch(executable_path=CHROMIUM, args=FLAGS)
-            page = browser.new_page(viewport={"width": 1366, "height": 768})
-            page.goto(f"{lab.url}/lab/workspaces/empty?token={lab.token}")
-            page.wait_for_selector(".jp-Launcher", timeout=PATIENCE)
-            return _open_all(page, names)
+            windows = {name: _Window(playwright, lab, name) for name in courses}
+            for number in range(len(LESSONS)):
+                for name, lessons in courses.items():
+                    file = lab.add(f"{name}_{number}.ipynb", lessons[number])
+                    windows[name].open(file)
+            return windows
 
 
 def main() -> None:
     """Write the table into docs/benchmarks.md, and print it."""
+    courses = {
+        "whole": [nbformat.read(path, as_version=4) for path in LESSONS],
+        "bare": [_without_outputs(path) for path in LESSONS],
+    }
     figures = []
     for our_settings in (True, False):
-        whole, bare = [], []
-        for _ in range(RUNS):  # alternate, so that a busy moment does not slow down only one kind
-            whole.append(measure(LESSONS, our_settings, with_outputs=True))
-            bare.append(measure(LESSONS, our_settings, with_outputs=False))
-        for runs in (whole, bare):
-            figures.append(median(run.total for run in runs))
-        for runs in (whole, bare):
-            figures.append(median(run.longest_freeze for run in runs))
+        runs = [_measure(courses, our_settings) for _ in range(RUNS)]
+        for name in courses:
+            figures.append(median(run[name].total for run in runs))
+        for name in courses:
+            figures.append(median(run[name].longest_freeze for run in runs))
     table = TABLE.format(*(f"**{figure:.1f}**" for figure in figures))
     write_figures("bench ARGS=tabs", table)
     print(table)
