@@ -543,7 +543,7 @@ def test_a_learner_asks_what_if(window, address):
     learner.tap("▶", f"{EXERCISE} button")
     learner.see("Not yet")
     learner.tap("▶", ".jp-Cell:has(.crdtviz-walkthrough) .run-cell")
-    learner.see("Edit the steps")
+    learner.see("To get your edits back")
     page.get_by_role("combobox", name="Example").select_option("Your own steps")
     expect(page.locator(".crdtviz-live [name=step]")).to_have_count(6)  # the new picture can move the controls
     learner.tap("yours", ".crdtviz-controls label")
