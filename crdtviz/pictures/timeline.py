@@ -94,7 +94,25 @@ class Timeline:
         self.lost = lost_deltas(traces[0])
 
     def column(self, k: int) -> dict[str, Any]:
-        """Return column k of the timeline: event k or, for 0, the start."""
+        """Return column k of the timeline: event k or, for 0, the start. Templates and figures read these keys.
+
+        event: the event as a sentence, or "Start".
+        does: its short form, as (sign, text).
+        time: the end of that text which has the timestamp, such as " t=3", or "".
+        at: the lane where it happens, or None at the start. A lane has a "name", a "row" (from 2 on) and a "colour".
+        source: the lane that sends something to it, or None.
+        flow: the rows of these two lanes, the upper one first, or [] without a source.
+        way: the direction of the message on the timeline and between phones: ("down", "right") or ("up", "left").
+        sent: the column in which a delta or a late state left its source, or None for any other event.
+        late: whether the event delivers a late state.
+        tells: whether it is an acknowledgement, which carries no data.
+        leaves: whether the replica leaves.
+        lost: the directions, "down" and "up", in which the delta of this update gets lost, or [].
+        missed_by: the names of the replicas that this delta does not reach, as text, or "".
+        marks: a dictionary for each lane on which something is drawn. It has the "lane", the "flags" of all versions
+            (see the method `flag`), the most serious of them as "flag", and the "letter" of a new state or "".
+        whose: (flag, name) for each version that has a flag in this column, or [] if there is only one version.
+        """
         parties = self.traces[0].parties(k)
         source, at = (self.lanes.get(who or "") for who in parties)
         rows = [lane["row"] for lane in (source, at) if lane]  # of a merge: from its source to its destination
@@ -105,14 +123,14 @@ class Timeline:
             "event": self.title(k) if k else "Start",
             "does": self.short(k) if k else ("", ""),
             "time": self._time(event) if k else "",
-            "tells": event[0] == "ack",  # no data is sent
+            "tells": event[0] == "ack",
             "source": source,
             "at": at,
             "flow": sorted(rows) if source else [],
-            "way": ("down", "right") if rows == sorted(rows) else ("up", "left"),  # on the timeline, and between phones
-            "sent": departure(self.traces[0], k),  # the column where a slanted arrow starts
+            "way": ("down", "right") if rows == sorted(rows) else ("up", "left"),
+            "sent": departure(self.traces[0], k),
             "late": self.family.is_late(event),
-            "lost": sorted({"down" if lane["row"] > rows[0] else "up" for lane in missed}),  # ways of this step's delta
+            "lost": sorted({"down" if lane["row"] > rows[0] else "up" for lane in missed}),
             "missed_by": series([lane["name"] for lane in missed]) if missed else "",
             "marks": marks,
             "whose": self.whose(marks),

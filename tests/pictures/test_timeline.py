@@ -1,5 +1,8 @@
 """What the columns of a timeline say about messages that come late or never, and steps that change nothing."""
 
+import inspect
+import re
+
 import pytest
 
 from crdtviz import Player
@@ -31,3 +34,9 @@ def test_a_first_step_that_changes_nothing_is_marked_as_that(schedule, still):
 def test_an_unsafe_step_is_not_marked_as_one_that_changes_nothing():
     *_, late = columns("tombstone_gc", "add a x; rem a x; merge a b; ack a b; deliver a b 1", ["a", "b"])
     assert not late["still"]
+
+
+def test_every_key_of_a_column_is_described():
+    timeline = Player("or_set", "add a x").timeline
+    described = re.findall(r"^(\w+):", inspect.getdoc(timeline.column), re.MULTILINE)
+    assert sorted(described) == sorted(timeline.column(0)) == sorted(timeline.column(1))

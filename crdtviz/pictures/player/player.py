@@ -231,7 +231,13 @@ class Player(CellOutput):
         return first if all(other == first for other in others) else []
 
     def step(self, k: int) -> dict[str, Any]:
-        """Return all that the page shows after k events."""
+        """Return all that the page shows after k events: the keys of `Timeline.column`, and four more.
+
+        title: the event, and any message that gets lost.
+        sign: what stands for the event where there is no room for its words.
+        worlds: the result of `side_by_side`.
+        still: whether the event changes no screen, and is not at fault.
+        """
         k = step_number(k, self.schedule)
         column = self.timeline.column(k)
         changed = any(_matters(trace, k) for trace in self.traces)
