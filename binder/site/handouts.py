@@ -12,6 +12,7 @@ from io import BytesIO
 from pathlib import Path
 
 import nbformat
+from jinja2 import StrictUndefined
 from nbconvert import HTMLExporter
 from nbformat.v4 import new_markdown_cell, new_notebook
 from PIL import Image
@@ -48,6 +49,8 @@ def list_of_lessons() -> str:
 def mark_questions(notebook: nbformat.NotebookNode) -> None:
     """Mark the pictures that answer a question in the text: a folded answer follows them. The mark is their heading."""
     heading = ""
+    for cell in notebook.cells:
+        cell.metadata.setdefault("answers", "")
     for cell, after in zip(notebook.cells, notebook.cells[1:]):
         if cell.cell_type == "markdown":
             heading = (re.findall(r"^#+ (.*)", cell.source, flags=re.M) or [heading])[-1]
@@ -107,6 +110,7 @@ def main(folder: Path, live: bool = False) -> None:
     folder.mkdir(parents=True, exist_ok=True)
     exporter = HTMLExporter(template_file=str(Path(__file__).with_name("handout.html.j2")), filters=FILTERS)
     exporter.environment.add_extension(Unindent)
+    exporter.environment.undefined = StrictUndefined
     pages = {name: read_notebook(ROOT / "notebooks" / f"{name}.ipynb") for name in LESSONS}
     lessons = list_of_lessons()
     for name in LESSONS[1:]:

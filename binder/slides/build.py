@@ -33,6 +33,25 @@ PAGES = pages.environment(HERE, pages.HERE)
 KINDS = ("vote", "after", "scene", "picture", "graph", "test", "turn", "fix", "remember")
 METHOD = re.compile(r"^    def (\w+).*\n(?:        .*\n)+", re.MULTILINE)
 REPLY_WORDS = 32  # about two lines above a player
+# What a class or a slide has if neither classes.toml nor a lesson gives it
+_EMPTY_CLASS = {"title": "", "before": ""}
+_EMPTY_SLIDE: dict[str, Any] = {
+    "name": "",
+    "lesson": None,
+    "goals": [],
+    "notes": "",
+    "spare": False,
+    "open": False,
+    "watch": "",
+    "question": "",
+    "talk": False,
+    "cause": "",
+    "player": "",
+    "graphs": False,
+    "figure": None,
+    "printed": "",
+    "limit": 0,
+}
 
 
 def html(text: str) -> Markup:
@@ -219,9 +238,10 @@ def main(folder: Path, address: str = "") -> None:
     sheets = PAGE_STYLE, HERE / "slides.css"
     css = {file.stem: Markup(pages.read_sheet(file)) for file in sheets}
     css["player"] = pages.css(*STYLE, *GRAPH_STYLE, "choices", "laws", "dots")
-    classes = plan()
+    classes = {name: _EMPTY_CLASS | about for name, about in plan().items()}
     for name, about in classes.items():
-        shown = about | {"name": name, "address": address, "slides": slides(name, about["slides"]), "css": css}
+        complete = [_EMPTY_SLIDE | slide for slide in slides(name, about["slides"])]
+        shown = about | {"name": name, "address": address, "slides": complete, "css": css}
         for page, template in ((name, "slides.html.j2"), (f"{name}-notes", "notes.html.j2")):
             (folder / f"{page}.html").write_text(PAGES.get_template(template).render(shown), encoding="utf-8")
     index = PAGES.get_template("classes.html.j2").render(classes=classes, css=css)

@@ -57,6 +57,7 @@ INSTEAD_OF_EDITORS = {
     ),
 }
 Part = dict[str, Any]  # a part of a worksheet: its kind, and what the templates show of it
+_OPTIONAL: Part = {"boxes": [], "steps": [], "cause": "", "code": ""}  # what only some parts of a kind have
 
 
 def on_paper(text: str) -> str:
@@ -261,7 +262,7 @@ def worksheet(lesson: Lesson) -> list[Part]:
     numbered = [part for part in parts if part["kind"] in ASKED]
     for number, part in enumerate(numbered, 1):
         part["number"] = number
-    return parts
+    return [_OPTIONAL | part for part in parts]
 
 
 def main(folder: Path, paper: str = "a4") -> None:

@@ -34,6 +34,7 @@ TEMPLATES = PAGES.overlay(loader=FileSystemLoader(Path(__file__).parent))
 FOR_ENGINEERS = "intended", "package", "other-type", "fewer-events", "reliance"  # students do not get this advice
 SLOW = Message("The class is slow: the search was cut short, and had found nothing until then.", "slow")
 MADE = '<meta name="generator" content="crdtviz marks">'  # in pages that the next run moves out of the way
+_OPTIONAL: dict[str, Any] = {"name": "", "unmarked": "", "class": "", "remarks": [], "examples": []}  # on a page
 
 
 def explain(
@@ -140,7 +141,8 @@ def for_any_shell(word: str) -> str:
 def write_page(to: Path, most: dict[str, int], result: dict[str, Any], **shown: Any) -> None:
     """Write the feedback page for the `result` of a submission. `most` has the most points that each part can earn."""
     parts, file = result["parts"], result.get("own_name") or Path(result["file"]).name
-    shown |= result | {"total": total(result), "made": Markup(MADE)}
+    shown = _OPTIONAL | shown | result
+    shown |= {"total": total(result), "made": Markup(MADE)}
     family = find(shown["family"])
     shown["task"] = task(family.fixed) if family.bounded else ""
     shown["table"] = [(PARTS[part][1], parts[part], most[part]) for part in parts]

@@ -4,7 +4,7 @@ import shutil
 
 import nbformat
 import pytest
-from nbformat.v4 import new_markdown_cell
+from nbformat.v4 import new_code_cell, new_markdown_cell, new_output, new_raw_cell
 
 from binder.shared.lessons import lesson
 from binder.site import build, handouts, jupyterlite
@@ -42,6 +42,25 @@ def test_the_pages_have_the_additions_and_keep_their_titles(fork):
     assert says(page, f"<title>{title}</title> … CS 451 … mailto:teacher@example.edu … Read chapter 5.")
     start = (fork / "index.html").read_text(encoding="utf-8")
     assert says(start, "an add and a remove … minutes") and "CS 451" not in start
+
+
+def test_a_page_has_the_cells_and_outputs_that_our_lessons_do_not_use(fork):
+    outputs = [
+        new_output("stream", name="stdout", text="Printed"),
+        new_output("stream", name="stderr", text="A warning"),
+        new_output("error", ename="KeyError", evalue="x", traceback=["KeyError: x"]),
+        new_output("display_data", {"image/svg+xml": "<svg/>"}),
+        new_output("display_data", {"text/html": "<legend>Only HTML</legend>"}),
+    ]
+    path = fork / "notebooks" / CORE[1].name
+    notebook = nbformat.read(path, as_version=4)
+    notebook.cells += [new_raw_cell("Raw text"), new_code_cell("pass", outputs=outputs)]
+    notebook.nbformat_minor = 4  # its cells have no ids
+    for cell in notebook.cells:
+        del cell["id"]
+    nbformat.write(notebook, path)
+    handouts.main(fork, live=True)
+    assert says((fork / f"{CORE[1].stem}.html").read_text(encoding="utf-8"), "Printed … Only HTML")
 
 
 def published(fork, name):

@@ -156,3 +156,11 @@ def test_an_entry_that_cannot_be_shown_says_why(entry, told):
     with pytest.raises(ScheduleError) as error:
         build.slides("class-1", [{key: value for key, value in entry.items() if value is not None}])
     assert says(str(error.value), told), error.value
+
+
+def test_a_plan_may_leave_out_all_that_is_optional(tmp_path, monkeypatch):
+    entries = [{"title": "Welcome", "minutes": 1}, {"vote": "who-sees-milk", "minutes": 3}]
+    monkeypatch.setattr(build, "plan", lambda: {"short": {"slides": entries}})
+    build.main(tmp_path)
+    for page in ("short.html", "short-notes.html"):
+        assert says((tmp_path / page).read_text(encoding="utf-8"), "Welcome … milk")

@@ -12,7 +12,7 @@ from hashlib import sha256
 from itertools import groupby
 from pathlib import Path
 
-from jinja2 import Environment, FileSystemLoader, Template
+from jinja2 import Environment, FileSystemLoader, StrictUndefined, Template
 from jinja2.ext import Extension
 from markupsafe import Markup, escape
 
@@ -110,8 +110,17 @@ def grouped(boxes: Iterable[tuple]) -> Iterator[tuple[str, Iterator[Field]]]:
 
 
 def environment(*folders: Path) -> Environment:
-    """Return an environment for the templates in some folders. They put their own CSS into `{% filter shrink %}`."""
-    made = Environment(loader=FileSystemLoader(folders), autoescape=True, trim_blocks=True, extensions=[Unindent])
+    """Return an environment for the templates in some folders. They put their own CSS into `{% filter shrink %}`.
+
+    An undefined name is an error, so a template has to get its optional values too.
+    """
+    made = Environment(
+        loader=FileSystemLoader(folders),
+        autoescape=True,
+        trim_blocks=True,
+        extensions=[Unindent],
+        undefined=StrictUndefined,
+    )
     made.filters["shrink"] = lambda sheet: Markup(shrink(sheet))
     return made
 

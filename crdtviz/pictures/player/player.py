@@ -154,17 +154,18 @@ class Player(CellOutput):
     def html(self) -> str:
         """Return the player as HTML, with its style, for use in any page. Raises ScheduleError if it is too large."""
         check_picture(self.schedule, [*self.lanes])
-        rules, graphs = None, {}
+        rules = None
+        view = {"versions": [], "message": ""}
         if self.code:
             recorded = cast(list[RecordedTrace], self.traces)
             rules = Rules(recorded, self.code != "calls", self.faults)
         if self.graph:
             lines = rules.call_lines if rules and self.code == "calls" else 0
-            graphs = graph_view(self.traces, self.faults, lines_above=lines)
+            view |= graph_view(self.traces, self.faults, lines_above=lines)
         steps = [self.step(k) for k in range(len(self.schedule) + 1)]
         return render(
             PAGES.get_template("page.html"),
-            sheets=STYLE + GRAPH_STYLE if rules or graphs else STYLE,
+            sheets=STYLE + GRAPH_STYLE if rules or self.graph else STYLE,
             later_sheets=["window"] if len(steps) > 9 else [],
             player=self,
             steps=steps,
@@ -173,7 +174,7 @@ class Player(CellOutput):
             rows=phone_rows(steps),
             below=BELOW.get(self.explain),
             rules=rules,
-            view=graphs,
+            view=view,
         )
 
     def save_html(self, file: str | Path) -> None:

@@ -70,4 +70,5 @@ class Quiz(CellOutput):
     def html(self) -> str:
         """Return the questions as HTML, with their style, for use in any page."""
         template = PAGES.get_template("quiz.html")
-        return render(template, ["page", "choices", "quiz"], questions=self.questions)
+        with_boxes = [{"boxes": None} | asked for asked in self.questions]
+        return render(template, ["page", "choices", "quiz"], questions=with_boxes)

@@ -85,16 +85,17 @@ def transfer(trace: Trace, k: int, source: str, at: str) -> dict[str, list[str]]
     `back`: were written to the source by a faulty merge. Changes that the source had not received are left out: they
     cannot come from it, even if they appear at the same event.
     """
+    nothing: dict[str, list[str]] = {"came": [], "odd": [], "lost": [], "back": []}
     if trace.schedule[k - 1][0] == "ack":
-        return {"came": [confirmation(trace, k, source, at)]}
+        return nothing | {"came": [confirmation(trace, k, source, at)]}
     if trace.family.display.is_value:  # a number or a text is not sent, but computed from the updates
         new = trace.received[k][at] - trace.received[k - 1][at]
-        return {"came": [amount(len(new), "update") if new else "no new update"]}
+        return nothing | {"came": [amount(len(new), "update") if new else "no new update"]}
     (was, _), (now, right) = trace.screens[k - 1][at], trace.screens[k][at]
     element = trace.family.element
     if not {*map(element, [*was, *now, *right])} <= {part for event in trace.schedule for part in event[1:]}:  # a sum?
         how = "came" if now == right else "lost" if now == was else "odd"
-        return {"came": [], "odd": [], "lost": [], "back": []} | {how: [shown(right) if how == "lost" else shown(now)]}
+        return nothing | {how: [shown(right) if how == "lost" else shown(now)]}
     sent = trace.source_step(k)
     merged = trace.is_merge(k)  # a delta may be older than what its source shows
     updates = received(trace, sent + 1, source)

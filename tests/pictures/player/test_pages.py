@@ -6,10 +6,11 @@ import subprocess
 import sys
 
 import pytest
-from jinja2 import TemplateSyntaxError
+from jinja2 import TemplateSyntaxError, UndefinedError
 
 from crdtviz import Quiz
 from crdtviz.pictures.player.pages import HERE, PAGES, SHEETS, environment, shrink
+from crdtviz.widgets.panel import TEMPLATES
 from tests import REPOSITORY
 
 SOURCES = [
@@ -107,3 +108,13 @@ def test_an_included_script_loses_only_its_comment_lines(tmp_path):
     code = 'if (a) {\n  open("file:///a");\n}'
     (tmp_path / "a.js").write_text(f"// one\n  // two\n{code}")
     assert environment(tmp_path).get_template("a.js").render() == code
+
+
+@pytest.mark.parametrize("made", [PAGES, TEMPLATES, environment(HERE)], ids=["pictures", "widgets", "new"])
+@pytest.mark.parametrize(
+    "source",
+    ["{{ stpe }}", "{{ step.events }}", "{% if step.lats %}late{% endif %}", "{% for _ in step.mraks %}{% endfor %}"],
+)
+def test_a_misspelled_name_is_an_error(made, source):
+    with pytest.raises(UndefinedError):
+        made.from_string(source).render(step={"event": "Start", "late": False, "marks": []})

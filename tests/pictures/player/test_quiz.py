@@ -2,6 +2,8 @@
 
 import re
 
+import pytest
+
 from crdtviz.pictures.player import Quiz
 
 SUM = {"question": "1 + 1?", "options": [("1", "One more."), ("2", "Correct."), ("<3", "Too much.")]}
@@ -19,3 +21,9 @@ def test_a_quiz_is_a_page_with_a_reply_after_each_option():
 
 def test_in_a_terminal_it_says_the_right_answer():
     assert str(Quiz(SUM)) == "1 + 1? 2"
+
+
+@pytest.mark.parametrize("boxes", [None, [], ["yes"]])
+def test_an_option_without_a_box_gets_an_empty_one(boxes):
+    classes = re.findall(r'<label class="([^"]*)"', Quiz(SUM | {"boxes": boxes}).html())
+    assert classes == ["yes" if boxes else "", " right", ""]
