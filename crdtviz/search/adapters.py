@@ -11,7 +11,7 @@ from shlex import quote
 from textwrap import fill
 
 from ..base.errors import ScheduleError
-from ..base.words import printable, short
+from ..base.words import capitalized, printable, short
 from ..runs.possible import first_schedule
 from ..runs.trace import Trace
 from ..types import Family, find
@@ -108,7 +108,7 @@ def adapter(
     operations: whether the class is to be operation-based.
     """
     words = re.split(r"[\W_]+", Path(file).stem)
-    name = "".join(word[:1].upper() + word[1:] for word in words)
+    name = "".join(map(capitalized, words))
     name = name if name.isidentifier() and not iskeyword(name) else "Theirs"
     hunt = f"python -m crdtviz hunt {family} {quoted(f'{file}:{name}')}"
     if find(family).bounded:
