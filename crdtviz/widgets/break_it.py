@@ -15,6 +15,7 @@ from ..base.words import capitalized, steps
 from ..models.lww_map import MapAttempt, MapBroken
 from ..pictures.arguments import STEPS, check_picture
 from ..pictures.player import Player
+from ..runs.diagnosis import have_same_updates
 from ..runs.possible import following
 from ..runs.trace import Trace
 from ..schedules.events import Event
@@ -187,9 +188,9 @@ class BreakIt(Panel):
 
     def converged(self, trace: Trace) -> bool:
         """Return whether each phone has changed something, and all have received the same updates."""
-        received = set(trace.received[len(self.past)].values())
+        same_updates = have_same_updates(trace, len(self.past))
         merged = any(trace.family.parties(event)[0] for event in self.past)
-        return merged and len(received) == 1 and self.changed(trace) == {*trace.replicas}
+        return merged and same_updates and self.changed(trace) == {*trace.replicas}
 
     def guide(self, trace: Trace) -> str:
         """Return a hint about what to tap next, until the replicas have converged."""
