@@ -7,7 +7,7 @@ import sys
 
 import pytest
 
-from binder import repair
+from binder.install import repair
 from tests import REPOSITORY
 from tests.project.repository import make
 from tests.project.requirements import installed_in

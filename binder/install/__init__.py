@@ -15,7 +15,6 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 
 from .pip_log import MISLEADING, index_problem, replaceable_pins
-from .repair import repair
 
 # pip reports only one or two missing versions at a time, but an outdated mirror can lack dozens.
 # After this many failures, all constraints are dropped.
@@ -111,12 +110,3 @@ def _explanation(output: str, log: str) -> str:
         return problem
     not_yet_shown = [line for line in output.splitlines() if not _is_warning(line)]
     return "\n".join([*not_yet_shown, problem]).strip()
-
-
-if __name__ == "__main__":
-    try:
-        repair()
-        sys.exit(main(Path(sys.argv[1]), sys.argv[2:]))
-    except KeyboardInterrupt:
-        print("\nThe installation was interrupted: run make again to finish it.", file=sys.stderr)
-        sys.exit(130)
