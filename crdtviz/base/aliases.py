@@ -1,4 +1,4 @@
-"""Former names of arguments, which keep working."""
+"""Former names that keep working without `compat`, which the core does not load."""
 
 from __future__ import annotations
 
@@ -7,6 +7,8 @@ from functools import wraps
 from typing import Any, TypeVar, cast
 
 Function = TypeVar("Function", bound=Callable[..., Any])
+# Only earlier programs use this.
+RUN_CELL = '<button class=crdtviz-run data-lm-suppress-shortcuts data-commandlinker-command="notebook:run-cell">'
 
 
 def formerly(**names: str) -> Callable[[Function], Function]:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from functools import cached_property
-from typing import NamedTuple
+from typing import Literal, NamedTuple
 
 from ..base.errors import warn
 from ..base.guard import guarded
@@ -98,11 +98,14 @@ class Summary(NamedTuple):
 
 
 class VersionStates:
-    """The boxes of one version, in the notation of its `graph`. Without one, they have only views, and no causes."""
+    """The boxes of one version, in the notation of its `graph`. Without one, they have only views, and no causes.
 
-    def __init__(self, trace: Trace, graph: StateGraph | None):
+    By default, the graph is computed from the trace.
+    """
+
+    def __init__(self, trace: Trace, graph: StateGraph | Literal["computed"] | None = "computed"):
         self.trace = trace
-        self.graph = graph
+        self.graph = _graph_of(trace) if graph == "computed" else graph
         self._causes = all_faults(trace) if self.graph else {}
 
     @cached_property

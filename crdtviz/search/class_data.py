@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable
 
 from ..base.messages import Message
-from ..runs.storage import containers, refill
+from ..runs.storage import CONTAINERS, containers, refill  # noqa: F401 (CONTAINERS was defined here)
 
 
 def shared_container(version: type, fails: Callable[[], object]) -> str:

@@ -12,12 +12,11 @@ import ipywidgets as w
 from jinja2 import FileSystemLoader
 from markupsafe import Markup
 
+from ..base.aliases import RUN_CELL  # noqa: F401 (it was defined here)
 from ..pictures.player.pages import HERE, NO_FORMULAS, PAGES, SCOPE, SHEETS, WIDGET_FOLDER, marked_up
 
 TEMPLATES = PAGES.overlay(loader=FileSystemLoader([WIDGET_FOLDER, HERE]))
 WIDGET_VIEW = "application/vnd.jupyter.widget-view+json"
-# Only earlier programs use this.
-RUN_CELL = '<button class=crdtviz-run data-lm-suppress-shortcuts data-commandlinker-command="notebook:run-cell">'
 PARAGRAPHS = {"✓": "<p role=status><b>{}</b></p>", "✗": "<p role=status class=crdtviz-problem>{}</p>"}
 
 

@@ -7,10 +7,14 @@ import ipywidgets
 import pytest
 
 from crdtviz import FAMILIES, BreakIt, Playground, Trace, Walkthrough
+from crdtviz.compat import wrappers
 from crdtviz.homework.marking import kept, mark, page_names, submissions, write_table
 from crdtviz.hunt import fails
 from crdtviz.pictures import figures
+from crdtviz.pictures.player.rules import source_lines
 from crdtviz.pictures.player.screens import storage
+from crdtviz.pictures.timeline_states import VersionStates
+from crdtviz.search import class_data
 from crdtviz.stage import Stage
 from crdtviz.widgets import panel, walkthrough
 from tests.homework.mocks import HERE
@@ -66,3 +70,11 @@ def test_the_helpers_for_outputs_that_version_0_7_had_are_still_there():
     assert "notebook:run-cell" in panel.RUN_CELL
     assert walkthrough.WIDGET_VIEW == panel.WIDGET_VIEW
     assert callable(figures.described)
+
+
+def test_the_helpers_that_version_0_9_had_are_still_there():
+    assert isinstance([], class_data.CONTAINERS)
+    assert wrappers.RUN_CELL == panel.RUN_CELL
+    assert "counter" in "".join(source_lines(rule=FAMILIES["or_set"].fixed.tag))
+    states = VersionStates(Trace("or_set", "fixed", "add ana milk"))
+    assert "milk" in states.box(1, "ana").stored_text
