@@ -137,3 +137,8 @@ def test_a_graph_can_be_saved_as_its_docstring_says(tmp_path, version, nodes):
     assert nx.utils.graphs_equal(nx.node_link_graph(json.loads(text)), graph)
     nx.write_gml(graph, tmp_path / "graph.gml", stringizer=str)
     assert nx.is_isomorphic(nx.read_gml(tmp_path / "graph.gml"), graph)
+
+
+def test_a_merge_that_brings_nothing_new_has_no_arrow_from_its_source():
+    graph = graph_of("or_set", "fixed", "add a x; merge a b; add a y; merge b a")
+    assert [steps for *_, steps in graph.edges(data="merged") if steps] == []
