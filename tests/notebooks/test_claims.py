@@ -611,3 +611,11 @@ def test_06_the_first_picture_shows_what_the_class_cart_does():
     assert cart.fails()
     for step in range(len(shown) + 1):
         assert shown.views(step) == cart.views(step)
+
+
+@pytest.mark.parametrize(("ack", "comes_back"), [("", True), ("ack phone server;", False)])
+def test_broken_stands_for_expiring_tombstones_only_without_an_ack_from_the_absent_device(ack, comes_back):
+    """As docs/schedules.md says."""
+    schedule = f"add server x; server -> phone; {ack} rem server x; purge server; phone -> server"
+    trace = Trace("tombstone_gc", "broken", schedule)
+    assert ("x" in trace.view(len(trace), "server")) == comes_back
