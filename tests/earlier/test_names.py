@@ -1,4 +1,4 @@
-"""Every name and argument that a release offered is still there. `surface.py` recorded them."""
+"""The names and arguments that were recorded for each release are still there. `surface.py` says which these are."""
 
 import inspect
 import re

@@ -31,7 +31,7 @@ LITERAL = r"""'(?:\\.|[^'\\])*'|"(?:\\.|[^"\\])*"|url\([^"')]*\)|\\[0-9a-fA-F]{1
 def shrink(sheet: str) -> str:
     """Return a style sheet without comments and needless white space, on one line. A comment counts as a space.
 
-    This is not left to a library because the player depends only on Jinja2.
+    This is not left to a library, so that an installation with `--no-deps` needs no further package.
     """
     literals = []
 
