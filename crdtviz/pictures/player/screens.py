@@ -85,7 +85,12 @@ def transfer(trace: Trace, k: int, source: str, at: str) -> dict[str, list[str]]
     `back`: were written to the source by a faulty merge. Changes that the source had not received are left out: they
     cannot come from it, even if they appear at the same event.
     """
-    nothing: dict[str, list[str]] = {"came": [], "odd": [], "lost": [], "back": []}
+    nothing: dict[str, list[str]] = {
+        "came": [],
+        "odd": [],
+        "lost": [],
+        "back": [],
+    }
     if trace.schedule[k - 1][0] == "ack":
         return nothing | {"came": [confirmation(trace, k, source, at)]}
     if trace.family.display.is_value:  # a number or a text is not sent, but computed from the updates
