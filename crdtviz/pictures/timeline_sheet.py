@@ -17,7 +17,7 @@ from ..types.notation import initials
 from .colours import replica_colours
 from .fields import GONE, Row, Table
 from .graphs.boxes import Content, heading, words
-from .graphs.labels import badge
+from .graphs.labels import badge, evidence_lines
 from .graphs.legend import BOX, LINE, MISSING_DATA, WRONG_DATA, Symbol, field_symbols, legend_shapes
 from .graphs.shapes import LEADING, Arrow, Point, Rect, Shape, Text, extent, moved, paragraph, shortened
 from .graphs.sheet import MARGIN, ZOOM
@@ -141,8 +141,7 @@ def _box_parts(box: Box) -> Iterator[list[Shape]]:
         shapes += moved(badge("!"), frame.right + 2, 0)
     yield shapes
     room = max(frame.width, NOTE_WIDTH)
-    for line in box.evidence:
-        yield paragraph(line, room, "quiet")
+    yield evidence_lines(box.evidence, room, "quiet")
     if box.missing.rows:
         yield paragraph("missing:", room, "wrong")
         content = Content(box.missing.rows, whole=True)

@@ -379,5 +379,5 @@ def _described(card: Card) -> Iterator[str]:
         if box.stored_text:
             heading = "Fields that differ" if box.only_differences else "State"
             yield f"{heading}: {box.stored_text}."
-        if box.evidence:
-            yield f"Note: {'; '.join(box.evidence)}."
+        for note in box.evidence:
+            yield note.replace("\n", " ") + "."

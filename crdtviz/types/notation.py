@@ -67,8 +67,8 @@ class Notation:
     rows: yields the same state as rows, given (the replicas, the name of one).
     legend: explains the fields, as {a word of their state: meaning}; a picture that has such a field shows it beside
         its meaning. Or one sentence for all. Each text may use the `{name}` and the `{initial}` of the first replica.
-    evidence: returns short lines on what an event depended on besides the state, given (the event, the replicas before
-        it, the replicas after it).
+    evidence: returns short notes on what an event depended on besides the state, given (the event, the replicas before
+        it, the replicas after it). If a note has two lines, the first is its heading.
     withheld: for a `telling` data type, what to write in place of the fixed version's data in a state that was missed.
     """
 

@@ -208,7 +208,7 @@ def test_an_early_acknowledgement_is_not_called_a_missing_one(schedule, name):
     (trace,) = player.traces
     label = " ".join(evidence(trace.schedule[-1], *trace.worlds[-2:]))
     careless = Trace(GC, lambda self, devices, reporters, departed: {self.me}, schedule)
-    assert re.search(f"{name} acks [01]", label) and "no ack" not in label
+    assert re.search(rf"[01]\sby\s{name}", label) and "none" not in label
     for words in player.words()[-1], str(storage(trace, len(trace))), *last_words(trace), *last_words(careless):
         assert says(words, f"{name} … does not cover the removal") and "no ack" not in words
 

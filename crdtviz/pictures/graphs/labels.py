@@ -13,7 +13,8 @@ from .shapes import LEADING, Arrow, Rect, Shape, Text, extent, moved, shifted, s
 from .space import NEAR, Space, along, beside, sides
 
 WIDTHS = 140, 78, 54  # words wrap at a smaller one if that brings them nearer to what they describe
-EVIDENCE_WIDTHS = 140, 80  # the same for the lines below them
+EVIDENCE_WIDTHS = 240, 90  # the same for the lines below them
+NOTE_GAP = 4  # above each note of the evidence
 TEXT_GAP, TOKEN_GAP = 16, 7  # on both sides; any nearer, a step number would be read as part of a label
 NEXT_TO_BOX = *NEAR, 16  # the last distance is just above its tokens
 Form = list[Shape]  # one way to write a label, with its top left corner at (0, 0)
@@ -48,7 +49,7 @@ def add_fault(drawing: Drawing, fault: Fault) -> None:
     says = remark(drawing.graph, move) or action(drawing.graph.trace, move)
     number = badge(f"{move.step}{drawing.column.sign(move.step)}")
     words = forms(drawing, move, says, "wrong")
-    together = [with_badge(number, form) for form in words]
+    together = forms(drawing, move, says, "wrong", number)
     label = space.place_near(together, on_arrow)
     alone = [] if label else space.place([number], on_arrow)
     directions = directions_by_step(drawing, fault, steps, space)
@@ -177,21 +178,49 @@ def evidence_of(drawing: Drawing, k: int) -> list[str]:
     return drawing.graph.evidence(k) if drawing.column.explain else []
 
 
-def forms(drawing: Drawing, move: Move, says: str, ink: str) -> list[Form]:
-    """Return the ways to wrap the words of a move. Its evidence follows them."""
+def forms(
+    drawing: Drawing,
+    move: Move,
+    says: str,
+    ink: str,
+    number: Form | None = None,
+) -> list[Form]:
+    """Return the ways to wrap the words of a move. They follow its `number` if given, and its evidence is below."""
     colour = drawing.colours[move.replica] if ink == "own" else ""
     evidence = evidence_of(drawing, move.step)
     found: list[Form] = []
     for evidence_width, width in product(EVIDENCE_WIDTHS, WIDTHS):
-        below = [line for text in evidence for line in wrap(text, evidence_width)]
         form: Form = []
         for line in wrap(shortened(says, 45), width):
             form.append(Text(0, len(form) * LEADING, line, f"bold {ink}", colour))
-        for line in below:
-            form.append(Text(0, len(form) * LEADING, line, ink, colour))
+        if number:
+            form = with_badge(number, form)
+        below = evidence_lines(evidence, evidence_width, ink, colour)
+        form += moved(below, 0, extent(form).bottom)
         if form not in found:
             found.append(form)
     return found
+
+
+def evidence_lines(notes: Sequence[str], width: float, ink: str, colour: str = "") -> Form:
+    """Return the evidence of a step. A note follows its heading if both fit into one line, and is below it if not."""
+    form: Form = []
+    y = 0
+    for note in notes:
+        heading, _, text = note.rpartition("\n")
+        x = 0
+        y += NOTE_GAP
+        if heading:
+            label = Text(0, y, shortened(heading, 24), "bold quiet")
+            form.append(label)
+            if label.width + text_width(f" {text}") <= width:
+                x = label.width + text_width(" ")
+            else:
+                y += LEADING
+        for line in wrap(text, width):
+            form.append(Text(x, y, line, ink, colour))
+            y += LEADING
+    return form
 
 
 def badge(sign: str) -> Form:

@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from typing import Any
 
-from ...base.words import series, shown
+from ...base.words import printable, series, shown
 from ...schedules.events import Event
 from ..family import previous
 from ..notation import EMPTY, Field, Row, cells, detail, initials, item, picture_of
@@ -27,31 +27,32 @@ def evidence(event: Event, before: World, after: World) -> list[str]:
     """Say what an acknowledgement reports, or which numbers were acknowledged when a replica tried to purge."""
     kind, name, *_ = event
     if kind == "ack":
-        return [f"{name} acks {shown(before[name].delivered)}"]
+        return [printable(f"{name} acks {shown(before[name].delivered)}")]
     if kind != "purge" or not before[name].tombstones:
         return []
     replica = before[name]
     asked, acks = asked_and_acks(replica)
     members = replica.members - replica.departed
     stone = decisive_tombstone(replica, after[name].tombstones)
-    lines = [f"for {stone[0]}:"] if len(replica.tombstones) > 1 else []
+    element, origin, needed = stone
     silent = unconfirmed(stone, members, acks)
     others = unconfirmed(stone, set(asked) - members, acks)
-    lines += _reports(stone, [*sorted(members), *others], acks)
+    reports = _reports(origin, [*sorted(members), *others], acks)
+    if not silent and not others:
+        reports += " (all\xa0members)"
+    needs = f"Needed for {element}" if len(replica.tombstones) > 1 else "Needed"
+    notes = {needs: f"{origin}'s update\xa0{needed}", "Reported": reports}
     if others:
-        lines.append(f"waits for {shown(others)}")
-    return lines if silent or others else [*lines, "(all members)"]
+        notes["Waits for"] = shown(others)
+    return [f"{printable(heading)}:\n{printable(text)}" for heading, text in notes.items()]
 
 
-def _reports(stone: tuple, names: list[str], acks: dict) -> Iterator[str]:
-    """Yield lines with the number that a tombstone needs, and with what these devices have reported."""
-    _, origin, needed = stone
-    yield f"needs {shown({origin: needed})}"
-    for name in names:
-        if name in acks:
-            yield f"{name} acks {reported(name, origin, acks)}"
+def _reports(origin: str, names: list[str], acks: dict) -> str:
+    """Say how many updates of `origin` some devices have reported."""
+    reports = [f"{reported(name, origin, acks)}\xa0by\xa0{name}" for name in names if name in acks]
     if missing := [name for name in names if name not in acks]:
-        yield f"no ack: {shown(missing)}"
+        reports.append(f"none\xa0by\xa0{shown(missing)}")
+    return ", ".join(reports)
 
 
 def decisive_tombstone(replica: Any, kept: set[tuple]) -> tuple:

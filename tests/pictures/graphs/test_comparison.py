@@ -128,10 +128,19 @@ def test_the_box_of_a_text_has_its_letters_in_the_colours_of_their_writers():
 
 def test_a_purge_says_which_numbers_were_acknowledged():
     broken, attempt, fixed = lesson(5)
-    assert says(texts(broken, 4), "purges … needs {door: 2} … door acks 2 … no ack: laptop")
-    assert says(texts(attempt, 8), "no change … laptop acks 1 … waits for laptop")
-    assert says(texts(fixed, 8), "purges … door acks 2 … all members") and "laptop" not in texts(fixed, 8)
+    assert says(texts(broken, 4), "purges … Needed … door's update 2 … Reported … 2 by door … none by laptop")
+    assert says(texts(attempt, 8), "no change … 1 by laptop … Waits for … laptop")
+    assert says(texts(fixed, 8), "purges … 2 by door … all members") and "laptop" not in texts(fixed, 8)
     assert says(texts(fixed, 6), "laptop acks {door: 1}")
+
+
+def test_the_label_of_a_purge_has_headings_and_leaves_the_height_of_the_comparison_alone():
+    for drawing in lesson(5):
+        shapes = drawing.picture(8)
+        headings = [text.text for text in styled(shapes, Text, "bold quiet") if text.text.endswith(":")]
+        assert headings[:2] == ["Needed:", "Reported:"]
+        bounds = drawing.positions.bounds
+        assert all(bounds.top <= text.y < bounds.bottom for text in shapes if isinstance(text, Text))
 
 
 def test_a_note_that_nobody_removed_only_counts_as_removed():
@@ -143,11 +152,10 @@ def test_of_several_tombstones_a_purge_names_the_one_at_fault():
     schedule = "add a x; rem a x; merge a b; ack b a; add a y; rem a y; merge a c; ack c a; purge a"
     assert says(
         texts(drawing_of("tombstone_gc", "broken", schedule, "abcd"), 9),
-        "for x … needs {a: 2} … a acks 4 … b acks 2 … c acks 4 … no ack: d",
+        "for x … a's update 2 … 4 by a … 2 by b … 4 by c … none by d",
     )
 
 
-PURGE = "add a x; a -> b; a -> c; rem a x; a -> b; ack b a; purge a; c -> a"
 DELTAS = "add ana pills; add ana food; delta ana ben 2; rem ben food; delta ben ana 1"
 
 
@@ -156,9 +164,9 @@ def all_versions(family, schedule):
 
 
 def test_words_that_are_not_at_their_arrow_have_the_number_of_their_step():
-    broken, _, _ = all_versions("tombstone_gc", PURGE.replace(" b", " laptop").replace(" c", " phone"))
+    _, waiting, _ = lesson(5)
     _, attempt, _ = all_versions("causal_context", DELTAS)
-    assert "7: purges" in texts(broken, 7) and "1: adds pills" in texts(attempt, 5)
+    assert "8: no change" in texts(waiting, 8) and "1: adds pills" in texts(attempt, 5)
 
 
 def test_a_label_has_all_its_words_or_only_its_number():
