@@ -49,15 +49,15 @@ class Written(NamedTuple):
     has_positions: bool = False
 
 
-def written(value: Any, parents: tuple = ()) -> Written:
-    """Write a value that is inside some `parents`. If it cannot be read, write only its type, as in `<Doc>`."""
+def written(value: Any, parents: tuple = (), levels: int = DEEPEST) -> Written:
+    """Write some `levels` of a value that is inside some `parents`. If it cannot be read, write its type: `<Doc>`."""
     try:
-        return _written(value, parents)
+        return _written(value, parents, levels)
     except Exception:  # reading a user's collection runs its code
         return _only_type(value)
 
 
-def _written(value: Any, parents: tuple) -> Written:
+def _written(value: Any, parents: tuple, levels: int) -> Written:
     if hasattr(type(value), "tolist"):  # a NumPy array or number
         value = value.tolist()
     if isinstance(value, SIMPLE):
@@ -65,14 +65,14 @@ def _written(value: Any, parents: tuple) -> Written:
     if isinstance(value, str):
         is_plain = PLAIN_WORD.fullmatch(value) and value not in RESERVED
         return Written(value if is_plain else visible(repr(value)))
-    if len(parents) > DEEPEST or any(value is parent for parent in parents):
+    if levels == 0 or any(value is parent for parent in parents):
         return Written("…")
-    return _with_entries(value, (*parents, value))
+    return _with_entries(value, (*parents, value), levels - 1)
 
 
-def _with_entries(value: Any, parents: tuple) -> Written:
+def _with_entries(value: Any, parents: tuple, levels: int) -> Written:
     def text(part: Any) -> str:
-        return written(part, parents).text
+        return written(part, parents, levels).text
 
     if isinstance(value, Mapping):
         entries = [Entry(f"{text(key)}: ", text(part)) for key, part in value.items()]

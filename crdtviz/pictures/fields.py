@@ -41,7 +41,7 @@ class Snapshot(NamedTuple):
 
 Snapshots = dict[str, Snapshot]  # by replica
 Table = tuple[tuple[str, tuple[Row, ...]], ...]  # the name of each field, and its rows
-_Field = tuple[str, Any, Any]  # a name, a value, and the object that has this field
+_Field = tuple[str, Any, tuple]  # a name, a value, and the objects that contain it, from the outermost one
 _Positions = list[tuple[int, int]]  # the old and the new position of each entry that stays in a field
 
 
@@ -49,8 +49,8 @@ def snapshot(replica: Any, me: str, members: Collection[str]) -> Snapshot:
     """Write down what a replica stores now."""
     fields = {}
     with_names = set()
-    for field, value, owner in _nested_fields(without_log(replica)):
-        fields[field] = written(value, (owner,))
+    for field, value, owners in _nested_fields(without_log(replica)):
+        fields[field] = written(value, owners)
         if isinstance(value, (list, tuple, set, frozenset)):
             if set(map(_as_name, value)) == set(members):
                 with_names.add(field)
@@ -68,10 +68,10 @@ def _nested_fields(owner: Any, outer: tuple = ()) -> Iterator[_Field]:
     for name, value in named_fields(owner).items():
         if any(value is other for other in owners):
             continue
-        yield name, value, owner
+        yield name, value, owners
         if type(value) not in map(type, owners) and consists_of_fields(value):
-            for inner_name, part, its_owner in _nested_fields(value, owners):
-                yield f"{name}.{inner_name}", part, its_owner
+            for inner_name, part, its_owners in _nested_fields(value, owners):
+                yield f"{name}.{inner_name}", part, its_owners
 
 
 def _fields_to_draw(snapshots: Sequence[Snapshot]) -> set[str]:

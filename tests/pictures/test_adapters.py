@@ -79,6 +79,13 @@ def test_the_fields_of_two_objects_have_the_names_of_their_objects():
     assert labels(replica) == ["up.live", "up.__n", "upper.live", "upper.__n"]
 
 
+def test_a_reference_to_any_object_around_a_field_is_not_written_out():
+    replica = Adapter("a", ["a"])
+    replica.set.clock = SimpleNamespace(time=0)
+    replica.set.clock.listeners = [replica, replica.set, replica.set.clock]
+    assert snapshot(replica, "a", ["a"]).fields["set.clock.listeners"].text == "[…, …, …]"
+
+
 def test_an_immutable_state_is_drawn_by_its_fields():
     state = namedtuple("State", ["live", "count"])(frozenset(), 0)
     assert labels(SimpleNamespace(state=state)) == ["live", "count"]
