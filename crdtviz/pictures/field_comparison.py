@@ -5,9 +5,11 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from ..base.words import series
+from ..runs.causes import remembered
+from ..runs.storage import extra_run
 from ..runs.trace import Trace
-from .fields import FieldHistory, Row, Table
-from .replicas import field_history
+from .fields import FieldHistory, Row, Table, fields_in_run
+from .replicas import Replay, field_history
 
 _EMPTY = [Row("empty", "none")]
 _ABSENT = (Row("not defined", "none"),)
@@ -46,10 +48,14 @@ class FieldComparison:
         return tables
 
     def first_differences(self) -> dict[Trace, str]:
-        """Say where each version begins to differ from the first one, in a field that both have."""
+        """Say where each version begins to differ from the first one, in a field that both have.
+
+        Nothing is said about a version with random data, which differs even from itself.
+        """
         sentences = {}
         for trace, history in zip(self._traces[1:], self._histories[1:]):
-            if place := self._first_difference(history):
+            place = self._first_difference(history)
+            if place and _is_repeatable(self._traces[0]) and _is_repeatable(trace):
                 has_same_fields = history.labels == self._histories[0].labels
                 start = "The" if has_same_fields else "Among the fields that both have, the"
                 versions = f"{self._traces[0].name} and {trace.name}"
@@ -73,3 +79,14 @@ class FieldComparison:
     def _fields_in_use(self, k: int, name: str) -> set[str]:
         versions = [history.all_rows(k, name) for history in self._histories]
         return {field for version in versions for field, rows in version.items() if rows != _EMPTY}
+
+
+@remembered
+def _is_repeatable(trace: Trace) -> bool:
+    """Return whether a second run stores the same data as the one that is drawn."""
+    if isinstance(trace, Replay) and trace.recorded_fields:  # the replay is the second run
+        return trace.recorded_fields.has_same_data(fields_in_run(trace))
+    if trace.version in trace.family.versions.values():
+        return True
+    again = extra_run(trace.version, lambda: Trace(trace.family, trace.version, *trace.case))
+    return again is not None and fields_in_run(trace).has_same_data(fields_in_run(again))

@@ -123,6 +123,10 @@ class FieldHistory:
         before = self._shown(self._before[k][name])
         return before != self._shown(self._after[k][name])
 
+    def has_same_data(self, other: FieldHistory) -> bool:
+        """Return whether the replicas of another run store the same after each step."""
+        return self._after == other._after
+
     @property
     def labels(self) -> set[str]:
         """The labels of the fields that are shown at any time."""

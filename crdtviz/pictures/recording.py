@@ -30,7 +30,7 @@ from ..types.family import Version
 from ..types.operations import Logged
 from ..types.replica import World
 from ..types.roles import IMPLICIT, refusal
-from .fields import FieldHistory, Snapshots, snapshot
+from .fields import FieldHistory, Snapshots, fields_in_run, snapshot
 from .graphs.drawing import MOST_STEPS
 from .player import Player
 from .replicas import Replay
@@ -121,7 +121,7 @@ class Recording:
         if len(trace) <= MOST_STEPS:
             trace.recorded_fields = FieldHistory(self._earlier_data, self._data)
         trace.other_data = self._other_data(trace)
-        if trace.other_data and _have_the_same_data(trace, self._new_replay()):
+        if trace.other_data and fields_in_run(trace).has_same_data(fields_in_run(self._new_replay())):
             difference = f"whose data differs from the recorded data {trace.other_data}"
             warn(f"the picture is based on a replay, {difference}; look for {self._other_changes()}")
         return trace
@@ -390,14 +390,6 @@ def _check_version(family: Family, version: type) -> None:
 def _data_of(world: World, names: Sequence[str]) -> Snapshots:
     """Return the fields of the replicas as text, because a user's values need not be equal to their copies."""
     return {name: snapshot(world[name], name, names) for name in names}
-
-
-def _have_the_same_data(one: Trace, other: Trace) -> bool:
-    """Return whether the replicas of two runs store the same after each step."""
-    for world, other_world in zip(one.worlds, other.worlds):
-        if _data_of(world, one.replicas) != _data_of(other_world, one.replicas):
-            return False
-    return True
 
 
 def _compare(

@@ -7,12 +7,11 @@ from functools import cached_property
 from typing import Literal, NamedTuple
 
 from ..base.errors import warn
-from ..base.guard import guarded
 from ..base.words import capitalized, isolate, plain_spaces, series, short
 from ..runs.causes import first_misreading
 from ..runs.clocks import stamped
 from ..runs.diagnosis import WRONG_VIEW, all_faults
-from ..runs.storage import containers, refill
+from ..runs.storage import extra_run
 from ..runs.trace import Trace
 from ..runs.verdicts import wrong_views
 from ..runs.wording import items
@@ -236,13 +235,7 @@ def _depends_on_copies(trace: Trace) -> bool:
     """Return whether a user's class gives other views if its objects are not copied. A recording has checked that."""
     if isinstance(trace, Replay) or trace.version in trace.family.versions.values():
         return False
-    saved = [(container, container.copy()) for _, container in containers(trace.version)]
-    try:
-        result = guarded(trace.fails, "isolated", seconds=2, quiet=True)  # a loop over a shared list may never end
-        return bool(result.value)
-    finally:  # that run can write into a default argument, which would change the next picture
-        for container, content in saved:
-            refill(container, content)
+    return bool(extra_run(trace.version, lambda: trace.fails("isolated")))
 
 
 def _rows_with(positions: Sequence[Position], rows: Rows) -> Data:

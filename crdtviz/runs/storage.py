@@ -47,6 +47,19 @@ def refill(container: Any, content: Any) -> None:
         container.update(content)
 
 
+def extra_run(version: type, action: Callable[[], Any]) -> Any:
+    """Run a user's class again for a picture, and return the result, or None if the run fails or takes too long.
+
+    The run prints nothing, and the `containers` are restored afterwards, so that it does not change the next picture.
+    """
+    saved = [(container, container.copy()) for _, container in containers(version)]
+    try:
+        return guarded(action, seconds=2, quiet=True).value  # a loop over a shared list may never end
+    finally:
+        for container, content in saved:
+            refill(container, content)
+
+
 def shared_memory(trace: Run) -> str:
     """Run the schedule again without copying the replicas between events, and describe the first difference."""
     live = Run(trace.family, trace.version, trace.replicas, trace.schedule)

@@ -1,11 +1,13 @@
 """A comparison of fields shows what differs, loses nothing, and names the first difference."""
 
 import random
-from uuid import UUID
+from itertools import count
+from time import perf_counter_ns
+from uuid import UUID, uuid4
 
 import pytest
 
-from crdtviz import FAMILIES, Trace
+from crdtviz import FAMILIES, Recording, Trace
 from crdtviz.models import OrFixed
 from crdtviz.pictures.timeline_states import StateTimeline
 from tests import says
@@ -137,3 +139,43 @@ def test_what_a_single_version_would_hide_is_shown_if_another_differs_in_it(note
     story = compared("add a x", *(with_note("a", note) for note in notes))
     first, second = (dict(box.fields)["note"] for box in story.steps[1].cards[0].boxes)
     assert first != second
+
+
+def with_tags(new_tag):
+    """Return an OR-set with other tags, and a subclass whose merge ignores removes."""
+
+    class Tagged(OrFixed):
+        def add(self, element):
+            print("adding")
+            self.live.add((element, new_tag()))
+
+    class Forgets(Tagged):
+        def merge(self, source):
+            self.live |= source.live
+
+    return Tagged, Forgets
+
+
+@pytest.mark.parametrize("new_tag", [uuid4, perf_counter_ns, count().__next__], ids=["random", "clock", "counter"])
+def test_no_step_is_named_if_two_runs_of_one_version_differ(new_tag, capsys):
+    right, wrong = with_tags(new_tag)
+    for versions in (right, wrong), (right, right), (right, "fixed"), ("fixed", wrong):
+        traces = [Trace("or_set", version, "add a milk; a -> b; rem b milk; b -> a") for version in versions]
+        capsys.readouterr()
+        assert "first difference" not in StateTimeline(traces, "fields").alt_text()
+        assert not capsys.readouterr().out
+
+
+def test_no_step_is_named_for_a_field_that_was_set_by_hand():
+    version = with_note(0, 0)
+    story = Recording("or_set", version, ["a"])
+    (a,) = story.replicas
+    a.add("x")
+    a.note = 1
+    a.rem("x")
+    assert not StateTimeline([story.replay(), Trace("or_set", version, story.schedule)], "fields").first_differences
+
+
+def test_a_version_with_repeatable_tags_gets_its_first_difference():
+    story = compared("add a milk; a -> b; rem b milk; b -> a", *with_tags(lambda: 1))
+    assert says(story.alt_text(), "first difference … step 4 … a's … live")
