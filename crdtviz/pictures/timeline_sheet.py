@@ -97,7 +97,7 @@ class TimelineSheet:
         for summary, names in story.summaries.items():
             parts.append(_summary_shapes(summary, names, room))
         for sentence in story.first_differences.values():
-            parts.append(paragraph(sentence, room, "bold"))
+            parts.append(paragraph(sentence, room))
         parts.append(legend_shapes(list(_symbols(story)), room))
         self.shapes = moved(_stacked(parts, MARGIN), MARGIN, MARGIN)
         area = extent(self.shapes)

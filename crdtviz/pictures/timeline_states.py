@@ -111,6 +111,11 @@ class VersionStates:
     def _fixed(self) -> StateGraph:
         return StateGraph(self.trace.twin)
 
+    @property
+    def has_cause(self) -> bool:
+        """Whether its summary names a step and its cause."""
+        return bool(self._causes)
+
     def has_box(self, k: int, name: str) -> bool:
         """Return whether step k is at a replica or changes it. The start counts if it is wrong or no step follows."""
         trace = self.trace
@@ -260,7 +265,7 @@ class StateTimeline:
         self.first_differences: dict[Trace, str] = {}
         if len(traces) > 1 and isinstance(self.versions[0], VersionFields):
             self.comparison = FieldComparison(traces)
-            self.first_differences = self.comparison.first_differences()
+            self.first_differences = self._unexplained_differences(self.comparison)
         compared = [traces[0], *self.first_differences] if self.first_differences else []
         last = len(traces[0])
         self.steps = [self._step(k) for k in range(last + 1)]
@@ -282,6 +287,14 @@ class StateTimeline:
         if self.comparison:
             lines.append(EMPTY_FIELDS)
         return plain_spaces(isolate("\n".join(lines)))
+
+    def _unexplained_differences(self, comparison: FieldComparison) -> dict[Trace, str]:
+        """Return the first differences, except where one of the two versions has a cause, which says more."""
+        if self.versions[0].has_cause:
+            return {}
+        explained = [version.trace for version in self.versions if version.has_cause]
+        sentences = comparison.first_differences()
+        return {trace: sentence for trace, sentence in sentences.items() if trace not in explained}
 
     def _step(self, k: int) -> Step:
         column = self._events.column(k)

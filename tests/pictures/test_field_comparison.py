@@ -9,6 +9,7 @@ import pytest
 
 from crdtviz import FAMILIES, Recording, Trace
 from crdtviz.models import OrFixed
+from crdtviz.pictures.field_comparison import FieldComparison
 from crdtviz.pictures.timeline_states import StateTimeline
 from tests import says
 from tests.notebooks import designs
@@ -84,7 +85,7 @@ def test_the_first_difference_is_where_the_objects_first_differ(family, version)
             for field, value in vars(world[name]).items()
             if value != vars(trace.twin.worlds[k][name])[field]
         ]
-        sentence = "".join(StateTimeline([trace, trace.twin], "fields").first_differences.values())
+        sentence = "".join(FieldComparison([trace, trace.twin]).first_differences().values())
         earliest = [f"step {k}, … {name}'s … {field}" for k, name, field in differences if k == differences[0][0]]
         assert any(says(sentence, place) for place in earliest) if differences else not sentence
 
@@ -102,6 +103,14 @@ def test_the_answer_to_a_problem_points_to_the_difference(lesson, design, step, 
     for text in picture.sheet.alt, " ".join(text.text for text in picture.texts):
         assert says(text, f"first difference … step {step} … {replica} … {field}")
         assert "fault" not in text and "earlier step" not in text
+    (sentence,) = [text for text in picture.texts if "first difference" in text.text]
+    assert not sentence.style, "a correct design gets this sentence too, so it must not look like a verdict"
+
+
+@pytest.mark.parametrize("versions", [("fixed", "broken"), ("broken", "fixed"), ("fixed", "broken", "attempt")])
+def test_a_known_cause_replaces_the_first_difference(versions):
+    text = compared("add a x; add b x; add b y; rem a x; a -> b", *versions).alt_text()
+    assert "at fault" in text and "first difference" not in text
 
 
 @pytest.mark.parametrize(("steps", "has_split"), [("add a x; rem a x", False), ("add a x; rem a x; a -> b", True)])
