@@ -2,13 +2,15 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Sequence
+from itertools import product
 
 from ..base.words import series
 from ..runs.causes import remembered
 from ..runs.storage import extra_run
 from ..runs.trace import Trace
-from .fields import FieldHistory, Row, Table, fields_in_run
+from .fields import Row, Table, fields_in_run
 from .replicas import Replay, field_history
 
 _EMPTY = [Row("empty", "none")]
@@ -22,6 +24,8 @@ class FieldComparison:
         self._traces = traces
         histories = [field_history(trace) for trace in traces]
         self._histories = [history.beside(histories) for history in histories]
+        class_names = "|".join(re.escape(trace.version.__name__) for trace in traces)
+        self._class_name = re.compile(rf"\b({class_names})(?=\()")
 
     def differences(self, k: int, name: str) -> list[Table]:
         """Return for each version the fields of a replica whose entries or marks differ from the first version's."""
@@ -38,6 +42,10 @@ class FieldComparison:
             tables.append(tuple(table))
         return tables
 
+    def values_differ(self, version: int, k: int, name: str, field: str) -> bool:
+        """Return whether a field has another value than in the first version, or is defined in only one of the two."""
+        return self._text(version, k, name, field) != self._text(0, k, name, field)
+
     def tables(self, k: int, name: str) -> list[Table]:
         """Return for each version the fields of a replica after k steps, except those that are empty in all."""
         in_use = self._fields_in_use(k, name)
@@ -52,29 +60,45 @@ class FieldComparison:
 
         Nothing is said about a version with random data, which differs even from itself.
         """
+        first, *others = self._traces
         sentences = {}
-        for trace, history in zip(self._traces[1:], self._histories[1:]):
-            place = self._first_difference(history)
-            if place and _is_repeatable(self._traces[0]) and _is_repeatable(trace):
-                has_same_fields = history.labels == self._histories[0].labels
-                start = "The" if has_same_fields else "Among the fields that both have, the"
-                versions = f"{self._traces[0].name} and {trace.name}"
-                sentences[trace] = f"{start} first difference between {versions} is {place}."
+        for version, trace in enumerate(others, 1):
+            labels = self._histories[0].labels | self._histories[version].labels
+            common = self._ever_defined(0, labels) & self._ever_defined(version, labels)
+            place = self._first_difference(version, common)
+            if place and _is_repeatable(first) and _is_repeatable(trace):
+                start = "The" if common == labels else "Among the fields that both have, the"
+                sentences[trace] = f"{start} first difference between {first.name} and {trace.name} is {place}."
         return sentences
 
-    def _first_difference(self, history: FieldHistory) -> str:
-        """Name the step, the replica and the fields, or return "". The replica of a step is examined first."""
+    def _first_difference(self, version: int, fields: set[str]) -> str:
+        """Say where some fields first differ, or return "". The replica of a step is examined first."""
         trace = self._traces[0]
         for k in range(len(trace) + 1):
             _, at = trace.parties(k)
             for name in sorted(trace.replicas, key=lambda replica: replica != at):
-                first = self._histories[0].all_rows(k, name)
-                own = history.all_rows(k, name)
-                if fields := [f"“{field}”" for field in first if field in own and own[field] != first[field]]:
-                    when = f"in step {k}" if k else "at the start"
-                    noun = "field" if len(fields) == 1 else "fields"
-                    return f"{when}, in {name}'s {noun} {series(fields)}"
+                if differing := {field for field in fields if self.values_differ(version, k, name, field)}:
+                    return self._place(version, k, name, differing)
         return ""
+
+    def _place(self, version: int, k: int, name: str, differing: set[str]) -> str:
+        """Name a step, a replica and some fields. Return "" if they look the same, as a set and a list can."""
+        fields = [f"“{field}”" for field, _ in self.differences(k, name)[version] if field in differing]
+        if not fields:
+            return ""
+        when = f"in step {k}" if k else "at the start"
+        noun = "field" if len(fields) == 1 else "fields"
+        return f"{when}, in {name}'s {noun} {series(fields)}"
+
+    def _text(self, version: int, k: int, name: str, field: str) -> str | None:
+        """Return a value for comparing. A replica in it, such as a delta, is written without the name of its class."""
+        value = self._histories[version].value(k, name, field)
+        return self._class_name.sub("", value.text) if value else None
+
+    def _ever_defined(self, version: int, fields: set[str]) -> set[str]:
+        trace, history = self._traces[version], self._histories[version]
+        places = product(range(len(trace) + 1), trace.replicas, fields)
+        return {field for k, name, field in places if history.value(k, name, field)}
 
     def _fields_in_use(self, k: int, name: str) -> set[str]:
         versions = [history.all_rows(k, name) for history in self._histories]

@@ -146,6 +146,11 @@ class FieldHistory:
                 history._labels[field] = label
         return history
 
+    def value(self, k: int, name: str, label: str) -> Written | None:
+        """Return the value of a field after k steps, even if it is hidden or drawn in parts; or None if it has none."""
+        fields = self._after[k][name].fields
+        return fields.get(self._prefix + label) or fields.get(label)
+
     def all_rows(self, k: int, name: str) -> dict[str, list[Row]]:
         """Return the rows of each field of a replica after k steps, in full."""
         before = self._shown(self._before[k][name])

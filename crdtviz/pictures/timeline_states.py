@@ -332,18 +332,22 @@ class StateTimeline:
         return boxes
 
     def _compared_boxes(self, comparison: FieldComparison, k: int, name: str) -> Iterator[Box]:
-        """Yield the box of each version. It has only the fields that differ, unless that would make it longer."""
+        """Yield the box of each version. It has only the fields that differ, unless that would make it longer.
+
+        If a field has the same value as in the first version, but other marks, the box is drawn whole.
+        """
         tables = comparison.tables(k, name)
         first = _with_fields(self.versions[0].box(k, name), tables[0])
-        for version, table, differences in zip(self.versions, tables, comparison.differences(k, name)):
-            box = version.box(k, name)
+        for number, differences in enumerate(comparison.differences(k, name)):
+            box = self.versions[number].box(k, name)
             has_same_verdict = _with_fields(box, tables[0]) == first
+            all_differ = all(comparison.values_differ(number, k, name, field) for field, _ in differences)
             if has_same_verdict and not differences:
                 yield first
-            elif len(differences) <= len(table):
+            elif all_differ and len(differences) <= len(tables[number]):
                 yield _with_fields(box, differences)._replace(only_differences=True)
             else:
-                yield _with_fields(box, table)
+                yield _with_fields(box, tables[number])
 
     def _title(self, k: int) -> str:
         """Return the number of a step, and what happens in words. After a number, a sign would look like arithmetic."""
