@@ -10,6 +10,7 @@ from typing import Any, NamedTuple
 
 from ..base.values import Entry, Written, consists_of_fields, named_fields, written
 from ..base.words import common_start, series
+from ..models.tombstone_gc import TombstoneGc
 from ..runs.causes import remembered
 from ..runs.trace import Trace
 from ..runs.world import PRIME
@@ -30,13 +31,13 @@ class Row(NamedTuple):
 
 
 class Snapshot(NamedTuple):
-    """The fields of a replica at one time, and those of them that hold its name or the members.
+    """The fields of a replica at one time, and those of them that need not be drawn.
 
     If the field `set` holds an object, its fields are listed too, with names such as `set.live`.
     """
 
     fields: dict[str, Written]
-    with_names: set[str]
+    hidden: set[str]
 
 
 Snapshots = dict[str, Snapshot]  # by replica
@@ -48,15 +49,22 @@ _Positions = list[tuple[int, int]]  # the old and the new position of each entry
 def snapshot(replica: Any, me: str, members: Collection[str]) -> Snapshot:
     """Write down what a replica stores now."""
     fields = {}
-    with_names = set()
+    hidden = set()
     for field, value, owners in _nested_fields(without_log(replica)):
         fields[field] = written(value, owners)
-        if isinstance(value, (list, tuple, set, frozenset)):
-            if set(map(_as_name, value)) == set(members):
-                with_names.add(field)
-        elif _as_name(value) == me:
-            with_names.add(field)
-    return Snapshot(fields, with_names)
+        if _holds_names(value, me, members) or _is_for_simulator(field, owners[-1]):
+            hidden.add(field)
+    return Snapshot(fields, hidden)
+
+
+def _holds_names(value: Any, me: str, members: Collection[str]) -> bool:
+    if isinstance(value, (list, tuple, set, frozenset)):
+        return set(map(_as_name, value)) == set(members)
+    return _as_name(value) == me
+
+
+def _is_for_simulator(field: str, owner: Any) -> bool:
+    return isinstance(owner, TombstoneGc) and field.split(".")[-1] == "added"
 
 
 def _nested_fields(owner: Any, outer: tuple = ()) -> Iterator[_Field]:
@@ -102,8 +110,8 @@ def _as_name(value: Any) -> str | None:
 class FieldHistory:
     """The fields of all replicas just `before` and just `after` each step. Step 0 changes nothing.
 
-    A field is hidden if it holds the replica's name or the members during the whole run. If all others belong to one
-    object, as behind an adapter, their labels leave out its name.
+    A field is hidden if it holds the replica's name or the members during the whole run, or only serves the simulator.
+    If all others belong to one object, as behind an adapter, their labels leave out its name.
     """
 
     def __init__(self, before: Sequence[Snapshots], after: Sequence[Snapshots]):
@@ -111,7 +119,7 @@ class FieldHistory:
         self._after = after
         snapshots = [one for step in [*before, *after] for one in step.values()]
         fields = _fields_to_draw(snapshots)
-        self._hidden = fields.intersection(*(one.with_names for one in snapshots))
+        self._hidden = fields.intersection(*(one.hidden for one in snapshots))
         shown = fields - self._hidden
         self._prefix = _common_owner(shown) + "."
         self._labels = {field: field.removeprefix(self._prefix) for field in shown}

@@ -13,12 +13,13 @@ from uuid import UUID
 import pytest
 
 from crdtviz import Player, Recording, ScheduleWarning, Trace, timeline
+from crdtviz.models import GcFixed
 from crdtviz.pictures.fields import MOST_ROWS, FieldHistory, snapshot
 from crdtviz.pictures.player.screens import storage
 from crdtviz.pictures.replicas import field_history
 from crdtviz.pictures.timeline_states import StateTimeline
 from tests import says
-from tests.notebooks.designs import OneVector, OwnTombstones
+from tests.notebooks.designs import OneVector, OwnTombstones, PassesAcksOn
 from tests.pictures.timelines import Picture, nothing_is_crossed_or_overlapped
 from tests.search.libraries import Yjs
 
@@ -123,6 +124,19 @@ def test_only_the_name_and_the_members_are_hidden():
 
     trace = Trace("mv_register", Named, "write a x; a -> b; reset a")
     assert list(dict(field_history(trace).table(1, "a"))) == ["values", "vector", "stuck", "writer"]
+
+
+def test_only_a_users_own_field_added_is_drawn():
+    class Own:
+        def __init__(self, me, members):
+            self.added = set()
+
+    for version in GcFixed, PassesAcksOn, Own:
+        replica = version("a", ["a"])
+        for drawn in replica, Holder(replica):
+            steps = [{"a": snapshot(drawn, "a", ["a"])}]
+            assert ("added" in FieldHistory(steps, steps).labels) == (version is Own)
+        assert replica.added == set()
 
 
 def test_the_document_of_a_library_is_never_compared():
