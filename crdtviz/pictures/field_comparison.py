@@ -55,6 +55,11 @@ class FieldComparison:
             tables.append(tuple((field, rows) for field, rows in table if field in in_use))
         return tables
 
+    def leaves_out_fields(self, k: int, name: str) -> bool:
+        """Return whether a replica has a field after k steps that is empty in all versions."""
+        in_use = self._fields_in_use(k, name)
+        return any(history.all_rows(k, name).keys() - in_use for history in self._histories)
+
     def first_differences(self) -> dict[Trace, str]:
         """Say where each version begins to differ from the first one, in a field that both have.
 

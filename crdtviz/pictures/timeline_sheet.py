@@ -353,28 +353,46 @@ def _summary_shapes(summary: Summary, names: Sequence[str], room: float) -> list
     return _stacked(parts, 2)
 
 
-def _mark_symbols(tables: Iterable[Table]) -> Iterator[Symbol]:
-    marks = {row.mark for table in tables for _, rows in table for row in rows}
-    for mark, meaning in MARKS.items():
-        if mark in marks:
-            yield Symbol(_row_shapes(Row("value", mark)), meaning)
+def _mark_symbols(boxes: Iterable[Box], marks: Iterable[str]) -> Iterator[Symbol]:
+    """Yield the entries for those of some marks that occur in the boxes."""
+    drawn = {row.mark for box in boxes for _, rows in box.fields or () for row in rows}
+    for mark in marks:
+        if mark in drawn:
+            yield Symbol(_row_shapes(Row("value", mark)), MARKS[mark])
+
+
+def _message_symbols(steps: Sequence[Step]) -> Iterator[Symbol]:
+    kinds = {step.message.kind for step in steps if step.message}
+    for kind, meaning in DOTTED.items():
+        if kind in kinds:
+            yield Symbol([Arrow(LINE, "dotted")], meaning)
 
 
 def _symbols(story: StateTimeline) -> Iterator[Symbol]:
-    """Yield the entries of the legend."""
+    """Yield the entries of the legend. A comparison of fields is high, so its legend has at most two lines."""
     cards = [card for step in story.steps for card in step.cards]
     boxes = [box for card in cards for box in card.boxes]
+    if story.comparison:
+        yield from _mark_symbols(boxes, ["new"])
+        yield from _message_symbols(story.steps)
+    else:
+        yield from _full_legend(story, boxes)
+    has_shared_box = any(not names for card in cards for names in card.boxes.values())
+    if len(story.versions) > 1 and has_shared_box:
+        yield Symbol([], "An unnamed box is for all versions.")
+    if story.leaves_out_fields:
+        yield Symbol([], EMPTY_FIELDS)
+
+
+def _full_legend(story: StateTimeline, boxes: Sequence[Box]) -> Iterator[Symbol]:
     if any(box.stored_text for box in boxes):
         yield Symbol([BOX._replace(style="state")], "what a replica stores after the step")
-    yield from _mark_symbols(box.fields for box in boxes if box.fields)
+    yield from _mark_symbols(boxes, MARKS)
     if any(box.stored.outlined for box in boxes):
         yield WRONG_DATA
     if any(box.missing.outlined for box in boxes):
         yield MISSING_DATA
-    kinds = {step.message.kind for step in story.steps if step.message}
-    for kind, meaning in DOTTED.items():
-        if kind in kinds:
-            yield Symbol([Arrow(LINE, "dotted")], meaning)
+    yield from _message_symbols(story.steps)
     trace = story.versions[0].trace
     rows = [row for box in boxes if box.stored_text for row in box.stored.rows]
     graph = story.versions[0].graph
@@ -385,9 +403,3 @@ def _symbols(story: StateTimeline) -> Iterator[Symbol]:
         meanings = [f"{label.rstrip(':')} is {name}" for name, label in labels.items()]
         yield Symbol([], ", ".join(meanings))
     yield Symbol([], "What a replica should show depends on the updates that have reached it.")
-    if len(story.versions) > 1:
-        yield Symbol([], "A box without a name is the same in all versions.")
-    if story.comparison:
-        yield Symbol([], EMPTY_FIELDS)
-    if any(box.only_differences for box in boxes):
-        yield Symbol([], "If a box has only “fields that differ”, its other fields are as in the top box.")

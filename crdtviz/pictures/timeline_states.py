@@ -284,9 +284,17 @@ class StateTimeline:
             sentences = [summary.final_views, *summary.causes, summary.limitation]
             lines.append(f"{series(names)}: {' '.join(sentences)}".strip())
         lines += self.first_differences.values()
-        if self.comparison:
+        if self.leaves_out_fields:
             lines.append(EMPTY_FIELDS)
         return plain_spaces(isolate("\n".join(lines)))
+
+    @property
+    def leaves_out_fields(self) -> bool:
+        """Whether a card lacks a field because it is empty in all versions."""
+        if not self.comparison:
+            return False
+        places = [(step.number, card.replica) for step in self.steps for card in step.cards]
+        return any(self.comparison.leaves_out_fields(k, name) for k, name in places)
 
     def _unexplained_differences(self, comparison: FieldComparison) -> dict[Trace, str]:
         """Return the first differences, except where one of the two versions has a cause, which says more."""

@@ -113,11 +113,34 @@ def test_a_known_cause_replaces_the_first_difference(versions):
     assert "at fault" in text and "first difference" not in text
 
 
-@pytest.mark.parametrize(("steps", "has_split"), [("add a x; rem a x", False), ("add a x; rem a x; a -> b", True)])
-def test_the_legend_explains_a_box_of_differences_if_there_is_one(steps, has_split):
-    trace = Trace("or_set", designs.OwnTombstones, steps)
-    texts = [text.text for text in Picture([trace, trace.twin]).texts]
-    assert says(" ".join(texts), "other fields … top box") == has_split
+def legend_of(*arguments, **options):
+    """Return the texts of the legend, which are the quiet ones below the bands."""
+    picture = Picture([version.trace for version in compared(*arguments, **options).versions], "fields")
+    end = max(shape.y for shape in picture.sheet.shapes if shape.style == "divider")
+    return [text for text in picture.texts if text.y > end and text.style == "quiet"]
+
+
+@pytest.mark.parametrize(
+    ("family", "steps"),
+    [
+        ("or_set", "add a x; add b x; a -> b; rem b x"),
+        ("causal_context", "add a x; rem a x; delta a b 2"),
+        ("tombstone_gc", "add a x; rem a x; ack b a"),
+    ],
+)
+def test_the_legend_has_at_most_two_lines(family, steps):
+    assert 1 <= len({text.y for text in legend_of(steps, "fixed", "broken", family=family)}) <= 2
+
+
+def test_the_legend_explains_only_what_the_figure_has():
+    def words(*versions):
+        return " ".join(text.text for text in legend_of("add a x", *versions))
+
+    assert says(words("fixed", OrFixed), "unnamed … empty")
+    assert "unnamed" not in words("fixed", "broken")
+    assert "empty" not in " ".join(
+        text.text for text in legend_of("write a x", "fixed", "broken", family="mv_register")
+    )
 
 
 def test_only_a_comparison_leaves_out_empty_fields():
