@@ -268,3 +268,10 @@ def test_a_walkthrough_doubts_a_name_with_a_prime_only_after_a_reset():
 
     assert doubts("reset ben; increment ben\u2032")
     assert not doubts("increment ben; increment ben\u2032")
+
+
+@pytest.mark.parametrize("line", ["ben gets pills", "ben receives pills", "ben gets delta"])
+@pytest.mark.parametrize("family", ["causal_context", "or_set"])
+def test_the_label_of_a_delta_gets_the_step_that_delivers_it(family, line):
+    _, (message,) = read(f"add ana pills\nana -> ben\n{line}", family)
+    assert ("delta ana ben 1" in message) == (family == "causal_context")
