@@ -10,6 +10,7 @@ from ..base.words import printable
 
 ID = re.compile(r"[\da-f][\da-f-]{23,}", re.IGNORECASE)  # such as a UUID or a hash; a time or a float is shorter
 _SHORTEST_PREFIX = 6
+_LONGEST_INTEGER = 32  # in digits; a UUID as a number has more
 _TOKEN = re.compile(r"""'(?:\\.|[^'\\])*'|"(?:\\.|[^"\\])*"|[][(){},]""")  # a string, a bracket or a comma
 
 
@@ -22,11 +23,18 @@ def unique_length(ids: Collection[str]) -> int:
 
 
 def with_short_ids(text: str, length: int) -> str:
-    """Write only the first characters of each id in a text."""
+    """Write only the first characters of each id in a text. An integer stays whole, or else gets its power of ten."""
 
     def prefix(found: re.Match) -> str:
         whole: str = found[0]
-        return whole if len(whole) <= length else f"{whole[:length]}…"
+        if len(whole) <= length:
+            return whole
+        is_integer = whole.isdigit() and not text.endswith((".", "'"), 0, found.start())
+        if not is_integer:
+            return f"{whole[:length]}…"
+        if len(whole) <= _LONGEST_INTEGER:
+            return whole
+        return f"{whole[:length]}…e+{len(whole) - length}"
 
     return ID.sub(prefix, text)
 

@@ -4,6 +4,7 @@ import ast
 import copy
 import random
 import re
+from decimal import Decimal
 from html import escape
 from itertools import product
 from threading import Lock
@@ -98,9 +99,21 @@ def test_ids_that_begin_alike_stay_different(shift):
     assert removed.text != added.text
 
 
-@pytest.mark.parametrize("number", [1798956000123456789, 0.00012345678901234567])
+@pytest.mark.parametrize("number", [1798956000123456789, 0.00012345678901234567, 9 * 10**24, -27 * 10**24])
 def test_a_time_or_a_position_keeps_all_its_digits(number):
     assert rows(0, number) == [(str(number), "new")]
+
+
+@pytest.mark.parametrize("number", [9 * 10**40, 27 * 10**40, -(3**200)], ids=["9e40", "27e40", "negative"])
+def test_a_shortened_integer_keeps_its_magnitude(number):
+    (row,) = rows(0, number)
+    assert len(row.text) < 20 and float(row.text.replace("…", "")) == pytest.approx(number, rel=1e-5)
+
+
+@pytest.mark.parametrize("value", ["7" * 40, Decimal("0." + "7" * 40)], ids=["text", "fraction"])
+def test_other_long_runs_of_digits_get_no_power_of_ten(value):
+    (row,) = rows(0, value)
+    assert "777777…" in row.text and "e" not in row.text
 
 
 @pytest.mark.parametrize("key_length", range(1, 25, 3))
