@@ -8,7 +8,7 @@ from typing import Literal, NamedTuple
 
 from ..base.errors import warn
 from ..base.words import capitalized, isolate, plain_spaces, series, short
-from ..runs.causes import first_misreading
+from ..runs.causes import first_misreading, may_blame_view
 from ..runs.clocks import stamped
 from ..runs.diagnosis import WRONG_VIEW, all_faults
 from ..runs.storage import extra_run
@@ -167,7 +167,7 @@ class VersionStates:
         if len(self.trace) > MOST_STEPS:
             reason = f"there are {len(self.trace)} steps, and the limit for states is {MOST_STEPS}"
             yield f"The boxes have only views, because {reason}."
-        elif first_misreading(self.trace) <= len(self.trace):
+        elif first_misreading(self.trace) <= len(self.trace) and may_blame_view(self.trace):
             yield f"{capitalized(WRONG_VIEW)}."
         elif not self.graph and not is_compared and self.trace.fails():
             yield "The cause of a wrong view may be in an earlier step."

@@ -15,7 +15,7 @@ from ..schedules.events import Event
 from ..schedules.writing import sentence
 from ..types import Family
 from ..types.family import Version
-from ..types.subclasses import Kind, kind_of, overridden
+from ..types.subclasses import Kind, kind_of, overridden, own_methods
 from ..types.text import adds_only_place, misplaced
 from ..types.text_judge import Mistake
 from .clocks import stamped, wrong_clock
@@ -367,8 +367,13 @@ def may_blame_rule(run: ExplainedRun) -> bool:
     return repaired.screens == run.twin.screens and not any(repaired.violations)
 
 
+def may_blame_view(run: ExplainedRun) -> bool:
+    """Return whether a class replaces only `view`, apart from the rule. Otherwise, a method it calls may be wrong."""
+    return own_methods(run.family, run.version) == {"view"}
+
+
 def misreads(run: ExplainedRun, k: int, name: str) -> bool:
-    """Return whether a screen is wrong after k events only because a subclass has replaced `view`."""
+    """Return whether a subclass that replaces `view` has a wrong screen after k events, although its data is right."""
     seen, right = run.screens[k][name]
     if seen != right and run.judge:  # the judge's text builds on earlier screens, which may be wrong too
         right = run.fixed_texts[k][name]

@@ -24,7 +24,8 @@ it wrong as well, the cause is a step that is not safe, because it violates what
 letters in another order than that of the fixed rule take the place of the item. What a user's own class stores is
 unknown, so it usually gets no cause. If a subclass replaces other methods too, and the fixed rule alone would not
 repair its run, a violation is named only if it is a `Fact` that holds for this class; otherwise, only the step is.
-No step is at fault if the data is right, and only a replaced `view` is wrong. `causes.py` has the code for all this.
+No step is at fault if a replaced `view` shows right data wrongly. `view` itself is blamed if no other method than the
+rule was replaced. `causes.py` has the code for all this.
 
 While no screen is wrong, these steps are hidden faults:
 
@@ -41,7 +42,7 @@ from typing import NamedTuple
 
 from ..types.notation import Surprise
 from ..types.text_judge import Screen
-from .causes import by_step, misreads, new_mistakes, remembered
+from .causes import by_step, may_blame_view, misreads, new_mistakes, remembered
 from .letter_order import Cause
 from .run import LONG
 from .states import states
@@ -133,8 +134,8 @@ def _wrong_screens(trace: Trace, k: int, explain: bool) -> Diagnosis:
 
     faults = causes(*names)
     by_replica = {name: causes(name) for name in names}
-    blames_view = explain and any(misreads(trace, k, name) for name in names)
-    return Diagnosis("bad", faults, by_replica, blames_view=blames_view)
+    is_misread = explain and any(misreads(trace, k, name) for name in names)
+    return Diagnosis("bad", faults, by_replica, blames_view=is_misread and may_blame_view(trace))
 
 
 def _hidden_faults(trace: Trace, k: int) -> dict[int, str]:

@@ -48,10 +48,7 @@ def kind_of(family: Any, version: type) -> Kind:
         return Kind.ONLY_RULE
     if not issubclass(version, family.base):
         return Kind.OWN_STORAGE
-    replaced = overridden(version, family.base)
-    for name in overridden(family.fixed, family.base):  # with other semantics, the fixed version replaces some too
-        if getattr(version, name) is getattr(family.fixed, name):
-            replaced.discard(name)
+    replaced = own_methods(family, version)
     if _replaces_storage(version, replaced, family.updates):
         return Kind.OWN_STORAGE
     if not hasattr(version, family.rule):
@@ -61,6 +58,15 @@ def kind_of(family: Any, version: type) -> Kind:
     if _inherits_our_rule(family, version):
         return Kind.OTHER_METHODS
     return Kind.RULE_AND_MORE
+
+
+def own_methods(family: Any, version: type) -> set[str]:
+    """Return the methods of a `Family` that a subclass replaces, apart from the rule."""
+    replaced = overridden(version, family.base)
+    for name in overridden(family.fixed, family.base):  # with other semantics, the fixed version replaces some too
+        if getattr(version, name) is getattr(family.fixed, name):
+            replaced.discard(name)
+    return replaced
 
 
 def safe_to_ask(replica: Any) -> Any:

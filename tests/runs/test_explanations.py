@@ -7,6 +7,7 @@ from functools import cache
 import pytest
 
 from crdtviz import FAMILIES, Trace, Workshop
+from crdtviz.models import TextFixed
 from crdtviz.pictures.graphs.captions import captions, step_caption
 from crdtviz.pictures.graphs.model import StateGraph
 from crdtviz.pictures.player.rules import Rules
@@ -315,6 +316,15 @@ def test_no_step_is_at_fault_if_only_the_view_is_wrong(family):
     for trace in traces:
         assert not all_faults(trace), trace.schedule
         assert ("method view" in explanations(trace)) == trace.fails()
+
+
+@pytest.mark.parametrize("inherits_rule", [False, True])
+def test_a_right_view_is_not_blamed_for_a_method_that_it_calls(inherits_rule):
+    methods = {"visible": lambda self: list(self.letters), "view": lambda self: TextFixed.view(self)}
+    version = type("Mine", (TextFixed,), methods) if inherits_rule else with_rule_of("text", "fixed", **methods)
+    trace = Trace("text", version, "insert a 0 x; delete a 0")
+    assert trace.wrong(2) and not all_faults(trace)
+    assert "method view" not in explanations(trace)
 
 
 def test_a_wrong_merge_is_still_at_fault_beside_a_wrong_view():
