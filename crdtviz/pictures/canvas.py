@@ -112,15 +112,15 @@ def _has_additions(figure: Figure) -> bool:
 def notebook_png(figure: Figure, dpi: int = 200) -> bytes:
     """Return a figure as a PNG for a cell's output. A palette makes it small, but could recolour what a user adds."""
     pixels = figure.get_figwidth() * figure.get_figheight() * dpi**2
-    if pixels > MOST_PIXELS or _has_additions(figure):
-        return image(figure, dpi=dpi)
+    with rc_context({"savefig.transparent": False, "savefig.facecolor": "auto"}):  # a notebook can have a dark theme
+        if pixels > MOST_PIXELS or _has_additions(figure):
+            return image(figure, dpi=dpi)
+        uncompressed = image(figure, ".tiff", dpi=dpi)  # compressing it twice would take longer
     shapes: Any = figure.findobj(Patch) + figure.findobj(Collection)
     backgrounds: set[str] = set()
     for shape in shapes:
         fills = to_rgba_array(shape.get_facecolor())
         backgrounds.update(map(to_hex, fills))
-    with rc_context({"savefig.transparent": False, "savefig.facecolor": "auto"}):  # the palette has no transparency
-        uncompressed = image(figure, ".tiff", dpi=dpi)  # compressing it twice would take longer
     return small_png(uncompressed, backgrounds)
 
 

@@ -69,9 +69,12 @@ def test_the_figure_of_an_axes_is_shown_in_the_same_way():
 
 
 @pytest.mark.parametrize("setting", [{"savefig.transparent": True}, {"savefig.facecolor": "none"}])
-def test_a_setting_for_transparent_files_does_not_change_a_title(setting):
+@pytest.mark.parametrize("has_note", [False, True])
+def test_a_setting_for_transparent_files_does_not_change_a_title(setting, has_note):
     ax = timeline(MILK)
     ax.set_title("Milk")
+    if has_note:
+        ax.text(100, 20, "here")
     usual = shown(ax)
     with rc_context(setting):
         assert shown(ax) == usual
