@@ -113,8 +113,8 @@ class VersionStates:
 
     @property
     def has_cause(self) -> bool:
-        """Whether its summary names a step and its cause."""
-        return bool(self._causes)
+        """Whether a cause is known. Those of the fixed version, such as a wrong clock, explain no difference."""
+        return bool(self._causes) and self.trace.version is not self.trace.family.fixed
 
     def has_box(self, k: int, name: str) -> bool:
         """Return whether step k is at a replica or changes it. The start counts if it is wrong or no step follows."""

@@ -8,7 +8,7 @@ from uuid import UUID, uuid4
 import pytest
 
 from crdtviz import FAMILIES, Recording, Trace
-from crdtviz.models import OrFixed
+from crdtviz.models import LwwFixed, OrFixed
 from crdtviz.pictures.field_comparison import FieldComparison
 from crdtviz.pictures.timeline_states import StateTimeline
 from tests import says
@@ -111,6 +111,16 @@ def test_the_answer_to_a_problem_points_to_the_difference(lesson, design, step, 
 def test_a_known_cause_replaces_the_first_difference(versions):
     text = compared("add a x; add b x; add b y; rem a x; a -> b", *versions).alt_text()
     assert "at fault" in text and "first difference" not in text
+
+
+def test_a_wrong_clock_does_not_replace_the_first_difference():
+    class Forgets(LwwFixed):
+        def rem(self, element, time):
+            pass
+
+    steps = "add a x 5; a -> b; rem b x 6"
+    traces = [Trace("lww_element_set", version, steps, clocks={"b": -3}) for version in (Forgets, "fixed")]
+    assert says(StateTimeline(traces).alt_text(), "clock … first difference … step 3")
 
 
 def legend_of(*arguments, **options):
