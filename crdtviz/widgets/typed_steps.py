@@ -69,7 +69,9 @@ def read_steps(
         known = []
     events, replicas = read_schedule(events, [*known, *new], family.events)
     check_picture(events, replicas)
-    doubts = [doubt for doubt in reading.doubts if doubt.replica not in replicas]
+    items = {family.item(event) for event in events}
+    accepted = {*known, *(name for name in new if name not in items)}  # not "pills" in `ben gets pills`
+    doubts = [doubt for doubt in reading.doubts if doubt.replica not in accepted]
     return Typed(events, replicas, doubts)
 
 

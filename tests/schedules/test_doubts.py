@@ -275,3 +275,13 @@ def test_a_walkthrough_doubts_a_name_with_a_prime_only_after_a_reset():
 def test_the_label_of_a_delta_gets_the_step_that_delivers_it(family, line):
     _, (message,) = read(f"add ana pills\nana -> ben\n{line}", family)
     assert ("delta ana ben 1" in message) == (family == "causal_context")
+
+
+def test_a_walkthrough_doubts_a_new_replica_only_if_it_is_also_an_element():
+    def doubts(step, known=("ana", "ben")):
+        return read_steps(f"add ana pills; {step}", known, FAMILIES["causal_context"], []).doubts
+
+    (doubt,) = doubts("ben gets pills")
+    assert "delta ana ben 1" in doubt.message
+    assert not doubts("ben gets cleo")
+    assert not doubts("ben gets pills", known=("ana", "ben", "pills"))
