@@ -355,7 +355,8 @@ def _summary_shapes(summary: Summary, names: Sequence[str], room: float) -> list
 
 def _mark_symbols(boxes: Iterable[Box], marks: Iterable[str]) -> Iterator[Symbol]:
     """Yield the entries for those of some marks that occur in the boxes."""
-    drawn = {row.mark for box in boxes for _, rows in box.fields or () for row in rows}
+    tables = [box.fields for box in boxes if box.fields]
+    drawn = {row.mark for table in tables for _, rows in table for row in rows}
     for mark in marks:
         if mark in drawn:
             yield Symbol(_row_shapes(Row("value", mark)), MARKS[mark])
@@ -369,7 +370,7 @@ def _message_symbols(steps: Sequence[Step]) -> Iterator[Symbol]:
 
 
 def _symbols(story: StateTimeline) -> Iterator[Symbol]:
-    """Yield the entries of the legend. A comparison of fields is high, so its legend has at most two lines."""
+    """Yield the entries of the legend. A comparison of fields is tall, so its legend has at most two lines."""
     cards = [card for step in story.steps for card in step.cards]
     boxes = [box for card in cards for box in card.boxes]
     if story.comparison:
@@ -385,6 +386,7 @@ def _symbols(story: StateTimeline) -> Iterator[Symbol]:
 
 
 def _full_legend(story: StateTimeline, boxes: Sequence[Box]) -> Iterator[Symbol]:
+    """Yield the entries that explain the boxes and the arrows in detail."""
     if any(box.stored_text for box in boxes):
         yield Symbol([BOX._replace(style="state")], "what a replica stores after the step")
     yield from _mark_symbols(boxes, MARKS)

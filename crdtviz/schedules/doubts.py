@@ -29,7 +29,7 @@ PUNCTUATED = re.compile(r"""^[?!*~`_(\[{<"']|[?!*~`_)\]}>"'.:…]$|n't$""")
 OUTCOME = re.compile(r"[a-z]{3,}ed|fails?|failure|error|timeout|lost|pending|ok|done", re.IGNORECASE)  # write failed
 DESCRIPTION = re.compile("(?:space|blank|newline|tab|comma|letter|char|character|word|text)s?", re.IGNORECASE)
 FIRST_STEPS = ("add", "set", "write")  # what a replica can do before it has received anything
-DELTA_STEP = 'to deliver a delta, write its sender, its receiver and its number, as in "delta ana ben 1"'
+_DELTA_STEP = 'to deliver a delta, write its sender, its receiver and its number, as in "delta ana ben 1"'
 MAP_VALUE = "value of a key"  # in this role, anything can stand, also the name of a replica
 
 
@@ -100,7 +100,7 @@ def doubts(
                 reported.add(mention.name)
                 remedy = remedy_for(mention)
                 if "delta" in grammar and step.kind == "merge" and mention.role == "source":  # as in `ben gets pills`
-                    remedy = f"{DELTA_STEP}; {remedy}"
+                    remedy += f"; {_DELTA_STEP}"
                 replica = mention.name if mention.role in REPLICA_ROLES else ""
                 found.append(doubt_about(step, f"{short(mention.name)} {why}; {remedy}", replica))
         if step.doubt:

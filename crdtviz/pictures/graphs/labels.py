@@ -14,7 +14,7 @@ from .space import NEAR, Space, along, beside, sides
 
 WIDTHS = 140, 78, 54  # words wrap at a smaller one if that brings them nearer to what they describe
 EVIDENCE_WIDTHS = 240, 90  # the same for the lines below them
-NOTE_GAP = 4  # above each note of the evidence
+_NOTE_GAP = 4  # above each note of the evidence
 TEXT_GAP, TOKEN_GAP = 16, 7  # on both sides; any nearer, a step number would be read as part of a label
 NEXT_TO_BOX = *NEAR, 16  # the last distance is just above its tokens
 Form = list[Shape]  # one way to write a label, with its top left corner at (0, 0)
@@ -209,7 +209,7 @@ def evidence_lines(notes: Sequence[str], width: float, ink: str, colour: str = "
     for note in notes:
         heading, _, text = note.rpartition("\n")
         x = 0
-        y += NOTE_GAP
+        y += _NOTE_GAP
         if heading:
             label = Text(0, y, shortened(heading, 24), "bold quiet")
             form.append(label)
