@@ -50,7 +50,10 @@ class Written(NamedTuple):
 
 
 def written(value: Any, parents: tuple = (), levels: int = DEEPEST) -> Written:
-    """Write some `levels` of a value that is inside some `parents`. If it cannot be read, write its type: `<Doc>`."""
+    """Write a value that is inside some `parents`, up to some `levels` of nesting.
+
+    If it cannot be read, write only its type, as in `<Doc>`.
+    """
     try:
         return _written(value, parents, levels)
     except Exception:  # reading a user's collection runs its code

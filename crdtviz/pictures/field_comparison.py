@@ -4,13 +4,13 @@ from __future__ import annotations
 
 import re
 from collections.abc import Sequence
-from itertools import product
+from functools import partial
 
 from ..base.words import series
 from ..runs.causes import remembered
 from ..runs.storage import extra_run
 from ..runs.trace import Trace
-from .fields import Row, Table, fields_in_run
+from .fields import FieldHistory, Row, Table, fields_in_run
 from .replicas import Replay, field_history
 
 _EMPTY = [Row("empty", "none")]
@@ -24,6 +24,7 @@ class FieldComparison:
         self._traces = traces
         histories = [field_history(trace) for trace in traces]
         self._histories = [history.beside(histories) for history in histories]
+        self._labels = {label for history in self._histories for label in history.labels}
         class_names = "|".join(re.escape(trace.version.__name__) for trace in traces)
         self._class_name = re.compile(rf"\b({class_names})(?=\()")
 
@@ -42,9 +43,15 @@ class FieldComparison:
             tables.append(tuple(table))
         return tables
 
-    def values_differ(self, version: int, k: int, name: str, field: str) -> bool:
-        """Return whether a field has another value than in the first version, or is defined in only one of the two."""
-        return self._text(version, k, name, field) != self._text(0, k, name, field)
+    def differing_values(self, k: int, name: str) -> list[set[str]]:
+        """Return for each version the fields of a replica that differ from the first version's, apart from marks."""
+        versions = [self._values(history, k, name) for history in self._histories]
+        first = versions[0]
+        differing = []
+        for own in versions:
+            unequal = own.items() ^ first.items()
+            differing.append({field for field, _ in unequal})
+        return differing
 
     def tables(self, k: int, name: str) -> list[Table]:
         """Return for each version the fields of a replica after k steps, except those that are empty in all."""
@@ -66,48 +73,57 @@ class FieldComparison:
         Nothing is said about a version with random data, which differs even from itself.
         """
         first, *others = self._traces
+        first_fields = self._ever_defined(self._histories[0])
         sentences = {}
         for version, trace in enumerate(others, 1):
-            labels = self._histories[0].labels | self._histories[version].labels
-            common = self._ever_defined(0, labels) & self._ever_defined(version, labels)
-            place = self._first_difference(version, common)
+            own_fields = self._ever_defined(self._histories[version])
+            place = self._first_difference(version, first_fields & own_fields)
             if place and _is_repeatable(first) and _is_repeatable(trace):
-                start = "The" if common == labels else "Among the fields that both have, the"
+                start = "The" if own_fields == first_fields else "Among the fields that both have, the"
                 sentences[trace] = f"{start} first difference between {first.name} and {trace.name} is {place}."
         return sentences
 
     def _first_difference(self, version: int, fields: set[str]) -> str:
-        """Say where some fields first differ, or return "". The replica of a step is examined first."""
+        """Say where some fields first differ. Return "" if they never do, or if the boxes do not show it.
+
+        A set and a list can look the same, for example. The replica of a step is examined first.
+        """
         trace = self._traces[0]
         for k in range(len(trace) + 1):
             _, at = trace.parties(k)
             for name in sorted(trace.replicas, key=lambda replica: replica != at):
-                if differing := {field for field in fields if self.values_differ(version, k, name, field)}:
-                    return self._place(version, k, name, differing)
+                if differing := fields & self.differing_values(k, name)[version]:
+                    drawn = self.differences(k, name)[version]
+                    named = [field for field, _ in drawn if field in differing]
+                    return _place(k, name, named) if named else ""
         return ""
 
-    def _place(self, version: int, k: int, name: str, differing: set[str]) -> str:
-        """Name a step, a replica and some fields. Return "" if they look the same, as a set and a list can."""
-        fields = [f"“{field}”" for field, _ in self.differences(k, name)[version] if field in differing]
-        if not fields:
-            return ""
-        when = f"in step {k}" if k else "at the start"
-        noun = "field" if len(fields) == 1 else "fields"
-        return f"{when}, in {name}'s {noun} {series(fields)}"
+    def _values(self, history: FieldHistory, k: int, name: str) -> dict[str, str]:
+        """Return the text of each field. A replica in a field, such as a delta, is written without its class name."""
+        values = {}
+        for label in self._labels:
+            if value := history.value(k, name, label):
+                values[label] = self._class_name.sub("", value.text)
+        return values
 
-    def _text(self, version: int, k: int, name: str, field: str) -> str | None:
-        """Return a value for comparing. A replica in it, such as a delta, is written without the name of its class."""
-        value = self._histories[version].value(k, name, field)
-        return self._class_name.sub("", value.text) if value else None
-
-    def _ever_defined(self, version: int, fields: set[str]) -> set[str]:
-        trace, history = self._traces[version], self._histories[version]
-        places = product(range(len(trace) + 1), trace.replicas, fields)
-        return {field for k, name, field in places if history.value(k, name, field)}
+    def _ever_defined(self, history: FieldHistory) -> set[str]:
+        trace = self._traces[0]
+        fields: set[str] = set()
+        for k in range(len(trace) + 1):
+            for name in trace.replicas:
+                fields.update(self._values(history, k, name))
+        return fields
 
     def _fields_in_use(self, k: int, name: str) -> set[str]:
         versions = [history.all_rows(k, name) for history in self._histories]
         return {field for version in versions for field, rows in version.items() if rows != _EMPTY}
+
+
+def _place(k: int, name: str, fields: Sequence[str]) -> str:
+    when = f"in step {k}" if k else "at the start"
+    noun = "field" if len(fields) == 1 else "fields"
+    quoted = [f"“{field}”" for field in fields]
+    return f"{when}, in {name}'s {noun} {series(quoted)}"
 
 
 @remembered
@@ -117,5 +133,6 @@ def _is_repeatable(trace: Trace) -> bool:
         return trace.recorded_fields.has_same_data(fields_in_run(trace))
     if trace.version in trace.family.versions.values():
         return True
-    again = extra_run(trace.version, lambda: Trace(trace.family, trace.version, *trace.case))
+    run = partial(Trace, trace.family, trace.version, *trace.case)
+    again = extra_run(trace.version, run)
     return again is not None and fields_in_run(trace).has_same_data(fields_in_run(again))

@@ -155,7 +155,7 @@ class FieldHistory:
         return history
 
     def value(self, k: int, name: str, label: str) -> Written | None:
-        """Return the value of a field after k steps, even if it is hidden or drawn in parts; or None if it has none."""
+        """Return the value of a field after k steps, or None. The field may be hidden, or drawn in parts."""
         fields = self._after[k][name].fields
         return fields.get(self._prefix + label) or fields.get(label)
 

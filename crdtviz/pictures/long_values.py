@@ -23,7 +23,7 @@ def unique_length(ids: Collection[str]) -> int:
 
 
 def with_short_ids(text: str, length: int) -> str:
-    """Write only the first characters of each id in a text. An integer stays whole, or else gets its power of ten."""
+    """Write only the first characters of each id in a text. A shortened integer ends with its power of ten."""
 
     def prefix(found: re.Match) -> str:
         whole: str = found[0]

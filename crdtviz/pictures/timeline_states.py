@@ -113,7 +113,7 @@ class VersionStates:
 
     @property
     def has_cause(self) -> bool:
-        """Whether a cause is known. Those of the fixed version, such as a wrong clock, explain no difference."""
+        """Whether it has a cause that can explain a difference. One in the fixed version, such as a clock, cannot."""
         return bool(self._causes) and self.trace.version is not self.trace.family.fixed
 
     def has_box(self, k: int, name: str) -> bool:
@@ -346,10 +346,11 @@ class StateTimeline:
         """
         tables = comparison.tables(k, name)
         first = _with_fields(self.versions[0].box(k, name), tables[0])
+        differing = comparison.differing_values(k, name)
         for number, differences in enumerate(comparison.differences(k, name)):
             box = self.versions[number].box(k, name)
             has_same_verdict = _with_fields(box, tables[0]) == first
-            all_differ = all(comparison.values_differ(number, k, name, field) for field, _ in differences)
+            all_differ = differing[number].issuperset(dict(differences))
             if has_same_verdict and not differences:
                 yield first
             elif all_differ and len(differences) <= len(tables[number]):

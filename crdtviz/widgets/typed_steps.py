@@ -70,7 +70,7 @@ def read_steps(
     events, replicas = read_schedule(events, [*known, *new], family.events)
     check_picture(events, replicas)
     items = {family.item(event) for event in events}
-    accepted = {*known, *(name for name in new if name not in items)}  # not "pills" in `ben gets pills`
+    accepted = set(replicas) - items.intersection(new)  # "pills" in `ben gets pills` stays doubtful
     doubts = [doubt for doubt in reading.doubts if doubt.replica not in accepted]
     return Typed(events, replicas, doubts)
 

@@ -123,9 +123,9 @@ def test_a_wrong_clock_does_not_replace_the_first_difference():
     assert says(StateTimeline(traces).alt_text(), "clock … first difference … step 3")
 
 
-def legend_of(*arguments, **options):
+def legend_of(family, steps, *versions):
     """Return the texts of the legend, which are the quiet ones below the bands."""
-    picture = Picture([version.trace for version in compared(*arguments, **options).versions], "fields")
+    picture = Picture([Trace(family, version, steps) for version in versions], "fields")
     end = max(shape.y for shape in picture.sheet.shapes if shape.style == "divider")
     return [text for text in picture.texts if text.y > end and text.style == "quiet"]
 
@@ -139,18 +139,16 @@ def legend_of(*arguments, **options):
     ],
 )
 def test_the_legend_has_at_most_two_lines(family, steps):
-    assert 1 <= len({text.y for text in legend_of(steps, "fixed", "broken", family=family)}) <= 2
+    assert 1 <= len({text.y for text in legend_of(family, steps, "fixed", "broken")}) <= 2
 
 
 def test_the_legend_explains_only_what_the_figure_has():
-    def words(*versions):
-        return " ".join(text.text for text in legend_of("add a x", *versions))
+    def words(*arguments):
+        return " ".join(text.text for text in legend_of(*arguments))
 
-    assert says(words("fixed", OrFixed), "unnamed … empty")
-    assert "unnamed" not in words("fixed", "broken")
-    assert "empty" not in " ".join(
-        text.text for text in legend_of("write a x", "fixed", "broken", family="mv_register")
-    )
+    assert says(words("or_set", "add a x", "fixed", OrFixed), "unnamed … empty")
+    assert "unnamed" not in words("or_set", "add a x", "fixed", "broken")
+    assert "empty" not in words("mv_register", "write a x", "fixed", "broken")
 
 
 def test_only_a_comparison_leaves_out_empty_fields():

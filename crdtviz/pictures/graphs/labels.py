@@ -202,7 +202,12 @@ def forms(
     return found
 
 
-def evidence_lines(notes: Sequence[str], width: float, ink: str, colour: str = "") -> Form:
+def evidence_lines(
+    notes: Sequence[str],
+    width: float,
+    ink: str,
+    colour: str = "",
+) -> Form:
     """Return the evidence of a step. A note follows its heading if both fit into one line, and is below it if not."""
     form: Form = []
     y = 0
