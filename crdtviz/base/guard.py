@@ -108,6 +108,11 @@ def goes_wrong(test: Callable, *arguments: Any, seconds: float = inf) -> bool:
     return result.failed or bool(result.value)
 
 
+def never_fails(test: Callable, *arguments: Any) -> bool:
+    """Return whether a test finds no mistake in many runs. A class with random results can pass a few by chance."""
+    return not any(test(*arguments) for _ in range(20))
+
+
 def in_time(seconds: float, action: Callable[..., Value], *arguments: Any) -> Value:
     """Return the value of a call. Raises TimeoutError after `seconds`, and passes on the errors of the user's code."""
     result = guarded(action, *arguments, seconds=seconds)

@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from typing import Any
 
+from ..base.guard import never_fails
 from ..base.messages import Message
 from ..runs.storage import CONTAINERS, containers, refill  # noqa: F401 (CONTAINERS was defined here)
 
@@ -11,16 +13,20 @@ from ..runs.storage import CONTAINERS, containers, refill  # noqa: F401 (CONTAIN
 def shared_container(version: type, fails: Callable[[], object]) -> str:
     """Name the container whose content makes a test fail, with the remedy; or return "".
 
-    Each one is emptied for one run of the test, and then restored. An error must count as a failure, because the
+    Each one is emptied for some runs of the test, and then restored. An error must count as a failure, because the
     class may need that content.
     """
+
+    def fails_without_content(held: Any) -> object:
+        held.clear()
+        return fails()
+
     for place, held in [*containers(version)]:
         if not held or not fails():
             continue
         content = held.copy()
-        held.clear()
         try:
-            if not fails():
+            if never_fails(fails_without_content, held):
                 remedy = "create it in __init__, and store it in self"
                 return Message(f"All replicas share {place}: {remedy}", "shared-data")
         finally:

@@ -7,7 +7,7 @@ from functools import partial
 
 from ..base.copies import LiteralFreezer
 from ..base.errors import ScheduleError
-from ..base.guard import Case, Outcome, goes_wrong, guarded
+from ..base.guard import Case, Outcome, goes_wrong, guarded, never_fails
 from ..base.messages import Message, combined
 from ..base.surroundings import stopped_clock
 from ..runs.storage import clock_readings
@@ -53,7 +53,7 @@ def report(
 
     def replay() -> Found:
         law = found.law
-        if law == subject.law and not subject.fails(case) and failure(subject, case):
+        if law == subject.law and never_fails(subject.fails, case) and failure(subject, case):
             law = "isolated"  # a trial differs from a Trace only in that it makes no copies
         check_repeatable(family, version, replicas, schedule, law, elements, passed_first=exhaustive, error=found.error)
         if law == subject.law:
@@ -120,7 +120,7 @@ def check_copies(subject: Subject, case: Case, error: str = "", seconds: float =
     seconds: for a run on live objects. One that takes longer does not refute the counterexample.
     """
     fails = partial(goes_wrong, failure, subject, case, False, seconds=seconds)
-    if not fails(Live) and fails(CopiedTogether):
+    if never_fails(fails, Live) and fails(CopiedTogether):
         untested = Message(f"{subject.version.__name__} was not tested:", "untested")
         steps = plot(case.schedule)
         evidence = f"copying loses data. These steps fail on copies, but not on the objects themselves: {steps}."

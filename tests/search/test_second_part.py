@@ -5,7 +5,6 @@ import random
 import sys
 import time
 from pathlib import Path
-from uuid import uuid4
 
 import pytest
 
@@ -132,20 +131,30 @@ def test_a_mistake_in_the_order_of_a_text_is_not_blamed_on_the_clock():
     assert found.schedule and "clock" not in found.note
 
 
-def test_a_class_that_differs_from_run_to_run_is_not_told_that_the_clock_is_the_cause():
+def test_a_class_that_differs_from_run_to_run_is_told_no_other_cause():
+    coin = random.Random()
+
     class Flips(Paths):
+        harmless = {"shared": "but never used"}
+
         def view(self):
             time.time()
             text = super().view()
-            return text[::-1] if uuid4().int % 2 else text
+            return text[::-1] if coin.getrandbits(1) else text
 
-    for _ in range(20):  # by chance, the same mistake can happen several times in a row
+    errors = []
+    for seed in range(100):
+        coin.seed(seed)
         try:
-            hunt("text", Flips)
+            found = hunt("text", Flips)
         except ScheduleError as error:
-            assert "same result every time" in str(error) and "reads the clock" not in str(error)
-            return
-    pytest.fail("the class was never reported")
+            errors.append(str(error))
+        else:  # by chance, the same mistake has happened several times in a row
+            assert found.law == "shows"
+    assert len(errors) > 90
+    for error in errors:
+        assert "same result every time" in error
+        assert "reads the clock" not in error and "harmless" not in error
 
 
 class WithStub(GrowOnly):
