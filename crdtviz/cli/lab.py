@@ -35,8 +35,8 @@ COURSE = (
 # depends on the version of jupyterlab_widgets.
 OLD_WIDGETS = "with ipywidgets 7, JupyterLab may not show games and playgrounds: run `pip install --upgrade ipywidgets`"
 UNTRUSTED = (
-    "Jupyter will show text in place of the pictures in {names}, because it does not trust changed lessons: "
-    "if the changes are your own, choose View > Activate Command Palette > Trust Notebook there"
+    "Jupyter will show text in place of the pictures in {names}, because only lessons that are known to be unchanged "
+    "are trusted: if their content is your own, choose View > Activate Command Palette > Trust Notebook there"
 )
 NOT_KEPT = (
     "Jupyter will show text in place of the pictures in {names}, because it does not keep their signatures: "
@@ -97,7 +97,6 @@ def lay_out(folder: Path) -> None:
     No existing file is changed. A changed lesson may contain any script, so Jupyter decides whether to trust it.
     """
     folder.mkdir(parents=True, exist_ok=True)
-    changed = _changed_in_git()
     config = _configuration()
     untrusted = []
     not_kept = []
@@ -105,14 +104,14 @@ def lay_out(folder: Path) -> None:
         if original.stem not in COURSE:
             continue
         if not _is_notebook(original):
-            _report_damage(original, _how_to_restore(original, changed))
+            _report_damage(original, _how_to_restore(original))
             continue
         copy = folder / original.name  # with `make lab`, this is the original itself
         if not copy.exists():
             shutil.copyfile(original, copy)
         if not _is_notebook(copy):
             _report_damage(copy, "run this command again")
-        elif original.name not in changed and copy.read_bytes() == original.read_bytes():
+        elif _is_unchanged(copy):
             _sign(copy, config)
             if not _is_trusted(copy, config):
                 not_kept.append(copy.name)
@@ -124,18 +123,19 @@ def lay_out(folder: Path) -> None:
         complain(NOT_KEPT.format(names=series(not_kept)))
 
 
-def _changed_in_git() -> list[str]:
-    """Return the names of the lessons whose content differs from the last commit. Without git, none are known."""
-    if not (LESSONS.parent / ".git").exists() or not shutil.which("git"):
-        return []
-    command = ["git", "diff", "--numstat", "--no-renames", "--relative", "HEAD", "--"]
-    done = subprocess.run(command, cwd=LESSONS, capture_output=True)
-    changed = []
-    for line in done.stdout.splitlines():
-        added, removed, name = line.decode(errors="replace").split("\t")
-        if added != "0" or removed != "0":  # git also lists a file if only its mode has changed
-            changed.append(name)
-    return changed
+def _is_unchanged(lesson: Path) -> bool:
+    """Return whether a lesson has the content that it should have, apart from its line endings."""
+    return lesson.read_bytes().splitlines() == _trusted_content(lesson.name).splitlines()
+
+
+def _trusted_content(name: str) -> bytes:
+    """Return a lesson as the last commit has it, or b"" if git cannot read it there. Without git, return the file."""
+    repository = LESSONS.parent / ".git"
+    if not repository.exists() or not shutil.which("git"):
+        return (LESSONS / name).read_bytes()
+    # `git diff` would run filters such as nbstripout, which can both invent a change and hide one.
+    command = ["git", f"--git-dir={repository}", "cat-file", "blob", f"HEAD:notebooks/{name}"]
+    return subprocess.run(command, capture_output=True).stdout
 
 
 def _is_notebook(path: Path) -> bool:
@@ -149,9 +149,9 @@ def _is_notebook(path: Path) -> bool:
     return "cells" in notebook
 
 
-def _how_to_restore(original: Path, changed: list[str]) -> str:
+def _how_to_restore(original: Path) -> str:
     """Return how to get back one of the files from which lessons are copied."""
-    if original.name in changed:
+    if _trusted_content(original.name) and not _is_unchanged(original):
         return f"run `git checkout HEAD -- notebooks/{original.name}` in the clone"
     return "install crdtviz again" if INSIDE else "download that file again"
 

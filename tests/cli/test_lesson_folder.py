@@ -1,5 +1,6 @@
 """`crdtviz lab` signs only the unchanged lessons of the course, and a damaged file does not stop it."""
 
+import os
 import re
 import shutil
 import subprocess
@@ -88,6 +89,68 @@ def test_a_submission_in_place_of_a_lesson_is_not_signed_and_neither_is_its_copy
     lay_out(clone)
     lay_out(tmp_path / "mine")
     assert is_trusted(clone / SECOND) and not is_trusted(clone / FIRST)
+
+
+def install_filter(lessons, command):
+    """Let git pass every notebook through a command before it compares or stores it, as nbstripout does."""
+    (lessons.parent / ".gitattributes").write_text("*.ipynb filter=strip\n")
+    subprocess.run(["git", "config", "filter.strip.clean", command], cwd=lessons, check=True)
+
+
+def test_an_unchanged_lesson_is_signed_without_running_a_filter(clone, capsys):
+    install_filter(clone, "touch filter-has-run; grep -v text/html")
+    os.utime(clone / FIRST, (0, 0))  # git reads a file again only if its time has changed
+    lay_out(clone)
+    assert capsys.readouterr().err == "" and is_trusted(clone / FIRST)
+    assert not (clone.parent / "filter-has-run").exists()
+
+
+def test_a_filter_does_not_hide_a_script(clone):
+    install_filter(clone, "sed s/alert.1.//")
+    write(clone / FIRST, "<script></script>")
+    git(clone, "commit -a -m empty")
+    write(clone / FIRST, SCRIPT)
+    lay_out(clone)
+    assert is_trusted(clone / SECOND) and not is_trusted(clone / FIRST)
+
+
+@pytest.mark.parametrize("option", ["--assume-unchanged", "--skip-worktree"])
+def test_a_change_that_git_is_told_to_ignore_is_not_signed(clone, option):
+    git(clone, f"update-index {option} notebooks/{FIRST}")
+    write(clone / FIRST, SCRIPT)
+    lay_out(clone)
+    assert is_trusted(clone / SECOND) and not is_trusted(clone / FIRST)
+
+
+def test_a_lesson_that_the_commit_does_not_have_is_not_signed(clone):
+    write(clone / "02_or_set.ipynb", SCRIPT)
+    lay_out(clone)
+    assert not is_trusted(clone / "02_or_set.ipynb")
+
+
+def test_nothing_is_signed_if_git_cannot_read_the_commit(clone, capsys):
+    write(clone / FIRST, SCRIPT)
+    (clone.parent / ".git" / "config").write_text("[broken")
+    lay_out(clone)
+    assert not is_trusted(clone / FIRST) and "Trust Notebook" in capsys.readouterr().err
+
+
+def test_a_clone_that_belongs_to_another_user_is_compared_too(clone, monkeypatch):
+    monkeypatch.setenv("GIT_TEST_ASSUME_DIFFERENT_OWNER", "1")
+    write(clone / FIRST, SCRIPT)
+    lay_out(clone)
+    assert is_trusted(clone / SECOND) and not is_trusted(clone / FIRST)
+
+
+@pytest.mark.parametrize("committed", [False, True])
+def test_line_endings_are_no_change(clone, committed):
+    with_lf = (clone / FIRST).read_bytes()
+    (clone / FIRST).write_bytes(with_lf.replace(b"\n", b"\r\n"))
+    if committed:
+        git(clone, "-c core.autocrlf=false commit -a -m crlf")
+        (clone / FIRST).write_bytes(with_lf)
+    lay_out(clone)
+    assert is_trusted(clone / FIRST)
 
 
 def test_a_changed_lesson_that_was_signed_stays_trusted(clone, capsys):
