@@ -43,7 +43,7 @@ def _why_not_comparable(item: Any) -> str:
     stored = item.parent.nb.metadata.get(DRAWN_WITH)
     if not stored:
         return f"{item.path.name} does not say which matplotlib drew its figures. Only `make notebooks` records that."
-    current = renderer_in(item.path.parent)
+    current = renderer_in(item.path.parent, item.parent.kernel.km.kernel_name)
     if current != stored:
         return f"They were stored with {stored}, but this run has {current}."
     return ""

@@ -30,10 +30,13 @@ _CHANGED_FIGURES = pytest.StashKey[list[str]]()
 
 
 def pytest_configure(config: pytest.Config) -> None:
-    """Choose the notebooks if no path is given, and name the file of replacements."""
+    """Choose the notebooks and the kernel if none are named, and name the file of replacements."""
     uses_nbval = config.getoption("nbval", False) or config.getoption("nbval_lax", False)
     if uses_nbval and config.args_source is pytest.Config.ArgsSource.TESTPATHS:
         config.args = list(NOTEBOOKS)
+    # JupyterLab saves the name of its kernel in a notebook, and that kernel may not exist here.
+    if uses_nbval and not config.option.nbval_kernel_name and not config.option.current_env:
+        config.option.nbval_current_env = True
     # As an option in pyproject.toml, this path would depend on the current folder.
     if not config.getoption("nbval_sanitize_with", None) and not config.getoption("sanitize_with", None):
         config.option.nbval_sanitize_with = str(REPLACEMENTS)

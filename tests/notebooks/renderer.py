@@ -16,7 +16,7 @@ _WITHOUT_EFFECT = ("backend", "backend_fallback", "interactive")
 
 
 @cache
-def renderer_in(folder: Path) -> str:
+def renderer_in(folder: Path, kernel_name: str = "python3") -> str:
     """Return the description for the notebooks in a folder.
 
     This asks a new kernel, because settings can come from that folder and from IPython's start-up files.
@@ -24,7 +24,7 @@ def renderer_in(folder: Path) -> str:
     from nbval.kernel import RunningKernel
 
     call = f"runpy.run_path({__file__!r})['_describe']()"
-    kernel = RunningKernel("python3", cwd=str(folder))
+    kernel = RunningKernel(kernel_name, cwd=str(folder))
     try:
         reply = kernel.kc.execute("import runpy", user_expressions={"call": call}, reply=True, timeout=600)
     finally:

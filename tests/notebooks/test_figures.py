@@ -1,6 +1,8 @@
 """nbval fails if a figure is drawn wrongly, but not because of rounding, or another matplotlib or its settings."""
 
+import json
 import random
+import sys
 from io import BytesIO
 
 import nbformat
@@ -110,17 +112,39 @@ def with_fault(stored, fault):
     return notebook
 
 
-def replay(folder, *notebooks):
-    """Replay some notebooks, each in its own process, as `make nbval` can."""
+def replay(folder, *notebooks, options=()):
+    """Replay some notebooks. If there are several, each gets its own process, as with `make nbval`."""
     for number, notebook in enumerate(notebooks):
         nbformat.write(notebook, folder / f"lesson{number}.ipynb")
-    processes = ["-n", len(notebooks), "--dist", "loadfile", "-rN"]
-    return nbval("-c", REPOSITORY / "pyproject.toml", "--rootdir", folder, *processes, ".", folder=folder)
+    if len(notebooks) > 1:
+        options = [*options, "-n", len(notebooks), "--dist", "loadfile"]
+    return nbval("-c", REPOSITORY / "pyproject.toml", "--rootdir", folder, "-rN", *options, ".", folder=folder)
+
+
+def install_kernel(folder, name, python):
+    """Write the files of a kernel that sets the variable MY_KERNEL."""
+    command = [python, "-m", "ipykernel_launcher", "-f", "{connection_file}"]
+    settings = {"argv": command, "display_name": name, "language": "python", "env": {"MY_KERNEL": "yes"}}
+    path = folder / "kernels" / name / "kernel.json"
+    path.parent.mkdir(parents=True)
+    path.write_text(json.dumps(settings))
 
 
 @pytest.mark.slow
 @pytest.mark.everyday
 class TestReplay:
+    @pytest.mark.parametrize("options", [[], ["--nbval-kernel-name=mine"]], ids=["default", "named"])
+    def test_the_kernel_that_a_lesson_names_need_not_exist(self, stored, tmp_path, monkeypatch, options):
+        install_kernel(tmp_path, "python3", python="/deleted/bin/python")
+        install_kernel(tmp_path, "mine", python=sys.executable)
+        monkeypatch.setenv("JUPYTER_PATH", str(tmp_path))
+        notebook = with_fault(stored, "")
+        notebook.metadata.kernelspec.name = "conda-env-course-py"
+        notebook.cells[2].source = NO_ARROWS + "\n" + notebook.cells[2].source
+        notebook.cells.append(new_code_cell(f"import os\nassert ('MY_KERNEL' in os.environ) == {bool(options)}"))
+        report = replay(tmp_path, notebook, options=options).stdout
+        assert "1 failed, 3 passed" in report and "A figure looks different" in report
+
     @pytest.mark.parametrize("fault", [NO_ARROWS, OTHER_STEPS], ids=["missing arrows", "other steps"])
     def test_a_wrong_figure_fails_and_leaves_three_pictures_until_it_is_fixed(self, stored, tmp_path, fault):
         report = replay(tmp_path, with_fault(stored, fault)).stdout
