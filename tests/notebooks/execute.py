@@ -1,7 +1,7 @@
 """Execute the notebooks and save them so that doing it again changes no byte.
 
 python -m tests.notebooks.execute             # all lessons and exercises, in place
-python -m tests.notebooks.execute 01 02       # the lessons whose names begin so
+python -m tests.notebooks.execute 01 02       # two lessons, by the beginning of their names
 python -m tests.notebooks.execute my_02       # a notebook that is not a lesson
 """
 
@@ -95,23 +95,30 @@ def chosen(names: Sequence[str], folder: Path) -> list[Path]:
     if not names:
         return course
     paths = set()
+    files = course + other_notebooks(folder)
     for name in names:
-        start = Path(name).name.removesuffix(".ipynb")
-        found = [path for path in course if path.stem.startswith(start)] or _named_other(start, folder)
+        found = _fitting(Path(name), files, folder.parent)
         if not found:
-            known = ", ".join(path.stem for path in course + other_notebooks(folder)) or "none"
-            raise SystemExit(f"no lesson is named {start}…; give one of these names in full: {known}")
+            known = ", ".join(path.stem for path in files) or "none"
+            raise SystemExit(f"no lesson is named {name}…; give one of these names in full: {known}")
+        if len(found) > 1:
+            listed = ", ".join(str(path.relative_to(folder.parent)) for path in found)
+            raise SystemExit(f"{name} fits several notebooks; give one of these in full: {listed}")
         paths.update(found)
     return sorted(paths)
 
 
-def _named_other(start: str, folder: Path) -> list[Path]:
-    """Return the notebook outside the course that the start of a name stands for, or none if that is ambiguous."""
-    found = [path for path in other_notebooks(folder) if path.stem.startswith(start)]
-    fits_missing_lesson = any(lesson.startswith(start) for lesson in COURSE)
-    if len(found) > 1 or fits_missing_lesson:
-        return [path for path in found if path.stem == start]
-    return found
+def _fitting(name: Path, files: list[Path], root: Path) -> list[Path]:
+    """Return the files that fit a name, which may be incomplete. A folder in it is relative to `root`."""
+    if len(name.parts) > 1:
+        files = [path for path in files if path.parent.resolve() == (root / name.parent).resolve()]
+    exact = [path for path in files if name.name in (path.name, path.stem)]
+    if name.suffix == ".ipynb" or name.name in COURSE:
+        return exact
+    found = [path for path in files if path.stem.startswith(name.name)]
+    if any(lesson.startswith(name.name) for lesson in COURSE):  # it does not stand for a student's copy
+        return [path for path in found if path.stem in COURSE or path in exact]
+    return exact or found
 
 
 def main(arguments: list[str] | None = None, folder: Path = NOTEBOOKS) -> int:

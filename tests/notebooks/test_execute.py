@@ -7,6 +7,7 @@ import nbformat
 import pytest
 from nbformat.sign import NotebookNotary
 
+from tests import says
 from tests.notebooks import execute
 
 PLAYER = """\
@@ -98,6 +99,7 @@ def test_an_exercise_is_saved_without_a_result_and_without_its_widgets(tmp_path)
         (["01_lww_element_set-Copy1"], ["01_lww_element_set-Copy1"]),
         (["01", "notebooks/Untitled.ipynb"], ["01_lww_element_set", "Untitled"]),
         (["96"], ["96_votes"]),
+        (["Untitled"], ["Untitled"]),
     ],
 )
 def test_a_notebook_outside_the_course_is_executed_only_if_it_is_named(folder, names, executed):
@@ -110,3 +112,29 @@ def test_the_number_of_a_missing_lesson_does_not_stand_for_a_students_copy(folde
     (folder / "01_lww_element_set.ipynb").rename(folder / "01_mine.ipynb")
     with pytest.raises(SystemExit, match="01_mine"):
         execute.chosen(["01"], folder)
+
+
+@pytest.mark.parametrize("name", ["01.ipynb", "notebooks/01.ipynb", "./notebooks/01.ipynb", "{}/01.ipynb"])
+def test_the_name_of_a_file_wins_over_the_beginning_of_a_lessons_name(folder, name):
+    (folder / "01.ipynb").touch()
+    assert execute.chosen([name.format(folder)], folder) == [folder / "01.ipynb"]
+
+
+@pytest.mark.parametrize("name", ["notebooks/01.ipynb", "submissions/01_lww_element_set.ipynb", "submissions/01"])
+def test_another_file_does_not_stand_for_a_lesson(folder, name):
+    with pytest.raises(SystemExit, match=name):
+        execute.chosen([name], folder)
+
+
+@pytest.mark.parametrize(
+    ("name", "files"),
+    [("0", "01_lww_element_set … 02_or_set"), ("02", "02_or_set … 02.ipynb"), ("my", "my_01 … my_02")],
+)
+def test_a_name_that_fits_several_files_lists_them_and_nothing_is_written(folder, name, files):
+    for other in ("02_or_set", "02", "my_01", "my_02"):
+        nbformat.write(notebook(SET), folder / f"{other}.ipynb")
+    before = {path: path.read_bytes() for path in folder.iterdir()}
+    with pytest.raises(SystemExit) as caught:
+        execute.main(["01", name], folder)
+    assert says(str(caught.value), files)
+    assert {path: path.read_bytes() for path in folder.iterdir()} == before
