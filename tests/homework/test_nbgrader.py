@@ -3,6 +3,7 @@
 import re
 from textwrap import dedent
 from types import SimpleNamespace
+from unittest.mock import patch
 
 import pytest
 from nbformat.v4 import new_code_cell, new_notebook
@@ -62,6 +63,26 @@ def test_the_teacher_can_list_the_notebooks_whose_tests_did_not_finish(tmp_path)
     remark, _points = outputs_for(RIGHT.decode(), tmp_path, hurried)
     assert remark.name == "stdout" and re.search(UNFINISHED, remark.text)
     assert not re.search(UNFINISHED, CELL), "every notebook has this code"
+
+
+def test_a_wrong_class_is_listed_too_if_the_time_limit_has_cost_it_schedules(forever, short_limits, capsys):
+    namespace = {}
+    exec(ANSWERS["never removes"], namespace)
+
+    class SometimesWaits(namespace["MySet"]):
+        def __init__(self, me, members):
+            super().__init__(me, members)
+            self.merges = 0
+
+        def merge(self, source):
+            self.merges += 1
+            if self.merges == 3:
+                forever()
+            super().merge(source)
+
+    with patch("logging.disable"):  # it would stay disabled for all later tests
+        exec(CELL.replace("seconds = 20", "seconds = 0.1"), {"MySet": SometimesWaits})
+    assert re.search(UNFINISHED, capsys.readouterr().out)
 
 
 def test_only_the_cell_with_the_tests_gets_more_time():
