@@ -1,7 +1,7 @@
 """Explanations stay true when a story or a class changes a little. The stories are random, with fixed seeds."""
 
 import re
-from collections import Counter
+from collections import Counter, defaultdict
 from functools import cache
 
 import pytest
@@ -66,6 +66,15 @@ def with_rule_of(family, version, **methods):
     return type("Mine", (data_type.base,), {data_type.rule: rule, **methods})
 
 
+def outlined_as_missing(trace):
+    """The replicas whose missing data is outlined, by step."""
+    names = defaultdict(list)
+    for (k, name), box in boxes(trace).items():
+        if box.missing.outlined:
+            names[k].append(name)
+    return names
+
+
 def ignores_adds(self, source):
     self.removes = source.removes | self.removes
 
@@ -80,14 +89,12 @@ def test_an_unrelated_update_does_not_turn_missing_data_into_wrong_data(family, 
     compared = 0
     for story in stories(family):
         trace = Trace(family, version, story, REPLICAS)
-        for (k, name), box in boxes(trace).items():
-            if not box.missing.outlined:
-                continue
+        for k, names in outlined_as_missing(trace).items():
             for replica in filter(None, trace.parties(k)):
                 for kind, *arguments in updates:
                     longer = [*story[: k - 1], (kind, replica, *arguments), *story[k - 1 :]]
                     changed = boxes(Trace(family, version, longer, REPLICAS))
-                    assert not changed[k + 1, name].stored.outlined, longer
+                    assert not any(changed[k + 1, name].stored.outlined for name in names), longer
                     compared += 1
     assert compared
 
@@ -153,18 +160,21 @@ def harmless_methods(family):
 def test_a_harmless_subclass_has_the_same_views_and_no_other_causes(family, version):
     for story in stories(family, 5):
         parent = Trace(family, version, story, REPLICAS)
+        parent_causes = causes(parent)
+        parent_places = StateGraph(parent).places
+        parent_faults = all_faults(parent)
         for methods in harmless_methods(family):
             copy = Trace(family, with_rule_of(family, version, **methods), story, REPLICAS)
             assert copy.screens == parent.screens
-            assert causes(copy) == causes(parent), story
-            assert StateGraph(copy).places == StateGraph(parent).places, story
+            assert causes(copy) == parent_causes, story
+            assert StateGraph(copy).places == parent_places, story
             if "__init__" in methods:
                 assert violated_law(copy) == violated_law(parent), story
 
             # Its stored data is not examined, so a merge that changes its source is described in fewer words.
             child = Trace(family, type("Mine", (parent.version,), methods), story, REPLICAS)
             assert child.screens == parent.screens
-            assert all_faults(child).keys() <= all_faults(parent).keys(), story
+            assert all_faults(child).keys() <= parent_faults.keys(), story
 
 
 def does_nothing(self, *arguments):

@@ -2,6 +2,7 @@
 
 import inspect
 from collections.abc import Iterator
+from functools import cache
 
 import pytest
 
@@ -20,8 +21,13 @@ def methods_with_a_step(made):
             yield pytest.param(made, name, id=f"{made.__name__}.{name}")
 
 
+@cache
+def player_for(family):
+    return Player(family, SCHEDULES[family])
+
+
 def call(made, name, family, step):
-    player = Player(family, SCHEDULES[family])
+    player = player_for(family)
     trace = player.traces[0]
     values = {"k": step, "name": "ben", "item": "eggs", "element": "eggs", "count": 1, "law": "shows", "effort": 1000}
     if made is Trace:
