@@ -1,6 +1,6 @@
 """Mark tests and their cases: `make test` leaves out slow ones, and some need a library that has a wheel."""
 
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from typing import Any
 
 import pytest
@@ -21,9 +21,18 @@ def everyday(*arguments: Any, **options: Any) -> Any:
 
 def slow_except(values: Iterable, *quick: Any) -> list:
     """The values of one argument, of which only some are quick, as in `slow_except(FAMILIES, "or_set")`."""
+    return _marked_except(slow, values, quick)
+
+
+def everyday_except(values: Iterable, *quick: Any) -> list:
+    """Like `slow_except`, but .ci/run includes the slow values."""
+    return _marked_except(everyday, values, quick)
+
+
+def _marked_except(mark: Callable, values: Iterable, quick: tuple) -> list:
     values = [*values]
     assert all(value in values for value in quick), f"{quick} are not all among the cases"
-    return [value if value in quick else slow(value) for value in values]
+    return [value if value in quick else mark(value) for value in values]
 
 
 def left_out(**environment: str) -> set[str]:

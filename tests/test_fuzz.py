@@ -183,6 +183,8 @@ def test_classes_that_lie(short_limits, family, data):
     judged(family, type("Lies", (fixed,), {name: data.draw(st.sampled_from(DOES)) for name in names}))
 
 
+@pytest.mark.slow
+@pytest.mark.everyday
 @FEW
 @given(st.sampled_from([*FAMILIES]), st.sampled_from(DOES))
 @example(family="causal_context", does=says(["\ud800"]))

@@ -4,6 +4,7 @@ import pytest
 
 from crdtviz import Playground
 from tests.browser.accessibility import unreadable
+from tests.cases import everyday
 
 # what Colab changes, in src/index.css of github.com/googlecolab/colab-cdn-widget-manager; the colours are our own
 COLAB = 'theme=dark style="--jp-layout-color0:#fff;--jp-layout-color2:#444;--jp-ui-font-color1:#ddd"'
@@ -16,7 +17,7 @@ def as_html(widget):
     return f'<div class="{" ".join(widget._dom_classes)}">{text}{inside}</div>'
 
 
-@pytest.mark.parametrize("root", ["", COLAB], ids=["no variables", "Colab"])
+@pytest.mark.parametrize("root", ["", everyday(COLAB)], ids=["no variables", "Colab"])
 def test_a_panel_is_readable_on_a_dark_page(context, root):
     panel = as_html(Playground("or_set", "add ana milk"))
     with context.new_page() as page:

@@ -13,7 +13,7 @@ from tests.browser.firefox import FIREFOX, Firefox
 from tests.browser.lab import step_through
 from tests.browser.measures import PLACES, SMALLEST
 from tests.browser.players import MOST_WITH_CODE, THEMES, document, shown
-from tests.cases import slow, slow_except
+from tests.cases import everyday, slow, slow_except
 from tests.notebooks.lessons import LESSONS, WITH_VERSIONS
 from tests.notebooks.pictures import player_of
 
@@ -37,7 +37,7 @@ def test_next_to_the_list_of_files_the_columns_are_side_by_side_and_fit(plain, p
     assert len(columns) == 3 and len({column.bounding_box()["y"] for column in columns}) == 1
 
 
-@pytest.mark.parametrize("width", [254, 914])
+@pytest.mark.parametrize("width", [254, everyday(914)])
 def test_without_scripts_each_view_is_one_click_away_and_has_its_own_legend(plain, width):
     plain.set_content(document([player_of(LESSONS[2])], width))
     plain.locator("[name=step]").last.check(force=True)
@@ -165,6 +165,8 @@ def test_firefox_puts_them_side_by_side_again_after_it_has_tried_a_larger_size(t
         assert len(set(window.run(tops))) == 1 and window.run("parseFloat(player.style.zoom)") > 100
 
 
+@pytest.mark.slow
+@pytest.mark.everyday
 def test_the_fixed_rule_is_not_in_sight_below_the_exercise_until_a_step_is_taken(plain):
     plain.set_content(document([player_of(WITH_VERSIONS[-1])]))
     plain.get_by_label("Code", exact=True).check()

@@ -9,7 +9,7 @@ import pytest
 
 from tests.binder import run_tool
 from tests.browser.lab import play
-from tests.cases import slow_except
+from tests.cases import everyday, slow
 from tests.notebooks.execute import EVERY, NOTEBOOKS
 
 LESSONS = [path.stem for path in EVERY]
@@ -38,7 +38,7 @@ def site(tmp_path_factory):
     return folder
 
 
-@pytest.mark.parametrize("name", slow_except(["index", *LESSONS], LESSONS[1]))
+@pytest.mark.parametrize("name", [*map(slow, ["index", LESSONS[0], *LESSONS[2:]]), everyday(LESSONS[1])])
 def test_a_page_needs_nothing_but_itself(chromium, site, name):
     path = site / f"{name}.html"
     assert path.stat().st_size < 500_000
@@ -54,6 +54,8 @@ def test_a_page_needs_nothing_but_itself(chromium, site, name):
         assert asked == [path.as_uri()]
 
 
+@pytest.mark.slow
+@pytest.mark.everyday
 def test_the_players_of_a_page_step_by_keys(plain, site):
     plain.set_content((site / f"{LESSONS[1]}.html").read_text(encoding="utf-8"))
     players = plain.locator(".crdtviz:has([name=step])")
@@ -78,6 +80,8 @@ def test_on_paper_only_the_last_page_answers_a_question(chromium, site, name):
             assert picture.locator(".phone .is:visible, .told:visible, .flag:visible").count() == 0
 
 
+@pytest.mark.slow
+@pytest.mark.everyday
 def test_the_index_leads_to_every_lesson_and_no_link_is_dead(site):
     pages = {path.name: path.read_text(encoding="utf-8") for path in Path(site).iterdir()}
     links = {name: set(re.findall(r'href="([^"#:]+)["#]', page)) for name, page in pages.items()}

@@ -126,10 +126,10 @@ def test_a_view_that_the_reader_has_chosen_stays_after_an_edit(tab, view):
     expect(player.get_by_role("radio", name=view)).to_be_checked()
 
 
-@pytest.mark.parametrize("width", [940, 1000, 1160])  # a playground, a walkthrough, and full screen
+@pytest.mark.parametrize("width", [940, everyday(1000), everyday(1160)])  # a playground, a walkthrough, and full screen
 @pytest.mark.parametrize(
     ("family", "steps"),
-    [("tombstone_gc", DESK), ("mv_register", TITLES), ("lww_element_set", SHOPPING)],
+    [("tombstone_gc", DESK), everyday("mv_register", TITLES), everyday("lww_element_set", SHOPPING)],
     ids=["desk", "titles", "shopping"],
 )
 def test_the_timeline_shows_short_items_whole_and_its_legend_explains_all_signs(plain, family, steps, width):

@@ -95,6 +95,8 @@ def test_a_clicker_leads_through_a_class(projector, folder, name, width, height)
     assert {url.partition("#")[0] for url in asked} == {(folder / f"{name}.html").as_uri()}
 
 
+@pytest.mark.slow
+@pytest.mark.everyday
 def test_a_comparison_has_the_large_views_of_full_screen(projector, folder):
     projector.goto((folder / "class-2.html").as_uri())
     name = projector.locator("section.versions").first.get_attribute("data-name")
@@ -109,6 +111,8 @@ def test_a_comparison_has_the_large_views_of_full_screen(projector, folder):
     assert min(screens.whole(projector)["graphs"]) >= screens.LEGIBLE
 
 
+@pytest.mark.slow
+@pytest.mark.everyday
 def test_one_press_is_one_step_wherever_somebody_clicked(projector, folder):
     page, address = projector, (folder / "class-1.html").as_uri()
     page.goto(f"{address}#who-sees-milk")

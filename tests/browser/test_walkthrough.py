@@ -120,6 +120,8 @@ def test_firefox_fills_the_screen_from_a_plain_page(tmp_path):
             assert bool(found["code"]) == (view == "Code")
 
 
+@pytest.mark.slow
+@pytest.mark.everyday
 def test_graphs_shrink_by_up_to_a_fifth_before_the_columns_stack(plain):
     plain.set_content(document([player_of(LESSONS[2])]))
     side_by_side, stacked = [], []

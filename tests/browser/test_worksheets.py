@@ -25,6 +25,8 @@ def test_each_sheet_is_short(folder):
         assert 1 <= count <= 7, pages
 
 
+@pytest.mark.slow
+@pytest.mark.everyday
 def test_a_sheet_can_be_read_on_a_phone(chromium, tmp_path):
     write_pages(tmp_path)
     with chromium.new_context(java_script_enabled=False, viewport={"width": 390, "height": 800}) as profile:

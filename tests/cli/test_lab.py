@@ -3,6 +3,7 @@
 import pytest
 
 from crdtviz.cli.entry import main
+from tests.cases import everyday
 
 
 @pytest.fixture
@@ -26,11 +27,11 @@ def lab(tmp_path, monkeypatch):
     ("words", "folder", "passed"),
     [
         ("--port 8899", "crdtviz-lessons", "--port=8899"),
-        ("--ServerApp.port 8899 --ip 127.0.0.1", "crdtviz-lessons", "--ServerApp.port=8899 --ip=127.0.0.1"),
+        everyday("--ServerApp.port 8899 --ip 127.0.0.1", "crdtviz-lessons", "--ServerApp.port=8899 --ip=127.0.0.1"),
         ("--port 8899 mine", "mine", "--port=8899"),
-        ("--port=8899 mine", "mine", "--port=8899"),
+        everyday("--port=8899 mine", "mine", "--port=8899"),
         ("--no-browser mine", "mine", "--no-browser"),
-        ("port --port 8899 --no-browser", "port", "--port=8899 --no-browser"),
+        everyday("port --port 8899 --no-browser", "port", "--port=8899 --no-browser"),
     ],
 )
 def test_the_value_of_an_option_is_not_the_folder(lab, tmp_path, words, folder, passed):

@@ -19,7 +19,7 @@ from crdtviz.records.cases import RECORDS, fixtures
 from crdtviz.schedules import formats
 from crdtviz.search import judge
 from tests import says
-from tests.cases import slow
+from tests.cases import everyday, slow
 
 LIST = "# a list\nadd a milk 1\nmerge a b\nrem b milk 2\nmerge b a\n"
 WORDS = """\
@@ -169,6 +169,8 @@ def test_names_cannot_break_a_line_or_drive_the_terminal(cli):
     assert printable("é 🥛 ‏א") == "é 🥛 ‏א"
 
 
+@pytest.mark.slow
+@pytest.mark.everyday
 def test_hunt_finds_the_shortest_schedule(cli):
     status, out, _ = cli("hunt", "lww_element_set", "broken")
     assert status == 0 and says(out, "after 3 steps:\n1. a adds x")
@@ -194,6 +196,8 @@ def test_an_interrupt_ends_a_hunt_at_once_and_says_how_far_it_came(cli):
     assert (hunting.returncode, out) == (130, "") and says(err, "crdtviz: stopped … steps") and err.count("\n") == 1
 
 
+@pytest.mark.slow
+@pytest.mark.everyday
 def test_a_hunt_that_finds_nothing_tries_longer_schedules(cli, small_search, limit_memory):
     limit_memory(10**6)  # unlike a time limit, this ends the hunt at the same length on every machine
     found = json.loads(cli("hunt", "mv_register", "fixed", "--seconds", 60, "--json")[1])
@@ -383,8 +387,8 @@ def test_a_wrong_clock_in_the_json_of_a_hunt_is_applied_without_a_warning(cli, c
     assert says(out, "its clock says … Should be")
 
 
-@pytest.mark.parametrize("method", ["merge", "add"])
-@pytest.mark.parametrize("out", ["a.svg", "a.html"])
+@pytest.mark.parametrize("method", ["merge", everyday("add")])
+@pytest.mark.parametrize("out", ["a.svg", everyday("a.html")])
 def test_draw_stops_an_infinite_loop_as_run_does(cli, monkeypatch, method, out):
     monkeypatch.setattr("crdtviz.cli.commands.SECONDS", -1)
     loops = f"\nclass Loops(Right):\n    def {method}(self, other):\n        while True:\n            pass\n"

@@ -8,6 +8,7 @@ from pathlib import Path
 import pytest
 
 from tests import says
+from tests.cases import everyday
 
 
 @pytest.fixture
@@ -35,7 +36,7 @@ def crdtviz(tmp_path):
         ("lab --port 8899 mine", "jupyterlab ipywidgets"),
         ("draw or_set --schedule steps.txt --out a.svg", "matplotlib"),
         ("draw or_set --schedule steps.txt --out a.pdf --graph", "matplotlib"),
-        ("marks or_set export", "PyYAML"),
+        everyday("marks or_set export", "PyYAML"),
     ],
 )
 def test_a_missing_package_is_named_in_one_line(crdtviz, tmp_path, command, package):
@@ -66,6 +67,8 @@ def test_other_commands_need_only_jinja2(crdtviz, command):
     assert (done.returncode, done.stderr) == (0, "")
 
 
+@pytest.mark.slow
+@pytest.mark.everyday
 @pytest.mark.parametrize("more", [[], ["networkx"]])
 def test_a_page_has_its_merge_graph_or_says_that_it_needs_networkx(crdtviz, tmp_path, more):
     done = crdtviz("draw or_set --schedule steps.txt --out a.html --graph", ["jinja2", "markupsafe", *more])
@@ -76,6 +79,8 @@ def test_a_page_has_its_merge_graph_or_says_that_it_needs_networkx(crdtviz, tmp_
         assert ("pip install networkx" in text) == (not more)
 
 
+@pytest.mark.slow
+@pytest.mark.everyday
 def test_timelines_do_not_need_networkx():
     code = "import sys; sys.modules['networkx'] = None; from crdtviz import Trace, timeline; "
     code += "trace = Trace('or_set', 'broken', 'add a x; add b y'); timeline(trace); timeline(trace, states=True)"

@@ -8,6 +8,7 @@ from pathlib import Path
 import pytest
 
 from tests import REPOSITORY, says
+from tests.cases import everyday, everyday_except
 from tests.homework.mocks import RIGHT, lay_out
 
 COMMAND = Path(sys.executable).with_name("crdtviz")
@@ -61,8 +62,10 @@ def test_the_regression_test_for_a_file_in_a_package_can_import_it(folder):
     assert run(folder, sys.executable, "-c", test).returncode == 0
 
 
-@pytest.mark.parametrize("place", ["../hw.py", "hw.py", "hw"])
-@pytest.mark.parametrize("options", [["--out", "a.svg"], ["--out", "a.html", "--graph"]], ids=["timeline", "graph"])
+@pytest.mark.parametrize("place", everyday_except(["../hw.py", "hw.py", "hw"], "hw.py"))
+@pytest.mark.parametrize(
+    "options", [["--out", "a.svg"], everyday(["--out", "a.html", "--graph"])], ids=["timeline", "graph"]
+)
 def test_a_file_in_the_current_folder_does_not_replace_a_library(place, options, tmp_path):
     files = {f"here/{name}.py": b"1 / 0" for name in ("timeit", "networkx", "gzip")}
     lay_out(tmp_path, files | {"hw.py": RIGHT, "here/hw.py": RIGHT})
@@ -76,7 +79,7 @@ def test_a_file_elsewhere_gets_the_standard_library_and_then_the_current_folder(
     assert "a shows milk" in run(tmp_path / "here", COMMAND, "run", "or_set", "../hw.py:MySet", "-").stdout
 
 
-@pytest.mark.parametrize("init", ["1 / 0", "raise SystemExit(1)", "def ("])
+@pytest.mark.parametrize("init", ["1 / 0", everyday("raise SystemExit(1)"), everyday("def (")])
 def test_a_file_can_fall_back_on_a_plain_import_if_its_package_fails(init, tmp_path):
     imports = b"try:\n    from .util import x\nexcept ImportError:\n    from util import x\n"
     files = {

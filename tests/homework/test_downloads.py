@@ -230,6 +230,8 @@ def test_the_only_student_in_an_archive_stays_one_student(helper, tmp_path):
     assert students(tmp_path / "all.zip", tmp_path) == [("ana", "")]
 
 
+@pytest.mark.slow
+@pytest.mark.everyday
 @pytest.mark.parametrize("other", [WRONG, b"print('to do')"], ids=["two students", "one student"])
 def test_the_summary_says_how_an_inner_folder_was_read(other, tmp_path):
     lay_out(tmp_path, {"all.zip": zipped({"cs/hw/ana.py": WRONG, "cs/hw/ben.py": other})})

@@ -31,6 +31,8 @@ def test_a_log_in_a_string_costs_half_of_the_points(tmp_path, short_exams):
     assert row["total"] == "50" and "grows" in row["remark"]
 
 
+@pytest.mark.slow
+@pytest.mark.everyday
 def test_growth_that_could_not_be_measured_earns_no_point(tmp_path):
     version = load(f"{solution(tmp_path, 'only the last step')}:MySet")
     crashing = type("Crashing", (version,), {"rem": lambda self, song: 1 / 0})

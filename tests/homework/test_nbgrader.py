@@ -8,7 +8,7 @@ from unittest.mock import patch
 import pytest
 from nbformat.v4 import new_code_cell, new_notebook
 
-from tests.cases import slow
+from tests.cases import everyday, slow
 from tests.homework.mocks import HERE, RIGHT
 from tests.notebooks.execute import KERNELSPEC, client
 from tests.project.manual import read
@@ -49,7 +49,7 @@ def outputs_for(answer, folder, cell=CELL):
 
 @pytest.mark.parametrize(
     ("answer", "points"),
-    [slow("logs, warns and prints", 30), slow("never removes", 3), ("shows nothing", 0)],
+    [slow("logs, warns and prints", 30), slow("never removes", 3), everyday("shows nothing", 0)],
 )
 def test_the_only_output_of_the_cell_is_the_points(answer, points, tmp_path):
     """Any output on stderr would make nbgrader give 0 points."""
@@ -65,6 +65,8 @@ def test_the_teacher_can_list_the_notebooks_whose_tests_did_not_finish(tmp_path)
     assert not re.search(UNFINISHED, CELL), "every notebook has this code"
 
 
+@pytest.mark.slow
+@pytest.mark.everyday
 def test_a_wrong_class_is_listed_too_if_the_time_limit_has_cost_it_schedules(forever, short_limits, capsys):
     namespace = {}
     exec(ANSWERS["never removes"], namespace)

@@ -60,6 +60,8 @@ def rounded_differently(content, exact):
     return small_png(file.getvalue(), exact)
 
 
+@pytest.mark.slow
+@pytest.mark.everyday
 def test_rounding_is_no_change(figure, monkeypatch):
     monkeypatch.setattr("crdtviz.pictures.canvas.small_png", rounded_differently)
     rounded = draw()

@@ -39,6 +39,8 @@ def test_the_unchanged_class_is_rejected(check):
     assert check(variables(CELLS["design"])["NewRemove"]).startswith("✗")
 
 
+@pytest.mark.slow
+@pytest.mark.everyday
 def test_the_answer_passes_and_its_two_contexts_are_shown(check):
     assert says(check(NumberedRemoves), "✓ … ana … {'ana': 5} … ben … {'ana': 3} … ('ana', 5)")
 
@@ -51,6 +53,8 @@ def test_a_right_design_passes_the_check_and_the_brute_force_test(design, check)
     assert removes.meets_the_requirements(design, updates=4)
 
 
+@pytest.mark.slow
+@pytest.mark.everyday
 @pytest.mark.parametrize("design", removes.WRONG)
 def test_a_wrong_design_fails_both_with_few_steps(design, check):
     verdict = check(design)

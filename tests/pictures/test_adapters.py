@@ -14,7 +14,8 @@ from crdtviz.pictures.fields import FieldHistory, snapshot
 from crdtviz.pictures.replicas import field_history
 from crdtviz.pictures.timeline_states import StateTimeline
 from crdtviz.types.operations import without_log
-from tests.pictures.own_classes import CLASSES, run_of
+from tests.cases import everyday_except
+from tests.pictures.own_classes import CLASSES, DESIGNS, run_of
 
 Element = TypeVar("Element")
 
@@ -121,7 +122,7 @@ def behind_adapters(replica, me, field_names):
     return replica
 
 
-@pytest.mark.parametrize("design", CLASSES)
+@pytest.mark.parametrize("design", everyday_except(CLASSES, *DESIGNS))
 def test_a_class_has_the_same_entries_and_marks_with_and_without_an_adapter(design):
     """The objects of one run are used for both, because some classes store random ids or times."""
     trace = run_of(design)

@@ -5,6 +5,7 @@ import pytest
 from crdtviz import FAMILIES, Player, draw_merge_graph, merge_graph, timeline
 from crdtviz.base.copies import Freezer
 from crdtviz.pictures.player.screens import storage
+from tests.cases import everyday_except
 from tests.runs.random_schedules import NAMES, at_random
 
 
@@ -25,7 +26,7 @@ def drawn(player):
     return player.html(), str(player), list(merge_graph(trace).edges(data=True))
 
 
-@pytest.mark.parametrize("name", FAMILIES)
+@pytest.mark.parametrize("name", everyday_except(FAMILIES, "or_set"))
 def test_drawing_twice_gives_the_same_and_changes_no_state(name):
     family = FAMILIES[name]
     freeze = Freezer().freeze

@@ -12,6 +12,7 @@ from crdtviz.models import LwwFixed, OrFixed
 from crdtviz.pictures.field_comparison import FieldComparison
 from crdtviz.pictures.timeline_states import StateTimeline
 from tests import says
+from tests.cases import everyday_except
 from tests.notebooks import designs
 from tests.notebooks.answers import answer, steps_of
 from tests.pictures.own_classes import CLASSES, DESIGNS, run_of
@@ -57,7 +58,7 @@ def cards_of(traces):
     return {(step.number, card.replica): card for step in steps for card in step.cards}
 
 
-@pytest.mark.parametrize("design", CLASSES)
+@pytest.mark.parametrize("design", everyday_except(CLASSES, *DESIGNS))
 def test_the_fields_of_every_version_can_be_worked_out(design):
     own = run_of(design, steps=12)
     traces = [own, own.twin]

@@ -77,6 +77,8 @@ def test_an_empty_wrong_view_and_a_tombstone_cannot_be_misread():
     assert says(removed, "tombstone … tom") and "†" not in removed
 
 
+@pytest.mark.slow
+@pytest.mark.everyday
 @pytest.mark.parametrize(("family", "replicas"), [*zip(FAMILIES, cycle(["ab", "abcde", "abc", "abcde", "abcd"]))])
 def test_every_text_lies_inside_and_on_no_other(family, replicas):
     schedule = [renamed(event, NAMES) for event in at_random(family, 12, 1, replicas)]
@@ -146,6 +148,8 @@ def test_files_are_the_same_in_every_run_and_keep_all_colours(tmp_path):
         save(timeline(MILK), "milk.gif")
 
 
+@pytest.mark.slow
+@pytest.mark.everyday
 @pytest.mark.parametrize(
     ("draw", "settings"), [(timeline, "dark_background"), (draw_merge_graph, {"savefig.transparent": True})]
 )
@@ -173,6 +177,8 @@ def test_a_label_of_the_caller_stays_and_that_of_an_earlier_picture_does_not(dra
     assert draw(MILK[1], reused).get_label() == draw(MILK[1]).get_label()
 
 
+@pytest.mark.slow
+@pytest.mark.everyday
 @each_figure
 @pytest.mark.parametrize("setting", ["figure.constrained_layout.use", "figure.autolayout"])
 def test_a_title_is_saved_whole_with_any_layout_setting(draw, setting, tmp_path):

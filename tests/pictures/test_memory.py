@@ -6,7 +6,7 @@ import pytest
 from matplotlib.backends.backend_agg import RendererAgg
 
 from crdtviz import draw_merge_graph, save, timeline
-from tests.cases import slow
+from tests.cases import everyday, slow
 from tests.pictures.examples import MILK
 
 FIGURES = {
@@ -30,7 +30,7 @@ def buffers(monkeypatch):
     return created
 
 
-@pytest.mark.parametrize("kind", [slow("timeline"), "fields", slow("graph")])
+@pytest.mark.parametrize("kind", [slow("timeline"), everyday("fields"), slow("graph")])
 def test_a_shown_figure_keeps_no_buffer_and_can_still_be_changed_and_saved(kind, buffers, tmp_path):
     ax = FIGURES[kind]()
     first = ax._repr_mimebundle_()

@@ -12,6 +12,7 @@ from crdtviz.pictures.graphs.shapes import Text
 from crdtviz.pictures.graphs.sheet import Sheet
 from crdtviz.pictures.timeline_states import NOT_ISOLATED, StateTimeline
 from tests import says
+from tests.cases import everyday_except
 from tests.notebooks import designs
 from tests.pictures.own_classes import CLASSES, DESIGNS, run_of
 from tests.pictures.timelines import Picture, nothing_is_crossed_or_overlapped
@@ -26,7 +27,7 @@ def test_no_design_is_left_out():
     assert defined == set(DESIGNS)
 
 
-@pytest.mark.parametrize("name", CLASSES)
+@pytest.mark.parametrize("name", everyday_except(CLASSES, *DESIGNS))
 def test_a_class_is_drawn_beside_the_fixed_version_without_overlaps(name):
     trace = run_of(name)
     picture = Picture([trace, trace.twin])

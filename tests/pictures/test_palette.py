@@ -11,7 +11,7 @@ from PIL import Image
 
 from crdtviz import draw_merge_graph, timeline
 from crdtviz.pictures import canvas
-from tests.cases import slow
+from tests.cases import everyday, slow
 from tests.pictures.examples import MILK
 
 FIGURES = {  # with their dots per inch
@@ -31,7 +31,7 @@ def shown(ax):
     return b64decode(data["image/png"])
 
 
-@pytest.mark.parametrize("kind", ["timeline", "fields", slow("states"), slow("graph")])
+@pytest.mark.parametrize("kind", ["timeline", everyday("fields"), slow("states"), slow("graph")])
 def test_only_the_edges_of_shapes_change_and_only_a_little(kind):
     draw, dpi = FIGURES[kind]
     ax = draw()

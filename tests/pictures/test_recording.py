@@ -26,6 +26,7 @@ from crdtviz import (
 from crdtviz.models import DeltaBroken, DeltaFixed, GcFixed, MvFixed, OrBroken, OrFixed
 from crdtviz.pictures import recording
 from tests import says
+from tests.cases import everyday_except
 from tests.meaning import History, possible
 from tests.pictures.examples import shared_milk
 
@@ -86,7 +87,7 @@ def random_event(history, random):
 
 
 @pytest.mark.parametrize("version", ["broken", "attempt", "fixed"])
-@pytest.mark.parametrize("name", FAMILIES)
+@pytest.mark.parametrize("name", everyday_except(FAMILIES, "or_set"))
 def test_plain_and_recorded_replicas_have_the_drawn_views_after_every_random_call(name, version):
     family = FAMILIES[name]
     tried = set()

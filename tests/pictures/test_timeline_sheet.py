@@ -9,6 +9,7 @@ from crdtviz.pictures.graphs.boxes import Content, replica_rows
 from crdtviz.pictures.graphs.model import StateGraph
 from crdtviz.runs.states import state_of
 from crdtviz.types.notation import EMPTY, Notation
+from tests.cases import everyday_except
 from tests.pictures.examples import NAMES, renamed
 from tests.pictures.timelines import Picture, nothing_is_crossed_or_overlapped, words
 from tests.runs.random_histories import random_history
@@ -56,7 +57,7 @@ def check(family, schedule, replicas, versions=VERSIONS):
     return picture
 
 
-@pytest.mark.parametrize("family", FAMILIES)
+@pytest.mark.parametrize("family", everyday_except(FAMILIES, "or_set"))
 def test_random_schedules_with_late_messages_and_resets(family):
     kinds = set()
     for seed, versions in enumerate([VERSIONS, ["broken"], ["attempt"], ["broken", "fixed"]]):

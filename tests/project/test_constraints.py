@@ -11,7 +11,7 @@ from packaging.requirements import Requirement
 
 from binder import install
 from tests import GROUPS, PROJECT, REPOSITORY
-from tests.cases import slow
+from tests.cases import everyday, slow
 from tests.project.requirements import (
     CONSTRAINTS,
     DEPENDENCIES,
@@ -81,7 +81,9 @@ def mirror(tmp_path, monkeypatch):
     return ["--no-index", "--find-links", str(tmp_path), "--target", str(tmp_path / "installed")]
 
 
-@pytest.mark.parametrize(("tea", "milk"), [slow("1", "1"), ("1", "3"), slow("1", "9"), slow("9", "1"), slow("9", "9")])
+@pytest.mark.parametrize(
+    ("tea", "milk"), [slow("1", "1"), everyday("1", "3"), slow("1", "9"), slow("9", "1"), slow("9", "9")]
+)
 def test_only_a_version_that_is_not_available_is_replaced_and_named(mirror, tmp_path, capsys, tea, milk):
     file = tmp_path / "constraints.txt"
     file.write_text(f"# a comment\noat-milk=={milk} ; python_version >= '3'\ntea=={tea}\n")

@@ -57,6 +57,8 @@ def test_both_ask_for_python_3_12(path):
     assert conda(path)[0] == ["python=3.12", "pip"]
 
 
+@pytest.mark.slow
+@pytest.mark.everyday
 @pytest.mark.parametrize(("folder", "allowed"), [("crdtviz", DEPENDENCIES), ("tests", RUNTIME + TEST)])
 def test_every_import_is_a_direct_dependency(folder, allowed):
     known = {distribution(requirement) for requirement in allowed}

@@ -9,6 +9,7 @@ from crdtviz.pictures.player.screens import transfer
 from crdtviz.runs.diagnosis import diagnose
 from crdtviz.runs.possible import COLOURS
 from crdtviz.schedules.events import REPLICA_ROLES
+from tests.cases import everyday_except
 from tests.runs.random_schedules import at_random
 
 # No name is the start of another, so that pairs of names keep their order too.
@@ -68,7 +69,7 @@ def verdicts(trace):
     return found
 
 
-@pytest.mark.parametrize("name", FAMILIES)
+@pytest.mark.parametrize("name", everyday_except(FAMILIES, "or_set"))
 def test_a_run_gets_the_same_verdicts_with_other_names(name):
     family = FAMILIES[name]
     statuses = set()
@@ -85,6 +86,8 @@ def test_a_run_gets_the_same_verdicts_with_other_names(name):
     assert len(statuses) > 1  # some runs have a fault
 
 
+@pytest.mark.slow
+@pytest.mark.everyday
 @pytest.mark.parametrize("name", FAMILIES)
 @pytest.mark.parametrize("law", ["shows", "agrees"])
 def test_a_hunt_has_the_same_result_with_other_names(name, law):

@@ -17,6 +17,7 @@ from crdtviz.runs.diagnosis import all_faults, diagnose
 from crdtviz.runs.merge_laws import violated_law
 from crdtviz.runs.verdicts import verdict
 from tests import says
+from tests.cases import everyday, everyday_except
 from tests.runs.random_schedules import at_random
 
 FIVE = LWW, OR, MV, DELTA, GC = list(FAMILIES)[:5]
@@ -24,6 +25,7 @@ REPLICAS = ["ana", "ben", "cleo"]
 ELEMENTS = {"w": "eggs", "x": "milk", "y": "rice", "z": "tea"}
 
 five_models = pytest.mark.parametrize("family", FIVE)
+one_model_quick = pytest.mark.parametrize("family", everyday_except(FIVE, OR))
 wrong_versions = pytest.mark.parametrize("version", ["broken", "attempt"])
 
 
@@ -82,7 +84,8 @@ def ignores_adds(self, source):
 # The wrong versions of the OR-set and the delta set are left out: an add would change their tags and dots, and their
 # mistake is a wrong tag or dot in any case. The attempt of lesson 05 keeps too much, so it never lacks data.
 @pytest.mark.parametrize(
-    ("family", "version"), [(LWW, "broken"), (LWW, "attempt"), (LWW, ignores_adds), (GC, "broken")]
+    ("family", "version"),
+    [(LWW, "broken"), everyday(LWW, "attempt"), everyday(LWW, ignores_adds), everyday(GC, "broken")],
 )
 def test_an_unrelated_update_does_not_turn_missing_data_into_wrong_data(family, version):
     updates = [("add", "soap", 1), ("rem", "soap", 1)] if family == LWW else [("add", "soap")]
@@ -113,7 +116,7 @@ def is_about(item, trace, step):
     return False
 
 
-@five_models
+@one_model_quick
 @wrong_versions
 def test_each_wrong_item_has_a_cause_about_it_also_after_a_repair(family, version):
     for story in stories(family, 150):
@@ -126,7 +129,7 @@ def test_each_wrong_item_has_a_cause_about_it_also_after_a_repair(family, versio
                     assert any(is_about(item, trace, step) for step in steps), (story[:k], name, item)
 
 
-@five_models
+@one_model_quick
 @wrong_versions
 def test_other_names_in_the_same_order_change_only_the_names(family, version):
     names = dict(zip([*REPLICAS, *ELEMENTS.values()], "dora emil finn apples beans corn dates".split()))
@@ -155,8 +158,8 @@ def harmless_methods(family):
             yield {name: wrapped(name)}
 
 
-@five_models
-@pytest.mark.parametrize("version", ["broken", "attempt", "fixed"])
+@one_model_quick
+@pytest.mark.parametrize("version", everyday_except(["broken", "attempt", "fixed"], "broken"))
 def test_a_harmless_subclass_has_the_same_views_and_no_other_causes(family, version):
     for story in stories(family, 5):
         parent = Trace(family, version, story, REPLICAS)
@@ -314,6 +317,8 @@ def test_a_wrong_view_of_right_data_is_named_and_shown(inherits_rule):
     assert not verdict(trace, 4, faults=False).cause
 
 
+@pytest.mark.slow
+@pytest.mark.everyday
 @pytest.mark.parametrize("family", [*FIVE, "counter", "text"])
 def test_no_step_is_at_fault_if_only_the_view_is_wrong(family):
     def view(self):

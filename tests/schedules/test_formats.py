@@ -12,7 +12,7 @@ from crdtviz.schedules.formats import decoded
 from crdtviz.schedules.phrases import Reader
 from crdtviz.schedules.reading import named_replicas
 from tests import says
-from tests.cases import slow_except
+from tests.cases import everyday, slow_except
 from tests.schedules.forms import FORMS, GRAMMARS, LWW, OR, OWN, PIECES, read, read_long_line
 from tests.work import counting
 
@@ -160,6 +160,8 @@ def test_tense_and_wording_never_change_the_direction(sentences):
         assert read(text) == [("merge", "server", "phone")], text
 
 
+@pytest.mark.slow
+@pytest.mark.everyday
 @given(st.text("at5 =>-<.;:,|#/*`'’@()[]", min_size=1, max_size=12))
 def test_text_in_quotes_is_never_changed(name):
     for form in (
@@ -311,7 +313,9 @@ def test_a_long_chain_of_arrows_without_an_end_is_refused():
         read("a -> " * 2000)
 
 
-@pytest.mark.parametrize(("line", "said"), [("phone: add milk\n", "events.*1,000"), ("Steps:\n", "headings.*1,000")])
+@pytest.mark.parametrize(
+    ("line", "said"), [("phone: add milk\n", "events.*1,000"), everyday("Steps:\n", "headings.*1,000")]
+)
 def test_lines_beyond_the_limit_are_not_read(line, said):
     with patch.object(Reader, "steps", autospec=True, side_effect=Reader.steps) as steps:
         with pytest.raises(ScheduleError, match=said):

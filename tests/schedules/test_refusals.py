@@ -12,6 +12,7 @@ from crdtviz.cli.entry import main
 from crdtviz.schedules.reading import named_replicas, parse_text
 from crdtviz.schedules.writing import show_step
 from tests import says
+from tests.cases import everyday
 from tests.runs.random_schedules import at_random
 from tests.schedules.messages import read, refusal
 from tests.work import counting
@@ -145,7 +146,7 @@ def test_the_examples_in_a_refusal_have_the_replicas_of_the_schedule_and_arrows(
 
 
 @pytest.mark.parametrize("family", FAMILIES)
-@pytest.mark.parametrize("gap", [" ", ", ", " and then "])
+@pytest.mark.parametrize("gap", [" ", everyday(", "), everyday(" and then ")])
 def test_a_missing_semicolon_is_named(family, gap):
     grammar = FAMILIES[family].events
     steps = [show_step(event, grammar[event[0]]) for event in examples(refusal("hello world", family), family)]

@@ -7,7 +7,7 @@ import pytest
 from crdtviz import FAMILIES, ScheduleError, Trace, hunt, seek
 from crdtviz.runs.merge_laws import violated_law
 from tests import says
-from tests.cases import slow
+from tests.cases import everyday, slow
 from tests.search.corpus import example
 
 
@@ -19,7 +19,7 @@ from tests.search.corpus import example
         (("causal_context", "broken"), "associative … x and y … shows y"),
         (example("wrong_mv_twice"), "idempotent … shows x and x, … x, x and x"),
         (example("more_sets:DrainsSource"), "changes its source … nothing … x"),
-        (example("more_sets:TrustsSender"), "commutative … nothing … x"),
+        everyday(example("more_sets:TrustsSender"), "commutative … nothing … x"),
     ],
 )
 def test_a_violated_law_is_named_with_both_results(tested, said):

@@ -117,6 +117,8 @@ class KeepsItsRemoves(TwoPhase):
         self.added |= source.added
 
 
+@pytest.mark.slow
+@pytest.mark.everyday
 @pytest.mark.usefixtures("small_search")
 @pytest.mark.parametrize(("name", "status"), [("TwoPhase", 0), ("KeepsItsRemoves", 1)])
 def test_check_tests_only_convergence_if_it_is_asked_to(name, status, capsys):

@@ -23,7 +23,7 @@ from crdtviz.search.random_runs import random_schedules, until_wrong
 from crdtviz.search.shrink import blind, without
 from crdtviz.types import FAMILIES
 from tests import says
-from tests.cases import slow, slow_except
+from tests.cases import everyday, slow, slow_except
 from tests.meaning import EVENTS, History, first_wrong_text, possible
 from tests.search.faulty import DELTA, GC, LWW, MV, OR, KeepsItsSourcesSets, TiesToTheRemove
 
@@ -42,7 +42,7 @@ PEOPLE = ["ana", "ben", "cem"]
         ("causal_context", "broken", 4, 3),
         ("causal_context", "attempt", 2, 1),
         ("tombstone_gc", "broken", 5, 3),
-        ("tombstone_gc", "attempt", None, 5),  # never wrong on the screen, only never tidy
+        everyday("tombstone_gc", "attempt", None, 5),  # never wrong on the screen, only never tidy
         ("lww_map", "broken", 3, 2),
         ("lww_map", "attempt", 3, 2),
     ],

@@ -89,6 +89,8 @@ def test_a_collector_that_takes_an_empty_replica_for_one_that_saw_the_removal_is
         assert found.outcome is Outcome.VIOLATION and Trace(family, version, *found.case).fails()
 
 
+@pytest.mark.slow
+@pytest.mark.everyday
 @pytest.mark.parametrize("family", ["or_set", "tombstone_gc"])
 def test_a_verdict_says_that_the_short_schedules_have_no_late_states(family, small_search):
     assert says(seek(family, "fixed").note, "all schedules of up to … Only the random schedules … late states")

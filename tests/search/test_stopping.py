@@ -94,6 +94,8 @@ def test_an_interrupt_says_how_far_the_search_came_and_counts_the_schedules_of_i
     assert tried(message) > hunt("or_set", "fixed", max_events=2).tried
 
 
+@pytest.mark.slow
+@pytest.mark.everyday
 def test_an_interrupt_after_the_first_hunt_says_what_holds_for_all_elements(command):
     message = command(interrupted_if(lambda replica, _: replica.count == 8))
     assert "up to 5 steps" in message

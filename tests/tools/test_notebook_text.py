@@ -10,6 +10,7 @@ import pytest
 from nbformat.v4 import new_code_cell, new_notebook, new_output
 
 from tests import REPOSITORY
+from tests.cases import everyday_except
 from tests.project.manual import read
 from tests.project.repository import git
 
@@ -43,7 +44,9 @@ def added_lines(clone, lesson):
     return re.findall(r"^\+(?!\+\+)(.*)", diff, re.MULTILINE)
 
 
-@pytest.mark.parametrize("word", ["variable", "first", "by-hand", "printed", "caption", "failure"])
+@pytest.mark.parametrize(
+    "word", everyday_except(["variable", "first", "by-hand", "printed", "caption", "failure"], "variable")
+)
 def test_a_changed_source_setting_or_text_is_shown(clone, word):
     (line,) = added_lines(clone, LESSON.replace(word, "changed"))
     assert "changed" in line and "\\n" not in line

@@ -117,6 +117,8 @@ def test_two_orders_are_a_mistake_even_if_the_replicas_never_meet():
     assert Trace("text", "attempt", schedule, ["a", "b"]).wrong(4) == ["a"]
 
 
+@pytest.mark.slow
+@pytest.mark.everyday
 def test_the_search_also_types_equal_letters():
     assert seek("text", DeletesEqualLetters).schedule
 

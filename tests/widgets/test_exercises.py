@@ -90,6 +90,8 @@ def test_the_pairs_of_small_vectors_do_not_need_a_thread_each(monkeypatch):
     assert len(started) < 20
 
 
+@pytest.mark.slow
+@pytest.mark.everyday
 def test_the_time_limit_is_for_each_call_also_among_the_small_pairs():
     def slow(a, b):
         time.sleep(0.001)

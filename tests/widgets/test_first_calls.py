@@ -78,6 +78,8 @@ def test_results_are_printed_as_short_texts():
         assert "0x" not in repr(result) and len(repr(result)) < 200
 
 
+@pytest.mark.slow
+@pytest.mark.everyday
 @pytest.mark.parametrize(("name", "rule"), [("or_set", OrFixed.tag), ("counter", FAMILIES["counter"].fixed.count)])
 def test_a_solved_exercise_does_not_refer_to_our_lesson(name, rule):
     workshop = Workshop(name, rule)

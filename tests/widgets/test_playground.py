@@ -236,6 +236,8 @@ def test_a_schedule_that_was_changed_in_another_data_type_keeps_that_change():
     assert ground.story.value == "add ana milk 1\nadd ben eggs 2"
 
 
+@pytest.mark.slow
+@pytest.mark.everyday
 def test_an_unchanged_example_is_replaced_by_one_for_the_new_data_type():
     ground = Playground()
     for family in FAMILIES:
@@ -283,6 +285,8 @@ def test_a_class_of_your_own_is_shown_next_to_the_fixed_version():
     assert Playground(Forgetful, "add ana milk").story.value == "add ana milk"
 
 
+@pytest.mark.slow
+@pytest.mark.everyday
 def test_a_class_that_was_fixed_is_searched_again_and_a_built_schedule_stays(run_cell):
     (ground,) = run_cell((Forgetful, "or_set"))
     example = ground.story.value

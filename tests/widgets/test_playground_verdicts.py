@@ -74,6 +74,8 @@ def is_counterexample(ground):
     return Trace("or_set", ground.versions[0], *ground.draft.read()).fails()
 
 
+@pytest.mark.slow
+@pytest.mark.everyday
 @pytest.mark.parametrize("half_repaired", [RemovesForever, KeepsRemovesToItself])
 def test_a_half_repaired_class_gets_no_tick_and_one_click_loads_its_counterexample(run_cell, half_repaired):
     (ground,) = run_cell((cart(ForgetsRemoves),), cell=half_repaired.__name__)
@@ -120,6 +122,8 @@ def test_a_class_that_the_search_rejects_is_not_called_right():
     assert says(ground.says.value, "✗ … cannot be tested … class attribute") and "right so far" not in ground.says.value
 
 
+@pytest.mark.slow
+@pytest.mark.everyday
 def test_a_mistake_that_no_screen_shows_gets_no_tick():
     class Grows(Tags):
         log = ()

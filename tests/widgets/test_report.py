@@ -14,7 +14,7 @@ from crdtviz.runs.wording import contrast
 from crdtviz.types.family import joined
 from crdtviz.widgets import stories
 from tests import says
-from tests.cases import slow
+from tests.cases import everyday, slow
 from tests.widgets.answers import PEOPLE, Operations, both_ways, loops, raises, right
 
 LWW = "lww_element_set"
@@ -88,7 +88,7 @@ class Maximum:
         ("or_set", lambda *_: None, "None … return"),
         ("or_set", Maximum, "lacks … add"),
         ("causal_context", lambda self, counter, known: counter == known + 1, "TypeError … line"),
-        ("tombstone_gc", lambda self, devices, reporters, departed: devices | reporters, "keeps the tombstone"),
+        everyday("tombstone_gc", lambda self, devices, reporters, departed: devices | reporters, "keeps the tombstone"),
         ("counter", Maximum, "shows 0 … -1 … goes down"),
         (replace(FAMILIES["counter"], title="Mine"), lambda self, change: None, "shows 0 … 1"),
     ],
@@ -101,6 +101,8 @@ def test_code_that_fails_only_a_test_is_not_solved(no_search):
     assert says(card(Workshop(LWW, fails_a_test)), "✗ Not yet … fails the test")
 
 
+@pytest.mark.slow
+@pytest.mark.everyday
 def test_a_right_rule_passes_all_tests_and_the_full_search():
     workshop = judged(LWW, right)
     tests, found = workshop.said

@@ -10,6 +10,7 @@ from crdtviz import BreakIt, Exercise, Player, Playground, Quiz, ScheduleError, 
 from crdtviz.pictures.arguments import STEPS
 from crdtviz.pictures.player.graph import draw_merge_graph
 from tests import says
+from tests.cases import everyday
 
 
 @pytest.mark.parametrize(
@@ -34,7 +35,7 @@ def test_a_replica_can_be_renamed_twice_while_the_schedule_is_invalid(invalid):
     assert playground.names.value == "anna, ben" and playground.story.value.startswith("add anna milk")
 
 
-@pytest.mark.parametrize(("family", "event"), [("or_set", ("add", "a", "x")), ("counter", ("increment", "a"))])
+@pytest.mark.parametrize(("family", "event"), [everyday("or_set", ("add", "a", "x")), ("counter", ("increment", "a"))])
 def test_a_game_ends_where_its_picture_is_full(family, event):
     game = BreakIt(family, "broken", ["a", "b"])
     game.go([event] * (STEPS - 1))

@@ -11,7 +11,7 @@ from crdtviz import FAMILIES, Player, Playground, ScheduleError, Walkthrough, Wo
 from crdtviz.records.cases import RECORDS, SOLVES, fixtures
 from crdtviz.widgets.walkthrough import COUNTEREXAMPLE, EDITED, FIRST, PROMPT, REFUSED, REMOVE
 from tests import says
-from tests.cases import slow_except
+from tests.cases import everyday, slow_except
 from tests.runs.random_schedules import at_random
 from tests.work import counting
 
@@ -293,7 +293,7 @@ def test_a_question_keeps_its_clocks_also_when_it_is_edited():
     assert not is_dimmed(walkthrough) and "clock" not in walkthrough.says.value
 
 
-@pytest.mark.parametrize("count", [1000, 25_000, 300_000])
+@pytest.mark.parametrize("count", [everyday(1000), everyday(25_000), 300_000])
 def test_too_many_steps_are_refused_at_once(count):
     walkthrough = Walkthrough(*PARTY)
     steps = "write mia Park; mia -> noah; " * (count // 2)
@@ -327,6 +327,8 @@ def steps_of_all_examples(walkthrough):
     return found
 
 
+@pytest.mark.slow
+@pytest.mark.everyday
 def test_typed_steps_can_be_had_back_after_another_example_was_changed(monkeypatch):
     walkthrough = Walkthrough(*PARTY)
     typed = ["write mia Zoo; mia -> noah", "write noah Lake; noah dances"]

@@ -8,6 +8,7 @@ import pytest
 from crdtviz import FAMILIES, Player
 from crdtviz.pictures.graphs.shapes import Rect, Text, extent
 from crdtviz.runs.diagnosis import diagnose
+from tests.cases import everyday_except
 from tests.notebooks.lessons import WITH_VERSIONS
 from tests.notebooks.pictures import player_of
 from tests.pictures.graphs.examples import SEEDS, Union, compared, random_comparison
@@ -73,7 +74,7 @@ def test_two_faulty_purges_between_the_same_states_both_have_their_number():
     assert [marked_steps(drawing, k) for k in range(4, 9)] == [set(), {5}, {5, 6}, {5, 6}, {5, 6}]
 
 
-@pytest.mark.parametrize("family", FAMILIES)
+@pytest.mark.parametrize("family", everyday_except(FAMILIES, "mv_register"))
 def test_every_step_that_a_caption_blames_is_in_the_graph(family):
     checked = 0
     for drawing in random_drawings(family):
@@ -107,7 +108,7 @@ def test_the_box_that_a_purge_should_not_have_left_is_outlined():
         assert "should" in texts(drawing, k)
 
 
-@pytest.mark.parametrize("family", FAMILIES)
+@pytest.mark.parametrize("family", everyday_except(FAMILIES, "mv_register"))
 def test_every_should_label_is_at_the_only_outlined_box(family):
     checked = 0
     for drawing in random_drawings(family):
@@ -122,6 +123,8 @@ def test_every_should_label_is_at_the_only_outlined_box(family):
     assert checked
 
 
+@pytest.mark.slow
+@pytest.mark.everyday
 @pytest.mark.parametrize("family", OWN_CLASSES)
 def test_the_outlined_box_of_a_users_class_has_the_received_updates_and_the_right_view(family):
     checked = 0

@@ -231,6 +231,8 @@ def test_right_to_left_names_leave_the_sentence_in_order():
     assert "\u2068\u2068" not in player.html(), "set apart once, also where the words stand on the page"
 
 
+@pytest.mark.slow
+@pytest.mark.everyday
 def test_a_page_is_the_same_in_every_run():
     schedule = list(at_random("or_set", 12, 5))
     code = f"from crdtviz import Player; print(Player('or_set', {schedule!r}, ['c', 'a', 'b']).html())"
