@@ -113,7 +113,10 @@ class VersionStates:
 
     @property
     def has_cause(self) -> bool:
-        """Whether it has a cause that can explain a difference. One in the fixed version, such as a clock, cannot."""
+        """Whether a known cause can explain a difference between versions.
+
+        A cause in the fixed version, such as a wrong clock, does not count.
+        """
         return bool(self._causes) and self.trace.version is not self.trace.family.fixed
 
     def has_box(self, k: int, name: str) -> bool:

@@ -97,26 +97,27 @@ def chosen(names: Sequence[str], folder: Path) -> list[Path]:
     paths = set()
     files = course + other_notebooks(folder)
     for name in names:
-        found = _fitting(Path(name), files, folder.parent)
+        found = _matching(Path(name), files, folder.parent)
         if not found:
             known = ", ".join(path.stem for path in files) or "none"
             raise SystemExit(f"no lesson is named {name}…; give one of these names in full: {known}")
         if len(found) > 1:
             listed = ", ".join(str(path.relative_to(folder.parent)) for path in found)
-            raise SystemExit(f"{name} fits several notebooks; give one of these in full: {listed}")
+            raise SystemExit(f"{name} matches several notebooks; give one of these in full: {listed}")
         paths.update(found)
     return sorted(paths)
 
 
-def _fitting(name: Path, files: list[Path], root: Path) -> list[Path]:
-    """Return the files that fit a name, which may be incomplete. A folder in it is relative to `root`."""
+def _matching(name: Path, files: list[Path], root: Path) -> list[Path]:
+    """Return the files that match a name, which may be incomplete. A folder in it is relative to `root`."""
     if len(name.parts) > 1:
         files = [path for path in files if path.parent.resolve() == (root / name.parent).resolve()]
     exact = [path for path in files if name.name in (path.name, path.stem)]
     if name.suffix == ".ipynb" or name.name in COURSE:
         return exact
     found = [path for path in files if path.stem.startswith(name.name)]
-    if any(lesson.startswith(name.name) for lesson in COURSE):  # it does not stand for a student's copy
+    could_be_lesson = any(lesson.startswith(name.name) for lesson in COURSE)
+    if could_be_lesson:  # `01` never means a student's `01_mine`
         return [path for path in found if path.stem in COURSE or path in exact]
     return exact or found
 

@@ -132,7 +132,7 @@ def test_another_file_does_not_stand_for_a_lesson(folder, name):
     ("name", "files"),
     [("0", "01_lww_element_set … 02_or_set"), ("02", "02_or_set … 02.ipynb"), ("my", "my_01 … my_02")],
 )
-def test_a_name_that_fits_several_files_lists_them_and_nothing_is_written(folder, name, files):
+def test_a_name_that_matches_several_files_lists_them_and_nothing_is_written(folder, name, files):
     for other in ("02_or_set", "02", "my_01", "my_02"):
         nbformat.write(notebook(SET), folder / f"{other}.ipynb")
     before = {path: path.read_bytes() for path in folder.iterdir()}

@@ -25,7 +25,7 @@ REPLICAS = ["ana", "ben", "cleo"]
 ELEMENTS = {"w": "eggs", "x": "milk", "y": "rice", "z": "tea"}
 
 five_models = pytest.mark.parametrize("family", FIVE)
-one_model_quick = pytest.mark.parametrize("family", everyday_except(FIVE, OR))
+five_models_mostly_slow = pytest.mark.parametrize("family", everyday_except(FIVE, OR))
 wrong_versions = pytest.mark.parametrize("version", ["broken", "attempt"])
 
 
@@ -116,7 +116,7 @@ def is_about(item, trace, step):
     return False
 
 
-@one_model_quick
+@five_models_mostly_slow
 @wrong_versions
 def test_each_wrong_item_has_a_cause_about_it_also_after_a_repair(family, version):
     for story in stories(family, 150):
@@ -129,7 +129,7 @@ def test_each_wrong_item_has_a_cause_about_it_also_after_a_repair(family, versio
                     assert any(is_about(item, trace, step) for step in steps), (story[:k], name, item)
 
 
-@one_model_quick
+@five_models_mostly_slow
 @wrong_versions
 def test_other_names_in_the_same_order_change_only_the_names(family, version):
     names = dict(zip([*REPLICAS, *ELEMENTS.values()], "dora emil finn apples beans corn dates".split()))
@@ -158,7 +158,7 @@ def harmless_methods(family):
             yield {name: wrapped(name)}
 
 
-@one_model_quick
+@five_models_mostly_slow
 @pytest.mark.parametrize("version", everyday_except(["broken", "attempt", "fixed"], "broken"))
 def test_a_harmless_subclass_has_the_same_views_and_no_other_causes(family, version):
     for story in stories(family, 5):
