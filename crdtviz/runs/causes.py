@@ -141,39 +141,36 @@ class ExplainedRun(Run):
         item: Any,
         count: int,
     ) -> Iterator[Cause]:
-        """Yield why `name` does not show an item `count` times after k events."""
-        family = self.family
-        element = family.element(item)
+        """Yield why `name` does not show an item `count` times after k events, as pairs (event number, sentence).
+
+        Only the first of these kinds of causes that applies is named: wrong clocks, a state that arrives too late even
+        for the fixed version, and the rule. Nothing is yielded if the cause is unknown.
+        """
         fixed_view = _fixed_view(self, k, name)
         if fixed_view is not None and fixed_view.count(item) == count:
-            return  # the data is right for this item
-
-        def is_right_with(*wrong_clocks: str) -> bool:
-            return self.with_wrong_clocks(*wrong_clocks).view(k, name).count(item) == count
-
-        if family.clocks and is_right_with():
-            blamed = self.wrong_times(k, name, element)
-            harmless: list[str] = []
-            while found := next(filter(partial(is_right_with, *harmless), blamed), None):
-                harmless.append(found)
-                del blamed[found]
-            for clock, at in blamed.items():
-                yield at, wrong_clock(clock, *family.clocks[clock])
+            return  # the stored data is right, and only the class's own `view` misreads it
+        if self.family.clocks and self.punctual.view(k, name).count(item) == count:  # right clocks would repair it
+            yield from self._blame_clocks(k, name, item, count)
         elif at := self._unsafe_arrival(k, name, item):
             yield at, self.unsafe[at]
-        elif self.is_known:
-            if at := self.too_late(k, name, item, count):
-                if not self.violations[at]:
-                    unrepaired = self._unrepaired_view(at, k, name)
-                    if unrepaired.count(item) == count:
-                        return  # the repair has helped only because it makes no copies
-                violation = self._violation(at, element)
-                first = at if at == k else _first_made(self, at, violation, new_mistakes(self))
-                yield first, violation[1]
-            elif family.clocks:  # the rule and a clock would each be enough to cause it
-                yield from self.punctual.causes(k, name, item, count)
+        elif not self.is_known:
+            return  # our fixed rule cannot be tried on the data of this class
+        elif at := self.too_late(k, name, item, count):  # the last event at which the fixed rule would repair it
+            yield from self._blame_rule(at, k, name, item, count)
+        elif self.family.clocks:  # the rule and a clock would each be enough to cause it, so ask with right clocks
+            yield from self.punctual.causes(k, name, item, count)
 
     # The rule
+
+    def _blame_rule(self, at: int, k: int, name: str, item: Any, count: int) -> Iterator[Cause]:
+        """Yield the mistake of the rule in event `at`. If that only repeats a mistake, name the step that made it."""
+        if not self.violations[at]:
+            unrepaired = self._unrepaired_view(at, k, name)
+            if unrepaired.count(item) == count:
+                return  # the repair has helped only because it makes no copies
+        violation = self._violation(at, self.family.element(item))
+        first = at if at == k else _first_made(self, at, violation, new_mistakes(self))
+        yield first, violation[1]
 
     def repaired_view(self, at: int, k: int, name: str) -> list:
         """Return what `name` would show after k events if the fixed rule had applied from event `at` on."""
@@ -244,6 +241,20 @@ class ExplainedRun(Run):
         return causes
 
     # A wrong clock
+
+    def _blame_clocks(self, k: int, name: str, item: Any, count: int) -> Iterator[Cause]:
+        """Yield a cause for each wrong clock that has to be corrected for `name` to show an item `count` times."""
+
+        def is_right_with(*wrong_clocks: str) -> bool:
+            return self.with_wrong_clocks(*wrong_clocks).view(k, name).count(item) == count
+
+        blamed = self.wrong_times(k, name, self.family.element(item))
+        harmless: list[str] = []
+        while found := next(filter(partial(is_right_with, *harmless), blamed), None):
+            harmless.append(found)
+            del blamed[found]
+        for clock, at in blamed.items():
+            yield at, wrong_clock(clock, *self.family.clocks[clock])
 
     def wrong_times(self, k: int, name: str, element: Any) -> dict[str, int]:
         """Return each replica's last update of an element that has a wrong time, and has reached `name`."""
