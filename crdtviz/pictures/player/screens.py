@@ -79,56 +79,87 @@ def value_rows(seen: list, right: list, before: list) -> list[tuple]:
 
 
 def transfer(trace: Trace, k: int, source: str, at: str) -> dict[str, list[str]]:
-    """Return the changes that event k sent from `source` to `at`, as four lists of short texts.
+    """Return the changes that event k sent from `source` to `at`, as four lists of short texts, such as "+ milk".
 
     `came`: arrived as they should. `odd`: arrived and made the screen wrong. `lost`: should have arrived and did not.
-    `back`: were written to the source by a faulty merge. Changes that the source had not received are left out: they
-    cannot come from it, even if they appear at the same event.
+    `back`: were written to the source by a faulty merge. If there is no change at all, `came` says so.
     """
-    nothing: dict[str, list[str]] = {
-        "came": [],
-        "odd": [],
-        "lost": [],
-        "back": [],
-    }
     if trace.schedule[k - 1][0] == "ack":
-        return nothing | {"came": [confirmation(trace, k, source, at)]}
-    if trace.family.display.is_value:  # a number or a text is not sent, but computed from the updates
+        found = {"came": [confirmation(trace, k, source, at)]}
+    elif trace.family.display.is_value:  # a number or a text is not sent, but computed from the updates
         new = trace.received[k][at] - trace.received[k - 1][at]
-        return nothing | {"came": [amount(len(new), "update") if new else "no new update"]}
-    (was, _), (now, right) = trace.screens[k - 1][at], trace.screens[k][at]
-    element = trace.family.element
-    if not {*map(element, [*was, *now, *right])} <= {part for event in trace.schedule for part in event[1:]}:  # a sum?
-        how = "came" if now == right else "lost" if now == was else "odd"
-        return nothing | {how: [shown(right) if how == "lost" else shown(now)]}
-    sent = trace.source_step(k)
-    merged = trace.is_merge(k)  # a delta may be older than what its source shows
-    updates = received(trace, sent + 1, source)
-    known = {event[2] for event in updates if event[2:]}
-    there = trace.view(sent, source)
+        found = {"came": [amount(len(new), "update") if new else "no new update"]}
+    elif _has_computed_view(trace, k, at):
+        found = _whole_view(trace, k, at)
+    else:
+        found = _changed_items(trace, k, source, at)
+    return {how: found.get(how, []) for how in ("came", "odd", "lost", "back")}
 
-    def sendable(change: Change) -> bool:
-        if merged and change.is_new:
-            return change.item in there
-        if merged and change.item in there:
-            return False
-        if trace.family.purging:  # only a tombstone carries a removal, and the source may have purged it
-            return Tombstone(change.item) in trace.beside(sent, source)
-        return element(change.item) in known
 
-    made, wrong = differences(was, now), differences(right, now)
-    due = differences(trace.screens[k - 1][at][1], right)
-    lost = [change for change in due if change not in made and sendable(change)]
-    odd = [change for change in made if change in wrong]
+def _has_computed_view(trace: Trace, k: int, at: str) -> bool:
+    """Return whether `at` shows or should show something around event k that no event names, such as a sum."""
+    was, _ = trace.screens[k - 1][at]
+    now, right = trace.screens[k][at]
+    named = {part for event in trace.schedule for part in event[1:]}
+    elements = map(trace.family.element, [*was, *now, *right])
+    return not named.issuperset(elements)
+
+
+def _whole_view(trace: Trace, k: int, at: str) -> dict[str, list[str]]:
+    """Describe event k by the whole view that it gave `at`, or should have given it."""
+    was, _ = trace.screens[k - 1][at]
+    now, right = trace.screens[k][at]
+    if now == right:
+        return {"came": [shown(now)]}
+    if now == was:
+        return {"lost": [shown(right)]}
+    return {"odd": [shown(now)]}
+
+
+def _changed_items(trace: Trace, k: int, source: str, at: str) -> dict[str, list[str]]:
+    """Describe event k by the items that it added or removed, or should have.
+
+    Changes that the source had not received are left out: they cannot come from it, even if they appear at this event.
+    """
+    was, was_right = trace.screens[k - 1][at]
+    now, right = trace.screens[k][at]
+    made = differences(was, now)
+    wrong = differences(right, now)
+    due = differences(was_right, right)
+
     came = as_text(change for change in made if change not in wrong)
-    back = changes(trace.view(k - 1, source), trace.view(k, source))
     if not made:
         came = changes(trace.beside(k - 1, at), trace.beside(k, at))  # for example, a tombstone
+    odd = [change for change in made if change in wrong]
+    lost = [change for change in due if change not in made and _could_send(trace, k, source, change)]
+    back = changes(trace.view(k - 1, source), trace.view(k, source))
+
     if not (came or lost or odd or back):
         came = ["no visible change"]
-    if not any(element(change.item) in known for change in odd):
+    if not any(_knew_element(trace, k, source, change) for change in odd):
         odd = []
     return {"came": came, "odd": as_text(odd), "lost": as_text(lost), "back": back}
+
+
+def _could_send(trace: Trace, k: int, source: str, change: Change) -> bool:
+    """Return whether a change can have been part of what `source` sent for event k."""
+    sent = trace.source_step(k)
+    if trace.is_merge(k):  # a delta may be older than what its source shows
+        is_shown = change.item in trace.view(sent, source)
+        if change.is_new:
+            return is_shown
+        if is_shown:
+            return False
+    if trace.family.purging:  # only a tombstone carries a removal, and the source may have purged it
+        return Tombstone(change.item) in trace.beside(sent, source)
+    return _knew_element(trace, k, source, change)
+
+
+def _knew_element(trace: Trace, k: int, source: str, change: Change) -> bool:
+    """Return whether `source` had an update of the changed element when it sent what event k delivers."""
+    updates = received(trace, trace.source_step(k) + 1, source)
+    known = {event[2] for event in updates if event[2:]}
+    return trace.family.element(change.item) in known
 
 
 def received(trace: Trace, k: int, name: str) -> list[Event]:
