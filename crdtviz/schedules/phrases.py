@@ -131,50 +131,25 @@ class Reader:
         return self.record_step(record).event
 
     def record_step(self, record: Mapping[str, Any]) -> Step:
-        """Return the same words as a step, which also has the values that were not used."""
-        unused = {str(key): value for key, value in record.items() if value not in ("", None)}
-        keys = {tables.column(key): key for key in reversed(unused)}
+        """Return a record as a step: {"op": "Deleted", "item": "milk", "device": "a"} has the event rem, a, milk.
 
-        def take(choices: str) -> tuple[str, Any]:
-            """Return the first of some columns that has a value, and that value. It is then used."""
-            name = next((name for name in choices.split() if keys.get(name) in unused), "")
-            return name, unused.pop(keys[name]) if name else None
-
-        kind_column, verb = take(tables.EVENT)
-        words, used = [kind := self.kind(verb) or verb or ""], []
+        The step keeps the values that were not used and may matter, such as "status": "failed". A missing argument is
+        left out of the event. It raises ScheduleError only if the record also has an unknown column or a timestamp.
+        """
+        cells = _Cells(record)
+        verb_column, verb = cells.take(tables.EVENT)
+        kind = self.kind(verb) or verb or ""
         roles = self.grammar.get(kind, ()) if isinstance(kind, str) else ()
-        missing = []
-        for role in roles:
-            name, value = take(tables.COLUMNS.get(role.split()[-1], role))
-            if name:
-                as_text = type(value) in (int, float, bool) and role not in COUNT_ROLES
-                words.append(json.dumps(value) if as_text else value)
-                used.append(name)
-            else:
-                missing.append(role)
-        amount_column, amount = "", None
-        if kind in COUNTING or is_delete(roles):
-            amount_column, amount = take(tables.COLUMNS["amount" if kind in COUNTING else "length"])
-        strange = sorted({*map(tables.column, unused)} - tables.KNOWN_COLUMNS)
-        if strange and isinstance(kind, str) and len(words) <= len(roles):
-            known = "event, replica, element, value, timestamp, source, destination"
-            raise ScheduleError(f"unknown column or key: {listed(strange)}; use names such as {known}")
-        if missing and "timestamp" in roles and "timestamp" not in missing:
-            role = missing[0]
-            if role in used:  # its cell was used for an earlier role, whose own cell is empty
-                role = roles[used.index(role)]
-            raise tables.empty_cell(kind, role)
+        arguments, columns, missing = cells.take_arguments(roles)
+        amount = cells.take_amount(kind, roles)
+        if missing:
+            _check_missing(kind, roles, missing, columns, cells.unused)
         doubt = ""
-        if kind == "merge" and len(used) == 2 and {*used} <= tables.UNDIRECTED:
-            order = [*map(tables.column, record)]
-            as_we_write_it = order.index(kind_column) < order.index(used[0]) and used[1] in tables.ITEM.split()
-            if not as_we_write_it and not {*stems(verb)} & {*VERBS["SEND"].split()}:
-                doubt = 'its columns do not say who sends to whom; name them "from" and "to"'
-        important = {key: held for key, held in unused.items() if tables.may_matter(key, held)}
-        if kind in COUNTING and not amount_column:  # a number may be that of the row, or an amount
-            numbers = [key for key in unused if tables.column(key) in ("n", "number")]
-            important |= {key: unused[key] for key in numbers}
-        return Step(words, doubt=doubt, unused=important, amount=amount if amount_column else 1)
+        if kind == "merge" and _hides_direction(record, verb_column, verb, columns):
+            doubt = 'its columns do not say who sends to whom; name them "from" and "to"'
+        unused = cells.important(lacks_amount=kind in COUNTING and amount is None)
+        step = Step([kind, *arguments], doubt=doubt, unused=unused)
+        return step if amount is None else step._replace(amount=amount)
 
     def events(self, line: str) -> list[list]:
         """Return the events that a line describes; none if it cannot be understood.
@@ -292,24 +267,47 @@ class Reader:
         return bool(OUR_VIEW.fullmatch(text))
 
     def sentence(self, tokens: Sequence[Token], time: str) -> list[Step]:
-        """Read one sentence. A time at its end replaces the `time` that stood in front of it."""
-        keywords = [token.keyword for token in tokens[-4:]]
-        if keywords[-3:-1] == ["from", "step"] and keywords[-1].isdecimal():
-            merges = self.by_form(tokens[:-3], "") or self.arrows(tokens[:-3])
-            if len(merges) != 1 or merges[0].kind != "merge" or "step sent" not in self.grammar["deliver"]:
-                return []
-            event = self.event(["deliver", *merges[0].event[1:], keywords[-1]])
-            doubt = "" if merges[0].doubt == AT_ONCE else merges[0].doubt
-            return [merges[0]._replace(event=event, doubt=doubt)] if event else []
-        if len(keywords) > 1 and keywords[-1][:1].isalnum() and self.count(tokens[-1].text) is not None:
-            for words in BEFORE_A_TIME:
-                if keywords[-1 - len(words) : -1] == words:
-                    if self.has_positions and (edits := self.by_form(tokens, "")):
-                        return edits  # the last number is a position in a text, although it looks like a time
-                    rest = tokens[: -1 - len(words)]
-                    steps = self.by_form(rest, tokens[-1].text, timed=True)
-                    return [self.with_position(step, tokens) for step in steps] or self.arrows(rest)
+        """Return the steps of one sentence, or [] if it is not understood. `a -> b -> c` has two steps.
+
+        time: what stood in front of the sentence, such as `9:05`, or "". A time at its end, as in `at 3`, replaces it.
+        """
+        keywords = [token.keyword for token in tokens[-3:]]
+        if keywords[:-1] == ["from", "step"] and keywords[-1].isdecimal():
+            return self._late_merge(tokens[:-3], sent=keywords[-1])
+        if length := self._length_of_final_time(tokens):
+            return self._timed_sentence(tokens, length)
         return self.by_form(tokens, time) or self.arrows(tokens)
+
+    def _late_merge(self, tokens: Sequence[Token], sent: str) -> list[Step]:
+        """Read a single merge as the event `deliver`, which brings the state that its source had in step `sent`."""
+        merges = self.by_form(tokens, "") or self.arrows(tokens)
+        if len(merges) != 1 or merges[0].kind != "merge" or "step sent" not in self.grammar["deliver"]:
+            return []
+        [merge] = merges
+        event = self.event(["deliver", *merge.event[1:], sent])
+        doubt = "" if merge.doubt == AT_ONCE else merge.doubt
+        return [merge._replace(event=event, doubt=doubt)] if event else []
+
+    def _length_of_final_time(self, tokens: Sequence[Token]) -> int:
+        """Return the number of tokens in a time at the end of a sentence, such as 3 for `at time 5`; or 0."""
+        if len(tokens) < 2:
+            return 0
+        last = tokens[-1]
+        if not last.keyword[:1].isalnum() or self.count(last.text) is None:
+            return 0
+        before = [token.keyword for token in tokens[-4:-1]]
+        for words in BEFORE_A_TIME:
+            if before[-len(words) :] == words:
+                return len(words) + 1
+        return 0
+
+    def _timed_sentence(self, tokens: Sequence[Token], length: int) -> list[Step]:
+        """Read a sentence whose last `length` tokens look like a time."""
+        if self.has_positions and (edits := self.by_form(tokens, "")):
+            return edits  # the last number is a position in a text
+        rest = tokens[:-length]
+        steps = self.by_form(rest, tokens[-1].text, timed=True)
+        return [self.with_position(step, tokens) for step in steps] or self.arrows(rest)
 
     def with_position(self, step: Step, tokens: Sequence[Token]) -> Step:
         """Return a step with a doubt if its event ignores a number that may be a position: `inserts y at 0`.
@@ -383,6 +381,79 @@ class Reader:
             if order and (kind := self.kind(order[0])):
                 return [kind, *(word for word in order[1:] if not keyed(self.grammar[kind]) or word not in LINKS)]
         return None
+
+
+class _Cells:
+    """The values of a record that are not empty. Each can be taken once, and the others stay in `unused`."""
+
+    def __init__(self, record: Mapping[str, Any]):
+        self.unused = {str(key): value for key, value in record.items() if value not in ("", None)}
+        self.keys = {tables.column(key): key for key in reversed(self.unused)}
+
+    def take(self, choices: str) -> tuple[str, Any]:
+        """Return the first of some columns that has a value, and that value; or "" and None."""
+        for column in choices.split():
+            if self.keys.get(column) in self.unused:
+                return column, self.unused.pop(self.keys[column])
+        return "", None
+
+    def take_arguments(self, roles: Sequence[str]) -> tuple[list, list[str], list[str]]:
+        """Return the values for some roles, their columns, and the roles that have no value."""
+        arguments, columns, missing = [], [], []
+        for role in roles:
+            column, value = self.take(tables.COLUMNS.get(role.split()[-1], role))
+            if not column:
+                missing.append(role)
+                continue
+            if type(value) in (int, float, bool) and role not in COUNT_ROLES:
+                value = json.dumps(value)  # a name or an element is text
+            arguments.append(value)
+            columns.append(column)
+        return arguments, columns, missing
+
+    def take_amount(self, kind: Any, roles: Sequence[str]) -> Any:
+        """Return the amount of an increment or a decrement, or the length of a delete; or None."""
+        if kind in COUNTING:
+            return self.take(tables.COLUMNS["amount"])[1]
+        if is_delete(roles):
+            return self.take(tables.COLUMNS["length"])[1]
+        return None
+
+    def important(self, lacks_amount: bool) -> dict[str, Any]:
+        """Return the unused values that may change the meaning of the event."""
+        keys = [key for key, value in self.unused.items() if tables.may_matter(key, value)]
+        if lacks_amount:  # a number may be that of the row, or an amount
+            keys += [key for key in self.unused if tables.column(key) in ("n", "number")]
+        return {key: self.unused[key] for key in keys}
+
+
+def _check_missing(
+    kind: str,
+    roles: Sequence[str],
+    missing: list[str],
+    columns: list[str],
+    unused: Mapping[str, Any],
+) -> None:
+    """Raise ScheduleError for a record that lacks arguments, if it has an unknown column or a timestamp."""
+    if unknown := sorted({*map(tables.column, unused)} - tables.KNOWN_COLUMNS):
+        known = "event, replica, element, value, timestamp, source, destination"
+        raise ScheduleError(f"unknown column or key: {listed(unknown)}; use names such as {known}")
+    if "timestamp" in roles and "timestamp" not in missing:
+        role = missing[0]
+        if role in columns:  # its cell was used for an earlier role, whose own cell is empty
+            role = roles[columns.index(role)]
+        raise tables.empty_cell(kind, role)
+
+
+def _hides_direction(record: Mapping[str, Any], verb_column: str, verb: str, columns: list[str]) -> bool:
+    """Return whether neither the two columns of a merge, nor their order, nor its verb say who sends to whom."""
+    if len(columns) != 2 or not {*columns} <= tables.UNDIRECTED:
+        return False
+    first, second = columns
+    order = [*map(tables.column, record)]
+    as_we_write_it = order.index(verb_column) < order.index(first) and second in tables.ITEM.split()
+    means_send = {*stems(verb)} & {*VERBS["SEND"].split()}
+    return not as_we_write_it and not means_send
 
 
 def between_semicolons(line: str) -> list[str]:
