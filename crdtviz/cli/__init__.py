@@ -4,9 +4,6 @@
 and an exit status. `terminal` shows progress and errors, and `lab` opens the lessons.
 """
 
-import sys
-
-from ..compat.importer import restore_names
 from .entry import main
 
 __all__ = ["main"]
@@ -17,5 +14,3 @@ __all__ += ["do_check", "do_draw", "do_hunt", "do_marks", "do_new", "do_run", "d
 __all__ += ["first_schedule", "go_on", "hunt", "load", "mark_folder", "marks", "named", "named_replicas", "open_lab"]
 __all__ += ["parse_clocks", "parser", "pick", "plot", "printable", "progress_bar", "progress_line", "read"]
 __all__ += ["read_schedule", "short", "show_event", "table", "version_of", "write_adapter", "answers"]
-
-restore_names(sys.modules[__name__])

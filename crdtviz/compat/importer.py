@@ -5,7 +5,7 @@ from __future__ import annotations
 import sys
 from collections.abc import Callable
 from importlib import import_module
-from importlib.machinery import ModuleSpec, PathFinder
+from importlib.machinery import ModuleSpec, PathFinder, SourceFileLoader
 from importlib.util import module_from_spec
 from types import ModuleType
 from typing import Any
@@ -38,8 +38,16 @@ def public_names(module: ModuleType) -> dict[str, Any]:
     return {name: value for name, value in vars(module).items() if not name.startswith("_")}
 
 
+class _RestoringLoader(SourceFileLoader):
+    """The loader of modules that still have a file, but have lost some names."""
+
+    def exec_module(self, module: ModuleType) -> None:
+        super().exec_module(module)
+        restore_names(module)
+
+
 class FormerModules:
-    """The finder and loader of modules that no longer have a file."""
+    """The finder of all modules in the table, and the loader of those that no longer have a file."""
 
     def find_spec(self, name: str, path: Any = None, target: Any = None) -> ModuleSpec | None:
         package, _, former = name.partition(".")
@@ -47,7 +55,8 @@ class FormerModules:
             return None
         on_disk = PathFinder.find_spec(name, path or [])
         if on_disk and on_disk.origin:  # without an origin, it is only an old folder that still has a __pycache__
-            return None
+            on_disk.loader = _RestoringLoader(name, on_disk.origin)
+            return on_disk
         had_modules = any(other.startswith(f"{former}.") for other in FORMER)
         return ModuleSpec(name, self, is_package=had_modules)  # type: ignore[arg-type]
 

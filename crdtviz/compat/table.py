@@ -1,7 +1,7 @@
 """Every former module of the package, and where its names are now. Paths begin below `crdtviz`.
 
 An entry is a module, which supplies all its public names, or `old_name=module.new_name`. Earlier entries win.
-If a module in the left column still exists, and `import crdtviz` does not load it, it calls `restore_names` itself.
+If a module in the left column still has a file, it gets these names in addition to its own.
 """
 
 FORMER = {
@@ -15,6 +15,7 @@ FORMER = {
     "cli": "answers=records.cases.answers cli.commands cli.options cli.entry",
     "clocks": "told=runs.clocks.sentence_with_clock runs.clocks schedules.clocks",
     "colours": "pictures.colours",
+    "compat.wrappers": "RUN_CELL=base.aliases.RUN_CELL",
     "edits": "widgets.playground.edits runs.arrows",
     "exercises": "widgets.exercises",
     "figures": """
@@ -43,6 +44,7 @@ FORMER = {
     "history": "widgets.playground.history",
     "homework.feedback": "for_homework=compat.wrappers.for_homework",
     "homework.marking": "homework.process homework.results homework.programs homework.files homework.choices",
+    "homework.submission": "choose=homework.classes.choose",
     "hunt": """
         astray=search.twins.shows_wrong_view watched=search.stopping.within_limits search.hunt search.found search.twins
         search.exhaustive search.random_runs search.stopping search.judge search.verify base.callbacks compat.wrappers
@@ -56,6 +58,11 @@ FORMER = {
     "panel": "widgets.panel",
     "phones": "widgets.phones",
     "phrases": "compat.phrases schedules.phrases schedules.forms schedules.tables schedules.events",
+    "pictures.timeline": """
+        PEOPLE=pictures.arguments.PEOPLE STEPS=pictures.arguments.STEPS Traces=pictures.arguments.Traces
+        LabelledTraces=pictures.arguments.LabelledTraces check_picture=pictures.arguments.check_picture
+        figure_traces=pictures.arguments.figure_traces one_schedule=pictures.arguments.one_schedule
+    """,
     "player": "timeline=pictures.timeline pictures.player",
     "player.graph": "pictures.player.graph",
     "player.pages": "pictures.player.pages",
@@ -87,6 +94,7 @@ FORMER = {
         schedules.events schedules.writing schedules.spelling
     """,
     "schedules.formats": "record=compat.wrappers.record schedules.tokens",
+    "search.class_data": "CONTAINERS=runs.storage.CONTAINERS",
     "search.hunt": "seek=search.verify.seek seek_longer=compat.wrappers.seek_longer DEEP=search.judge.DEEP",
     "search.random_runs": """
         roam=compat.wrappers.roam SHRUNK=compat.wrappers.SHRUNK stories=compat.wrappers.stories
@@ -104,11 +112,19 @@ FORMER = {
     "user_classes": "search.user_classes search.advice CLOCKS=base.surroundings.CLOCKS",
     "verdicts": "runs.verdicts",
     "widgets": "folded=widgets.source.folded",
+    "widgets.break_it": "what_stopped=widgets.own_code.what_stopped",
+    "widgets.counterexamples": """
+        keep_counterexample=widgets.own_code.keep_counterexample
+        kept_counterexample=widgets.own_code.kept_counterexample
+    """,
     "widgets.failed_tests": "records.failed_tests",
+    "widgets.panel": "RUN_CELL=base.aliases.RUN_CELL",
     "widgets.playground.edits": "shifted=widgets.typed_steps.shifted runs.arrows",
     "widgets.playground.playground": """
         Panel=widgets.panel.Panel touchable=widgets.panel.touchable choices=widgets.playground.incidents.choices
     """,
+    "widgets.walkthrough": "WIDGET_VIEW=widgets.panel.WIDGET_VIEW",
+    "widgets.workshop": "KINDS=widgets.symptoms.KINDS",
     "words": "base.words schedules.writing",
     "workshop": "widgets.workshop",
 }

@@ -7,7 +7,7 @@ from itertools import islice
 from typing import Any
 
 from ..base import errors
-from ..base.aliases import RUN_CELL, formerly  # noqa: F401 (RUN_CELL was defined here)
+from ..base.aliases import formerly
 from ..base.errors import ScheduleError
 from ..base.words import amount, isolate, short
 from ..records.arguments import PARTS

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import sys
 from collections.abc import Callable, Sequence
 from pathlib import Path
 from shlex import quote
@@ -15,7 +14,6 @@ from ..base.errors import ScheduleError
 from ..base.guard import Case, Outcome, guarded
 from ..base.messages import Message, kinds, message_of, without_kinds
 from ..base.tracebacks import describe
-from ..compat.importer import restore_names
 from ..pictures.arguments import STEPS
 from ..pictures.player import Player
 from ..pictures.player.pages import PAGES
@@ -149,6 +147,3 @@ def write_page(to: Path, most: dict[str, int], result: dict[str, Any], **shown: 
     shown["place"] = for_any_shell(f"{file}:{result.get('class')}") if file.endswith(".py") else ""
     page = TEMPLATES.get_template("feedback.html").render(shown)
     to.write_text(with_real_names(page), encoding="utf-8", errors="backslashreplace")
-
-
-restore_names(sys.modules[__name__])

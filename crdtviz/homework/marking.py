@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import sys
 from collections.abc import Callable, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor, as_completed
 from pathlib import Path
@@ -12,7 +11,6 @@ from typing import Any
 
 from ..base.errors import ScheduleError
 from ..base.words import amount, series
-from ..compat.importer import restore_names
 from .archives import is_archive, with_real_names
 from .choices import mark
 from .downloads import NO_STUDENT, Download, Submission, why_no_submission
@@ -148,6 +146,3 @@ def submissions(folder: Path) -> list[Path]:
     if not found:
         raise ScheduleError(f"{folder} has no submissions: put .py files, notebooks, folders or archives there")
     return found
-
-
-restore_names(sys.modules[__name__])

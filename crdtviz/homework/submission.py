@@ -26,7 +26,7 @@ from ..search.random_runs import until_wrong
 from ..search.user_classes import calls, lacking
 from ..types import Family, find
 from .cells import code_cells
-from .classes import Definitions, choose, is_empty  # noqa: F401 (programs may import `choose` from here)
+from .classes import Definitions, is_empty
 from .exam import CHANGED, ELEMENTS, NAMES, SECONDS, Test, not_marked, points, total
 from .feedback import explain
 from .guard import Guard

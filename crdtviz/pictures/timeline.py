@@ -14,9 +14,6 @@ from ..runs.trace import Trace
 from ..schedules.events import Event
 from ..schedules.writing import sentence
 from ..types.operations import sends_operations
-
-# These names were defined here.
-from .arguments import PEOPLE, STEPS, LabelledTraces, Traces, check_picture, figure_traces, one_schedule  # noqa: F401
 from .colours import replica_colours
 from .messages import departure, lost_deltas
 

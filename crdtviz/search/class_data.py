@@ -7,7 +7,7 @@ from typing import Any
 
 from ..base.guard import never_fails
 from ..base.messages import Message
-from ..runs.storage import CONTAINERS, containers, refill  # noqa: F401 (CONTAINERS was defined here)
+from ..runs.storage import containers, refill
 
 
 def shared_container(version: type, fails: Callable[[], object]) -> str:

@@ -32,9 +32,6 @@ The front end, in `templates/` here and in `pictures/player/`, relies on these f
 - nbval compares all HTML that `tests/notebooks/nbval.cfg` does not mask, so it must be the same in every run.
 """
 
-import sys
-
-from ..compat.importer import restore_names
 from .break_it import BreakIt
 from .panel import Panel, close, paragraphs
 from .source import Program, program
@@ -43,5 +40,3 @@ from .workshop import Workshop
 __all__ = ["BreakIt", "Panel", "Program", "Workshop", "close", "paragraphs", "program"]
 # For earlier programs that use `import *`. compat/table.py supplies these names.
 __all__ += ["folded"]
-
-restore_names(sys.modules[__name__])

@@ -28,7 +28,6 @@ from ..search.user_classes import check_class
 from ..types import FAMILIES, Family, find
 from ..types.family import Version
 from .own_code import SECONDS, run_versions
-from .own_code import what_stopped as what_stopped  # it was defined here
 from .panel import AGAIN, Panel, focus, paragraphs, touchable
 from .phones import Phones, instructions
 from .solved import solved

@@ -9,7 +9,6 @@ from ..schedules.writing import sentence
 from ..search.found import Found
 from ..types import Family
 from . import reasons
-from .own_code import keep_counterexample, kept_counterexample  # noqa: F401 (they were defined here)
 from .report import Report
 
 

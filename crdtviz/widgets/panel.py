@@ -12,7 +12,6 @@ import ipywidgets as w
 from jinja2 import FileSystemLoader
 from markupsafe import Markup
 
-from ..base.aliases import RUN_CELL  # noqa: F401 (it was defined here)
 from ..pictures.player.pages import HERE, NO_FORMULAS, PAGES, SCOPE, SHEETS, WIDGET_FOLDER, marked_up
 
 TEMPLATES = PAGES.overlay(loader=FileSystemLoader([WIDGET_FOLDER, HERE]))

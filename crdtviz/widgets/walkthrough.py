@@ -32,7 +32,6 @@ from .examples import Example, example, further_example, published_examples
 from .next_steps import next_steps
 from .own_code import kept_counterexample, run_versions
 from .panel import STYLE, TEMPLATES, Panel, paragraphs
-from .panel import WIDGET_VIEW as WIDGET_VIEW  # it was defined here
 from .steps_field import StepsField
 from .typed_steps import read_steps, shifted, split_steps, write_steps
 

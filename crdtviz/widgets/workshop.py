@@ -42,7 +42,6 @@ from .panel import Result, cell_request, paragraphs
 from .report import CONSEQUENCE, TRIED, Report
 from .solved import solved
 from .stories import opening_story, replay_story
-from .symptoms import KINDS as KINDS  # it was released with this module
 from .symptoms import error_in, faults, misfit, missing_self, other_data, other_method, returned, source_of, unusual
 from .variables import values_at
 from .watchdog import Stuck, watching_class, watching_rule

@@ -23,6 +23,7 @@ def test_every_row_of_the_table_can_be_imported():
     "code",
     [
         "import crdtviz; crdtviz.words.plot, crdtviz.runs.play, crdtviz.player.quiz.questions",
+        "from crdtviz.widgets.walkthrough import WIDGET_VIEW; from crdtviz.workshop import KINDS",
         "from crdtviz import freezer, stage; freezer.Freezer, stage.Stage",
         "import crdtviz.player.timeline; crdtviz.player.timeline.Timeline, crdtviz.player.Player",
         "from crdtviz.runs import *; from crdtviz.words import *; Trace, following, sentence",

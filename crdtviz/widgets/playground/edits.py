@@ -4,13 +4,11 @@ from __future__ import annotations
 
 import json
 import re
-import sys
 from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
 from ...base.errors import ScheduleError
 from ...base.words import isolate, series, short
-from ...compat.importer import restore_names
 from ...runs.arrows import own_or_typed
 from ...schedules.events import EVENTS, REPLICA_ROLES, Event, with_common
 from ...schedules.formats import COMMENT, is_json, own_lines, parse_with_doubts, split_words, without_comment
@@ -233,6 +231,3 @@ def check_fit(event: Any, step: int, replicas: frozenset[str], family: Family) -
     if strangers := [name for name in named_replicas([event], family.events) if name not in replicas]:
         cause = f"Step {step} needs {short(strangers[0])}, which is not listed under “Who takes part”"
         raise Mismatch(cause, "add it there, or change the step")
-
-
-restore_names(sys.modules[__name__])

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import sys
 from base64 import b64encode
 from collections.abc import Callable, Sequence
 from contextlib import suppress
@@ -17,7 +16,6 @@ from ...base.aliases import formerly
 from ...base.errors import ScheduleError, check_name
 from ...base.guard import Case, Outcome, guarded
 from ...base.words import isolate, steps
-from ...compat.importer import restore_names
 from ...compat.playgrounds import FormerPlayground
 from ...pictures.arguments import STEPS, check_picture
 from ...pictures.player import Player
@@ -491,6 +489,3 @@ class Playground(FormerPlayground, Form):
         """Return a link that downloads the player as a page."""
         data = f"data:text/html;base64,{b64encode(self.player()[0].page().encode()).decode()}"
         return Markup(f'<a download="schedule.html" href="{data}">schedule.html</a> works without a network.')
-
-
-restore_names(sys.modules[__name__])
