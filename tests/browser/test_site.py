@@ -85,7 +85,7 @@ PUT = """(() => {
 })()"""
 RULE = """from crdtviz import Workshop
 from crdtviz.search import stopping
-from crdtviz.types.family import joined
+from crdtviz.models import joined
 
 stopping.ALONE = 0.2  # do not wait long for an endless loop
 

@@ -9,15 +9,22 @@ import pytest
 
 from binder.shared.lessons import FOLDED, run
 from crdtviz import FAMILIES, Dots, Player, Quiz, Trace
-from crdtviz.models import MvFixed
+from crdtviz.models import (
+    DeltaBroken,
+    DeltaFixed,
+    GcFixed,
+    LwwAttempt,
+    LwwBroken,
+    LwwFixed,
+    LwwSet,
+    MvFixed,
+    OrSet,
+    TombstoneGc,
+    covers,
+    joined,
+)
 from crdtviz.pictures.player.quiz import questions
 from crdtviz.search.random_runs import random_schedules
-from crdtviz.types.causal_context import DeltaBroken, DeltaFixed
-from crdtviz.types.family import joined
-from crdtviz.types.lww_element_set import LwwAttempt, LwwBroken, LwwFixed, LwwSet
-from crdtviz.types.mv_register import covers
-from crdtviz.types.or_set import OrSet
-from crdtviz.types.tombstone_gc import GcFixed, TombstoneGc
 from tests import says
 from tests.notebooks.cells import Sources
 from tests.notebooks.designs import OwnTombstones

@@ -12,8 +12,8 @@ import pytest
 
 from binder.shared.lessons import run
 from crdtviz import FAMILIES, Player, Trace, hunt, merge_graph
+from crdtviz.models.text import Insert, TextFixed
 from crdtviz.search.random_runs import random_schedules
-from crdtviz.types.text import Insert, TextFixed
 from tests.cases import slow
 from tests.notebooks.lessons import COUNTER, TEXT, solution
 from tests.pictures.graphs.reading import taken

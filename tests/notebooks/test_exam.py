@@ -10,9 +10,7 @@ from itertools import permutations
 import pytest
 
 from crdtviz import Trace, solve
-from crdtviz.types.mv_register import covers
-from crdtviz.types.or_set import OrSet
-from crdtviz.types.text import TextFixed
+from crdtviz.models import OrSet, TextFixed, covers
 
 NAMES = ["ana", "ben"]
 

@@ -8,14 +8,14 @@ import pytest
 from nbformat.v4 import new_code_cell, new_notebook, new_output
 
 from crdtviz import program
-from crdtviz.types.or_set import OrSet
+from crdtviz.models import OrSet
 from crdtviz.widgets.source import Program
 from tests import REPOSITORY, says
 from tests.notebooks.execute import EVERY, EXERCISE, KERNELSPEC, RESULTS
 from tests.notebooks.replay import nbval
 
 pytestmark = [pytest.mark.slow, pytest.mark.everyday]
-IMPORTS = "from crdtviz import Player, program\nfrom crdtviz.types.or_set import OrFixed, OrSet\n"
+IMPORTS = "from crdtviz import Player, program\nfrom crdtviz.models import OrFixed, OrSet\n"
 WRONG_TAG = "OrFixed.tag = lambda self, replica, element, counter: counter"
 POEM = "".join(f"line {number}\n" for number in range(200))
 

@@ -7,10 +7,8 @@ import networkx
 import pytest
 
 from crdtviz import FAMILIES, Outcome, Trace, hunt, verify
+from crdtviz.models import OrFixed, covers, joined
 from crdtviz.search.random_runs import random_schedules
-from crdtviz.types.family import joined
-from crdtviz.types.mv_register import covers
-from crdtviz.types.or_set import OrFixed
 from tests.meaning import History
 from tests.notebooks.execute import NOTEBOOKS
 from tests.notebooks.lessons import prose

@@ -6,10 +6,10 @@ import pytest
 
 from binder.shared.lessons import run
 from crdtviz import Cases, Trace
+from crdtviz.models import DeltaAttempt, DeltaFixed, DeltaSet
 from crdtviz.pictures.graphs.captions import captions, step_caption
 from crdtviz.pictures.graphs.model import StateGraph
 from crdtviz.pictures.player.screens import transfer
-from crdtviz.types.causal_context import DeltaAttempt, DeltaFixed, DeltaSet
 from tests import says
 from tests.notebooks.lessons import LESSONS, WITH_VERSIONS, cell_of, prose
 from tests.notebooks.pictures import player_of, step_of_figure

@@ -10,7 +10,7 @@ from uuid import uuid4
 import pytest
 
 from crdtviz import FAMILIES, Family, Player, ScheduleError, Trace
-from crdtviz.models import LwwFixed, LwwSet
+from crdtviz.models import LwwFixed, LwwSet, Text, TextAttempt, TextBroken, TextFixed
 from crdtviz.pictures.graphs.boxes import stored_rows
 from crdtviz.pictures.graphs.captions import captions
 from crdtviz.pictures.graphs.model import StateGraph
@@ -25,7 +25,6 @@ from crdtviz.runs.verdicts import verdict
 from crdtviz.schedules import grammar
 from crdtviz.search.trial import Subject, Trial
 from crdtviz.types import find
-from crdtviz.types.text import Text, TextAttempt, TextBroken, TextFixed
 from crdtviz.types.tombstone_gc import evidence
 from crdtviz.widgets.next_steps import next_steps
 from crdtviz.widgets.symptoms import misfit

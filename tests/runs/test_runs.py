@@ -6,11 +6,11 @@ import pytest
 
 from crdtviz import Trace, shrink
 from crdtviz.base.errors import ScheduleError
+from crdtviz.models.variants import PlainSet
 from crdtviz.runs.possible import first_schedule, following, ticks
 from crdtviz.runs.world import views
 from crdtviz.types import FAMILIES
 from crdtviz.types.roles import outside
-from crdtviz.types.tombstone_gc import PlainSet
 from tests import says
 from tests.cases import slow_except
 from tests.runs.random_schedules import NAMES, at_random

@@ -56,7 +56,7 @@ def test_any_exception_of_a_class_is_a_counterexample_with_its_steps(error):
 def test_a_command_gives_the_steps_for_any_exception(command, error, tmp_path, monkeypatch, capsys):
     monkeypatch.chdir(tmp_path)
     monkeypatch.setattr(sys, "path", [*sys.path])
-    lines = ["from crdtviz.types.or_set import OrFixed", "class Native(OrFixed):"]
+    lines = ["from crdtviz.models import OrFixed", "class Native(OrFixed):"]
     lines.append(f"    def merge(self, source): raise {error}('import refused')")
     (tmp_path / "native.py").write_text("\n".join(lines))
     (tmp_path / "steps.txt").write_text("add a x\nmerge a b")

@@ -3,7 +3,7 @@
 import pytest
 
 from crdtviz import BreakIt, Player, Playground, ScheduleError, ScheduleWarning, Trace, hunt
-from crdtviz.types.counter import CounterFixed
+from crdtviz.models import CounterFixed
 from tests import says
 
 

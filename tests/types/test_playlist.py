@@ -11,10 +11,10 @@ import pytest
 from crdtviz import ScheduleError, Trace, hunt
 from crdtviz.homework.exam import PARTS, shares
 from crdtviz.homework.score import growth, marks
+from crdtviz.models import OrFixed
 from crdtviz.search.adapters import adapter
 from crdtviz.search.random_runs import random_schedules, until_wrong
 from crdtviz.types import KNOWN, find
-from crdtviz.types.or_set import OrFixed
 from crdtviz.types.playlist import RULES, task
 from tests import says
 from tests.project.manual import read

@@ -3,8 +3,7 @@
 import pytest
 
 from crdtviz import FAMILIES, Outcome, Player, Trace, Workshop, hunt, seek
-from crdtviz.types.mv_register import MvFixed, covers
-from crdtviz.types.or_set import OrFixed
+from crdtviz.models import MvFixed, OrFixed, covers
 from tests.cases import slow_except
 
 

@@ -5,8 +5,8 @@ from functools import cache
 import pytest
 
 from crdtviz import FAMILIES, BreakIt, Player, Playground, ScheduleError, Trace, Workshop, hunt, read_schedule, seek
+from crdtviz.models import Text, TextFixed
 from crdtviz.schedules import grammar
-from crdtviz.types.text import Text, TextFixed
 from tests import says
 from tests.cases import slow_except
 from tests.meaning import first_wrong_text

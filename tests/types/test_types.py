@@ -9,12 +9,12 @@ import pytest
 from crdtviz import Trace
 from crdtviz.base.errors import ScheduleError
 from crdtviz.base.words import shown
+from crdtviz.models import joined
 from crdtviz.pictures.player.screens import storage
 from crdtviz.records.cases import RECORDS, fixtures, solve
 from crdtviz.runs.network import Network
 from crdtviz.runs.possible import following
 from crdtviz.types import FAMILIES, find
-from crdtviz.types.family import joined
 from crdtviz.types.roles import OUTSIDER
 from crdtviz.types.tombstone_gc import confirmed_removals
 from tests.cases import slow_except

@@ -1,6 +1,6 @@
 """Right and wrong rules and classes, such as learners give to a widget."""
 
-from crdtviz.types.family import joined
+from crdtviz.models import joined
 
 PEOPLE = (["ana", "ben"], ["milk", "eggs"])
 

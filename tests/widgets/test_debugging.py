@@ -8,7 +8,7 @@ from nbformat.v4 import new_code_cell, new_notebook
 
 from crdtviz import FAMILIES, Exercise, Workshop
 from crdtviz.base.limits import at_most
-from crdtviz.types.family import joined
+from crdtviz.models import joined
 from tests import says
 from tests.cases import slow
 from tests.notebooks.execute import client

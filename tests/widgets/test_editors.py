@@ -8,7 +8,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from crdtviz import Editors, ScheduleError
-from crdtviz.types.text import TextFixed
+from crdtviz.models import TextFixed
 from crdtviz.widgets import own_code
 from crdtviz.widgets.editors import LETTERS, edits
 from tests import says

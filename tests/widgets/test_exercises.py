@@ -5,7 +5,7 @@ from threading import Thread
 
 import pytest
 
-from crdtviz.types.mv_register import covers
+from crdtviz.models import covers
 from crdtviz.widgets.exercises import EXERCISES, START, Exercise
 from tests import says
 

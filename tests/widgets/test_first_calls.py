@@ -7,9 +7,9 @@ from PIL import Image
 
 import crdtviz
 from crdtviz import FAMILIES, Exercise, Player, Playground, Quiz, ScheduleError, Trace, Walkthrough, Workshop
+from crdtviz.models import OrBroken, OrFixed
 from crdtviz.runs.possible import first_schedule
 from crdtviz.types import KNOWN, find
-from crdtviz.types.or_set import OrBroken, OrFixed
 from tests import says
 
 STEPS = "add ana milk; add ben eggs; rem ana milk; ana -> ben"

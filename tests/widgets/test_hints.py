@@ -4,7 +4,7 @@ from functools import cache
 
 import pytest
 
-from crdtviz.types.family import joined
+from crdtviz.models import joined
 from crdtviz.widgets.hints import all_hints, folded
 from crdtviz.widgets.workshop import Workshop
 from tests.cases import slow

@@ -8,10 +8,10 @@ import pytest
 from markupsafe import Markup
 
 from crdtviz import FAMILIES, Exercise, Trace, Workshop
+from crdtviz.models import joined
 from crdtviz.records.failed_tests import MOST
 from crdtviz.runs.merge_laws import violated_law
 from crdtviz.runs.wording import contrast
-from crdtviz.types.family import joined
 from crdtviz.widgets import stories
 from tests import says
 from tests.cases import everyday, slow

@@ -7,8 +7,8 @@ import ipywidgets.widgets.widget as live
 import pytest
 
 from crdtviz import hunt
+from crdtviz.models import joined
 from crdtviz.types import FAMILIES
-from crdtviz.types.family import joined
 from crdtviz.widgets.break_it import BreakIt
 from crdtviz.widgets.solved import solved
 from crdtviz.widgets.source import program

@@ -7,9 +7,9 @@ import networkx as nx
 import pytest
 
 from crdtviz import FAMILIES, Player, ScheduleError, Trace, merge_graph
+from crdtviz.models import OrSet
 from crdtviz.pictures.graphs.captions import captions
 from crdtviz.pictures.graphs.model import StateGraph
-from crdtviz.types.or_set import OrSet
 from tests.cases import slow
 from tests.pictures.graphs.examples import Union
 from tests.pictures.graphs.reading import taken

@@ -8,9 +8,9 @@ import nbformat
 import pytest
 
 from crdtviz import FAMILIES, Player, ScheduleError, Workshop, program
+from crdtviz.models import OrSet
 from crdtviz.pictures.player.rules import Rules, source_lines
 from crdtviz.runs.calls import RecordedTrace
-from crdtviz.types.or_set import OrSet
 from tests import says
 from tests.notebooks import designs
 from tests.notebooks.lessons import LESSONS
