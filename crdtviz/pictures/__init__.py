@@ -8,4 +8,5 @@ ask `messages` when a message left and whether it got lost. `recording` turns th
 
 The timeline with states is made of the shapes of merge graphs. `timeline_states` decides what it shows, and
 `timeline_sheet` lays it out. Where no notation fits, it and the player get their rows from `fields`.
+`long_values` shortens their text, and `field_comparison` finds the fields in which versions differ.
 """
