@@ -141,14 +141,16 @@ class ExplainedRun(Run):
         item: Any,
         count: int,
     ) -> Iterator[Cause]:
-        """Yield why `name` does not show an item `count` times after k events, as pairs (event number, sentence).
+        """Yield why an item is wrong on the screen of `name` after k events, as pairs (event number, sentence).
 
-        Only the first of these kinds of causes that applies is named: wrong clocks, a state that arrives too late even
-        for the fixed version, and the rule. Nothing is yielded if the cause is unknown.
+        count: how often the item should be there, usually 0 or 1.
+
+        Only the first kind of cause that applies is named: an update with a wrong clock, a delayed state that misleads
+        even the fixed version, or a mistake of the rule. Nothing is yielded if the cause is unknown.
         """
-        fixed_view = _fixed_view(self, k, name)
+        fixed_view = _fixed_view(self, k, name)  # None unless the class has its own `view`
         if fixed_view is not None and fixed_view.count(item) == count:
-            return  # the stored data is right, and only the class's own `view` misreads it
+            return  # the stored data is right, and only that method misreads it
         if self.family.clocks and self.punctual.view(k, name).count(item) == count:  # right clocks would repair it
             yield from self._blame_clocks(k, name, item, count)
         elif at := self._unsafe_arrival(k, name, item):

@@ -138,7 +138,7 @@ class Reader:
         """
         cells = _Cells(record)
         verb_column, verb = cells.take(tables.EVENT)
-        kind = self.kind(verb) or verb or ""
+        kind = self.kind(verb) or verb or ""  # an unknown verb stays as it is, even if it is no text
         roles = self.grammar.get(kind, ()) if isinstance(kind, str) else ()
         arguments, columns, missing = cells.take_arguments(roles)
         amount = cells.take_amount(kind, roles)
@@ -270,10 +270,12 @@ class Reader:
         """Return the steps of one sentence, or [] if it is not understood. `a -> b -> c` has two steps.
 
         time: what stood in front of the sentence, such as `9:05`, or "". A time at its end, as in `at 3`, replaces it.
+
+        With `from step 2` at its end, the sentence has to be a single merge, and its event is then `deliver`.
         """
-        keywords = [token.keyword for token in tokens[-3:]]
-        if keywords[:-1] == ["from", "step"] and keywords[-1].isdecimal():
-            return self._late_merge(tokens[:-3], sent=keywords[-1])
+        ending = [token.keyword for token in tokens[-3:]]
+        if len(ending) == 3 and ending[:2] == ["from", "step"] and ending[2].isdecimal():
+            return self._late_merge(tokens[:-3], sent=ending[2])
         if length := self._length_of_final_time(tokens):
             return self._timed_sentence(tokens, length)
         return self.by_form(tokens, time) or self.arrows(tokens)
