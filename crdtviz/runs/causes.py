@@ -146,7 +146,7 @@ class ExplainedRun(Run):
         count: how often the item should be there, usually 0 or 1.
 
         Only the first kind of cause that applies is named: an update with a wrong clock, a delayed state that misleads
-        even the fixed version, or a mistake of the rule. Nothing is yielded if the cause is unknown.
+        even the fixed version, or a mistake of the rule. If none applies, no event is blamed.
         """
         fixed_view = _fixed_view(self, k, name)  # None unless the class has its own `view`
         if fixed_view is not None and fixed_view.count(item) == count:

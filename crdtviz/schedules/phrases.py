@@ -134,7 +134,8 @@ class Reader:
         """Return a record as a step: {"op": "Deleted", "item": "milk", "device": "a"} has the event rem, a, milk.
 
         The step keeps the values that were not used and may matter, such as "status": "failed". A missing argument is
-        left out of the event. It raises ScheduleError only if the record also has an unknown column or a timestamp.
+        left out of the event. ScheduleError is raised instead if the record has an unknown column, which may hold that
+        argument, or a timestamp, which would take its place.
         """
         cells = _Cells(record)
         verb_column, verb = cells.take(tables.EVENT)
@@ -271,7 +272,7 @@ class Reader:
 
         time: what stood in front of the sentence, such as `9:05`, or "". A time at its end, as in `at 3`, replaces it.
 
-        With `from step 2` at its end, the sentence has to be a single merge, and its event is then `deliver`.
+        With `from step 2` at its end, only a single merge is understood, and its event is then `deliver`.
         """
         ending = [token.keyword for token in tokens[-3:]]
         if len(ending) == 3 and ending[:2] == ["from", "step"] and ending[2].isdecimal():

@@ -82,7 +82,7 @@ def transfer(trace: Trace, k: int, source: str, at: str) -> dict[str, list[str]]
     """Return the changes that event k sent from `source` to `at`, as four lists of short texts, such as "+ milk".
 
     `came`: arrived as they should. `odd`: arrived and made the screen wrong. `lost`: should have arrived and did not.
-    `back`: were written to the source by a faulty merge. If there is no change at all, `came` says so.
+    `back`: were written to the source by a faulty merge. If all four would be empty, `came` says that nothing changed.
     """
     if trace.schedule[k - 1][0] == "ack":
         found = {"came": [confirmation(trace, k, source, at)]}
