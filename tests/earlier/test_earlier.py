@@ -32,6 +32,7 @@ SOLUTIONS = json.loads((HERE / "solutions.json").read_text(encoding="utf-8"))
         "program_0_9.py",
         "program_0_10.py",
         "program_0_11.py",
+        "program_0_12.py",
         "program_g_counter.py",
     ],
 )
