@@ -164,7 +164,14 @@ class ExplainedRun(Run):
 
     # The rule
 
-    def _blame_rule(self, at: int, k: int, name: str, item: Any, count: int) -> Iterator[Cause]:
+    def _blame_rule(
+        self,
+        at: int,
+        k: int,
+        name: str,
+        item: Any,
+        count: int,
+    ) -> Iterator[Cause]:
         """Yield the mistake of the rule in event `at`. If that only repeats a mistake, name the step that made it."""
         if not self.violations[at]:
             unrepaired = self._unrepaired_view(at, k, name)
@@ -244,7 +251,13 @@ class ExplainedRun(Run):
 
     # A wrong clock
 
-    def _blame_clocks(self, k: int, name: str, item: Any, count: int) -> Iterator[Cause]:
+    def _blame_clocks(
+        self,
+        k: int,
+        name: str,
+        item: Any,
+        count: int,
+    ) -> Iterator[Cause]:
         """Yield a cause for each wrong clock that has to be corrected for `name` to show an item `count` times."""
 
         def is_right_with(*wrong_clocks: str) -> bool:

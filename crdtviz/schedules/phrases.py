@@ -141,10 +141,10 @@ class Reader:
         verb_column, verb = cells.take(tables.EVENT)
         kind = self.kind(verb) or verb or ""  # an unknown verb stays as it is, even if it is no text
         roles = self.grammar.get(kind, ()) if isinstance(kind, str) else ()
-        arguments, columns, missing = cells.take_arguments(roles)
+        arguments, columns = cells.take_arguments(roles)
         amount = cells.take_amount(kind, roles)
-        if missing:
-            _check_missing(kind, roles, missing, columns, cells.unused)
+        if len(arguments) < len(roles):
+            _check_missing(kind, roles, columns, cells.unused)
         doubt = ""
         if kind == "merge" and _hides_direction(record, verb_column, verb, columns):
             doubt = 'its columns do not say who sends to whom; name them "from" and "to"'
@@ -275,8 +275,9 @@ class Reader:
         With `from step 2` at its end, only a single merge is understood, and its event is then `deliver`.
         """
         ending = [token.keyword for token in tokens[-3:]]
-        if len(ending) == 3 and ending[:2] == ["from", "step"] and ending[2].isdecimal():
-            return self._late_merge(tokens[:-3], sent=ending[2])
+        names_a_step = ending[:-1] == ["from", "step"]
+        if names_a_step and ending[-1].isdecimal():
+            return self._late_merge(tokens[:-3], sent=ending[-1])
         if length := self._length_of_final_time(tokens):
             return self._timed_sentence(tokens, length)
         return self.by_form(tokens, time) or self.arrows(tokens)
@@ -390,7 +391,10 @@ class _Cells:
     """The values of a record that are not empty. Each can be taken once, and the others stay in `unused`."""
 
     def __init__(self, record: Mapping[str, Any]):
-        self.unused = {str(key): value for key, value in record.items() if value not in ("", None)}
+        self.unused: dict[str, Any] = {}
+        for key, value in record.items():
+            if value not in ("", None):
+                self.unused[str(key)] = value
         self.keys = {tables.column(key): key for key in reversed(self.unused)}
 
     def take(self, choices: str) -> tuple[str, Any]:
@@ -400,19 +404,18 @@ class _Cells:
                 return column, self.unused.pop(self.keys[column])
         return "", None
 
-    def take_arguments(self, roles: Sequence[str]) -> tuple[list, list[str], list[str]]:
-        """Return the values for some roles, their columns, and the roles that have no value."""
-        arguments, columns, missing = [], [], []
+    def take_arguments(self, roles: Sequence[str]) -> tuple[list, list[str]]:
+        """Return the values that were found for some roles, and the column of each role, or "" if it has none."""
+        arguments, columns = [], []
         for role in roles:
-            column, value = self.take(tables.COLUMNS.get(role.split()[-1], role))
-            if not column:
-                missing.append(role)
-                continue
+            noun = role.split()[-1]
+            column, value = self.take(tables.COLUMNS.get(noun, role))
             if type(value) in (int, float, bool) and role not in COUNT_ROLES:
                 value = json.dumps(value)  # a name or an element is text
-            arguments.append(value)
+            if column:
+                arguments.append(value)
             columns.append(column)
-        return arguments, columns, missing
+        return arguments, columns
 
     def take_amount(self, kind: Any, roles: Sequence[str]) -> Any:
         """Return the amount of an increment or a decrement, or the length of a delete; or None."""
@@ -424,7 +427,10 @@ class _Cells:
 
     def important(self, lacks_amount: bool) -> dict[str, Any]:
         """Return the unused values that may change the meaning of the event."""
-        keys = [key for key, value in self.unused.items() if tables.may_matter(key, value)]
+        keys = []
+        for key, value in self.unused.items():
+            if tables.may_matter(key, value):
+                keys.append(key)
         if lacks_amount:  # a number may be that of the row, or an amount
             keys += [key for key in self.unused if tables.column(key) in ("n", "number")]
         return {key: self.unused[key] for key in keys}
@@ -433,7 +439,6 @@ class _Cells:
 def _check_missing(
     kind: str,
     roles: Sequence[str],
-    missing: list[str],
     columns: list[str],
     unused: Mapping[str, Any],
 ) -> None:
@@ -441,6 +446,7 @@ def _check_missing(
     if unknown := sorted({*map(tables.column, unused)} - tables.KNOWN_COLUMNS):
         known = "event, replica, element, value, timestamp, source, destination"
         raise ScheduleError(f"unknown column or key: {listed(unknown)}; use names such as {known}")
+    missing = [role for role, column in zip(roles, columns) if not column]
     if "timestamp" in roles and "timestamp" not in missing:
         role = missing[0]
         if role in columns:  # its cell was used for an earlier role, whose own cell is empty
@@ -448,8 +454,13 @@ def _check_missing(
         raise tables.empty_cell(kind, role)
 
 
-def _hides_direction(record: Mapping[str, Any], verb_column: str, verb: str, columns: list[str]) -> bool:
-    """Return whether neither the two columns of a merge, nor their order, nor its verb say who sends to whom."""
+def _hides_direction(
+    record: Mapping[str, Any],
+    verb_column: str,
+    verb: str,
+    columns: list[str],
+) -> bool:
+    """Return whether a merge leaves open who sends to whom. Its columns, their order or its verb can say that."""
     if len(columns) != 2 or not {*columns} <= tables.UNDIRECTED:
         return False
     first, second = columns

@@ -1,6 +1,5 @@
 """The examples in the documentation do what it says, in the order in which a reader meets them."""
 
-import ast
 import doctest
 import re
 import shlex
@@ -235,9 +234,11 @@ def test_the_sizes_of_the_package_are_about_right():
 def test_the_docstring_of_a_folder_names_its_files():
     unnamed = []
     for path in (REPOSITORY / "crdtviz").glob("*/**/[!_]*.py"):
-        is_data_type = path.parent.name == "types" and path.stem in KNOWN  # these are described together
-        described = ast.get_docstring(ast.parse((path.parent / "__init__.py").read_text(encoding="utf-8")))
-        if path.parent.name != "compat" and not is_data_type and path.stem not in re.findall(r"\w+", described):
+        is_data_type = path.parent.name == "types" and path.stem in KNOWN
+        if is_data_type or path.parent.name == "compat":
+            continue  # these are described together
+        package = ".".join(path.parent.relative_to(REPOSITORY).parts)
+        if path.stem not in re.findall(r"\w+", import_module(package).__doc__):
             unnamed.append(path)
     assert unnamed == []
 

@@ -17,6 +17,8 @@ from ..fields import GONE, Row, Table
 from ..messages import removals
 from ..replicas import field_history
 
+_Transfer = dict[str, list[str]]  # short texts under "came", "odd", "lost" and "back"
+
 
 class Change(NamedTuple):
     """An item that one list has, and another one lacks."""
@@ -78,11 +80,11 @@ def value_rows(seen: list, right: list, before: list) -> list[tuple]:
     return [(shown(seen), "value wrong"), (f"should be {shown(right)}", "due")]
 
 
-def transfer(trace: Trace, k: int, source: str, at: str) -> dict[str, list[str]]:
+def transfer(trace: Trace, k: int, source: str, at: str) -> _Transfer:
     """Return the changes that event k sent from `source` to `at`, as four lists of short texts, such as "+ milk".
 
     `came`: arrived as they should. `odd`: arrived and made the screen wrong. `lost`: should have arrived and did not.
-    `back`: were written to the source by a faulty merge. If all four would be empty, `came` says that nothing changed.
+    `back`: were written to the source by a faulty merge. If nothing changes and nothing should, `came` says so.
     """
     if trace.schedule[k - 1][0] == "ack":
         found = {"came": [confirmation(trace, k, source, at)]}
@@ -105,7 +107,7 @@ def _has_computed_view(trace: Trace, k: int, at: str) -> bool:
     return not named.issuperset(elements)
 
 
-def _whole_view(trace: Trace, k: int, at: str) -> dict[str, list[str]]:
+def _whole_view(trace: Trace, k: int, at: str) -> _Transfer:
     """Describe event k by the whole view that it gave `at`, or should have given it."""
     was, _ = trace.screens[k - 1][at]
     now, right = trace.screens[k][at]
@@ -116,7 +118,7 @@ def _whole_view(trace: Trace, k: int, at: str) -> dict[str, list[str]]:
     return {"odd": [shown(now)]}
 
 
-def _changed_items(trace: Trace, k: int, source: str, at: str) -> dict[str, list[str]]:
+def _changed_items(trace: Trace, k: int, source: str, at: str) -> _Transfer:
     """Describe event k by the items that it added or removed, or should have.
 
     Changes that the source had not received are left out: they cannot come from it, even if they appear at this event.
