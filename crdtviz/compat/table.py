@@ -58,6 +58,7 @@ FORMER = {
     "panel": "widgets.panel",
     "phones": "widgets.phones",
     "phrases": "compat.phrases schedules.phrases schedules.forms schedules.tables schedules.events",
+    "pictures.graphs.labels": "TEXT_GAP=pictures.graphs.space.TEXT_GAP TOKEN_GAP=pictures.graphs.space.TOKEN_GAP",
     "pictures.timeline": """
         PEOPLE=pictures.arguments.PEOPLE STEPS=pictures.arguments.STEPS Traces=pictures.arguments.Traces
         LabelledTraces=pictures.arguments.LabelledTraces check_picture=pictures.arguments.check_picture

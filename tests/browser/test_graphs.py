@@ -133,6 +133,21 @@ def test_the_timeline_says_whose_its_marks_are(plain):
     assert shown(plain, ".whose span") == []
 
 
+@pytest.mark.parametrize("theme", THEMES)
+def test_a_number_on_its_arrow_hides_the_line_with_the_colour_of_the_page(plain, theme):
+    player = Player("or_set", "add a x; add b y; add c z", versions="fixed", graph=True, end=True)
+    plain.set_content(f'<main style="{THEMES[theme]}">{document([player])}')
+    behind_number = """number => {
+      const {x, y, width, height} = number.getBoundingClientRect();
+      const [, ground] = document.elementsFromPoint(x + width / 2, y + height / 2);
+      return [ground.tagName, getComputedStyle(ground).fill];
+    }"""
+    number = plain.locator(".plot text:visible").get_by_text("2", exact=True)
+    number.scroll_into_view_if_needed()
+    background = plain.locator(".crdtviz").evaluate("player => getComputedStyle(player).backgroundColor")
+    assert number.evaluate(behind_number) == ["rect", background]
+
+
 def test_a_token_moves_from_its_old_box_to_its_new_one(plain):
     plain.emulate_media(reduced_motion="no-preference")
     plain.set_content(document([Player("or_set", "add a x", ["a", "b"], "fixed", graph=True)]))

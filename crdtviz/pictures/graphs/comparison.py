@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Sequence
 from dataclasses import replace
 from math import ceil, floor, inf
@@ -13,10 +14,11 @@ from .grid import Grid
 from .labels import add_labels
 from .layout import ROOM, Edge, Layout, Slot
 from .model import StateGraph
-from .shapes import Arrow, Point, Shape, extent, text_width
-from .space import Bounds, Space, length
+from .shapes import LEADING, Arrow, Rect, Shape, extent, text_width
+from .space import Bounds, Space, digits, length
 
 MARGIN = 1  # for the width of lines
+_MOST_LAYOUTS = 4  # nearly all graphs need only one
 
 
 class Comparison:
@@ -46,15 +48,34 @@ class Comparison:
             drawn[graph] = column.states
             missed[graph] = [fault.right for fault in column.faults.values() if fault.right]
         self.grid = Grid(drawn, missed)
+        self._spare = [0] * len(self.grid.rows)  # by place
+        for _ in range(_MOST_LAYOUTS):
+            positions = self._draw(columns)
+            if not positions.bounds.too_short:
+                break
+            self._lengthen_arrows(positions)
+        whole = extent({shape for drawing in self.drawings for shape in drawing.everything()})
+        self.x, self.y = floor(whole.x) - MARGIN, floor(whole.y) - MARGIN
+        self.width = ceil(whole.right) + MARGIN - self.x
+        self.height = ceil(whole.bottom) + MARGIN - self.y
+
+    def _draw(self, columns: Sequence[Column]) -> Positions:
+        """Make the `drawings`, with their labels."""
         self.drawings = [Drawing(column, self.grid) for column in columns]
         positions = self.positions()
         for drawing in self.drawings:
             drawing.draw(positions)
         add_labels(self.drawings)
-        whole = extent({shape for drawing in self.drawings for shape in drawing.everything()})
-        self.x, self.y = floor(whole.x) - MARGIN, floor(whole.y) - MARGIN
-        self.width = ceil(whole.right) + MARGIN - self.x
-        self.height = ceil(whole.bottom) + MARGIN - self.y
+        return positions
+
+    def _lengthen_arrows(self, positions: Positions) -> None:
+        """Let the next layout have one more line for numbers, at the lower end of each arrow that was too short."""
+        places = set()
+        for (start, end, _), line in positions.lines.items():
+            if line in positions.bounds.too_short:
+                places.add(min(start, end, key=lambda place: self.grid.rows[place]))
+        for place in places:
+            self._spare[place] += LEADING
 
     def positions(self) -> Positions:
         """Place all that any version draws in any step."""
@@ -68,14 +89,42 @@ class Comparison:
         lines = {track: tuple(line) for track, line in zip(edges, layout.lines)}
         token_rooms = [layout.token_room(place) for place in range(len(boxes))]
         shapes: list[Shape] = [*layout.frames, *token_rooms]
-        shapes += [Arrow(line, "") for line in lines.values()]
-        bounds = Bounds(extent(shapes), ROOM)
-        space = Space(shapes, bounds)
-        numbers: dict[Track, Point] = {}
-        widest = self.numbered()
-        for track in sorted(widest, key=lambda track: length(lines[track])):  # a short arrow has the least choice
-            numbers[track] = space.number_spot(widest[track], lines[track])
+        arrows = {track: Arrow(line, "") for track, line in lines.items()}
+        bounds = Bounds(extent([*shapes, *arrows.values()]), ROOM)
+        numbers = self._number_spots(shapes, arrows, bounds)
         return Positions(layout.frames, token_rooms, lines, numbers, bounds)
+
+    def _number_spots(
+        self,
+        boxes: list[Shape],
+        arrows: dict[Track, Arrow],
+        bounds: Bounds,
+    ) -> dict[Track, Rect]:
+        """Find a spot for the number of each track, among the arrows and numbers that are ever drawn with it."""
+        spots: dict[Track, Rect] = {}
+        widest = self.numbered()
+        drawn_with = self._drawn_with()
+        shortest_first = sorted(widest, key=lambda track: length(arrows[track].points))  # they have the least choice
+        for track in shortest_first:
+            shapes = boxes.copy()
+            for other in drawn_with[track]:
+                shapes.append(arrows[other])
+                if spot := spots.get(other):
+                    shapes.append(spot._replace(x=spot.x - 4, width=spot.width + 8))  # or 4 and 1 would be read as 41
+            area = digits(widest[track])
+            spots[track] = Space(shapes, bounds).number_spot(area, arrows[track].points)
+        return spots
+
+    def _drawn_with(self) -> dict[Track, set[Track]]:
+        """Return for each track the tracks of all pictures in which the number of an earlier step is on it."""
+        drawn_with: dict[Track, set[Track]] = defaultdict(set)
+        for drawing in self.drawings:
+            for links in drawing.links:
+                tracks = {link.track for link in links}
+                for link in links:
+                    if link.style == "past":
+                        drawn_with[link.track] |= tracks
+        return drawn_with
 
     def edges(self) -> dict[Track, Edge]:
         """Return an edge for each track that has an arrow at any time. One that never stays has little weight."""
@@ -111,4 +160,5 @@ class Comparison:
             height=max(need.height for need in needs),
             tokens=max(need.tokens for need in needs),
             headroom=max(need.headroom for need in needs),
+            spare=self._spare[place],
         )

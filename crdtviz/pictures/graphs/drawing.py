@@ -31,7 +31,7 @@ class Positions(NamedTuple):
     frames: list[Rect]
     token_rooms: list[Rect]
     lines: dict[Track, tuple[Point, ...]]
-    numbers: dict[Track, Point]
+    numbers: dict[Track, Rect]
     bounds: Bounds
 
 
@@ -208,12 +208,21 @@ class Drawing:
             return Text(0, 0, f"{move.step}!", "bold wrong")
         return Text(0, 0, str(move.step), "bold own", self.colours[move.replica])
 
+    def number_in(self, spot: Rect, move: Move) -> list[Shape]:
+        """Return the number of a move in the middle of a spot. On an arrow, the spot is drawn too, to hide the line."""
+        number = self.number(move)
+        dx = spot.x + (spot.width - number.width) / 2
+        dy = spot.y + (spot.height - number.height) / 2
+        text = shifted(number, dx, dy)
+        return [spot, text] if spot.style else [text]
+
     def arrows(self, k: int) -> Iterator[Shape]:
         """Yield the arrows after k steps, with the numbers of earlier steps."""
         for link in self.links[k]:
             yield self.arrow(link)
+        for link in self.links[k]:
             if link.style == "past":
-                yield shifted(self.number(link.move), *self.positions.numbers[link.track])
+                yield from self.number_in(self.positions.numbers[link.track], link.move)
 
     def reached(self, k: int) -> list[int]:
         """Return the places of the states that are drawn after k steps."""

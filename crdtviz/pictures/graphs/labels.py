@@ -9,13 +9,12 @@ from .captions import NO_CHANGE, action, remark
 from .column import Fault, Link, Track
 from .drawing import Drawing
 from .model import Move
-from .shapes import LEADING, Arrow, Rect, Shape, Text, extent, moved, shifted, shortened, text_width, wrap
-from .space import NEAR, Space, along, beside, sides
+from .shapes import LEADING, Rect, Shape, Text, extent, moved, shortened, text_width, wrap
+from .space import NEAR, Space, along, beside, digits
 
 WIDTHS = 140, 78, 54  # words wrap at a smaller one if that brings them nearer to what they describe
 EVIDENCE_WIDTHS = 240, 90  # the same for the lines below them
 _NOTE_GAP = 4  # above each note of the evidence
-TEXT_GAP, TOKEN_GAP = 16, 7  # on both sides; any nearer, a step number would be read as part of a label
 NEXT_TO_BOX = *NEAR, 16  # the last distance is just above its tokens
 Form = list[Shape]  # one way to write a label, with its top left corner at (0, 0)
 FormByStep = dict[int, Form]
@@ -45,22 +44,20 @@ def add_fault(drawing: Drawing, fault: Fault) -> None:
     steps = [k for k in drawing.steps if drawing.column.fault(k) is fault]
     space, move = free_space(drawing, steps), fault.move
     link = drawing.links[steps[0]][-1]
-    on_arrow = along(drawing.positions.lines[link.track])
+    line = drawing.positions.lines[link.track]
     says = remark(drawing.graph, move) or action(drawing.graph.trace, move)
     number = badge(f"{move.step}{drawing.column.sign(move.step)}")
-    words = forms(drawing, move, says, "wrong")
-    together = forms(drawing, move, says, "wrong", number)
-    label = space.place_near(together, on_arrow)
-    alone = [] if label else space.place([number], on_arrow)
+    label = space.place_near(forms(drawing, move, says, "wrong", number), line)
+    spot = None if label else space.number_spot(extent(number), line)
     directions = directions_by_step(drawing, fault, steps, space)
-    if alone:
-        anchors = beside(extent(alone))
-        at_badge = space.place_near(words, anchors)
-        start, end = drawing.frame(move.start), drawing.frame(move.end)
-        if start.bottom == end.bottom:  # in one row, there is little room next to an arrow
-            anchors += sides(end)
-        numbered = forms(drawing, move, f"{move.step}:\xa0{says}", "wrong")  # further away, they need their number
-        label = alone + (at_badge or space.place(numbered, anchors))
+    if spot:
+        anchors = [*beside(spot), *along(line), line[0], line[-1]]  # the words may be apart from the number
+        words = space.place_near(forms(drawing, move, says, "wrong"), line, anchors, NEXT_TO_BOX)
+        if not words and _must_stay(drawing, move):
+            numbered = forms(drawing, move, f"{move.step}:\xa0{says}", "wrong")
+            anchors += beside(drawing.frame(move.end))
+            words = space.place(numbered, line, anchors)
+        label = moved(number, spot.x, spot.y) + words
     for k in steps:
         drawing.shapes[k] += label + directions.get(k, [])
 
@@ -99,8 +96,7 @@ def _add_to_shared_arrow(drawing: Drawing, move: Move) -> None:
         if all(link.move != move for link in parallel):
             steps_by_track.setdefault(parallel[-1].track, []).append(k)
     for track, steps in steps_by_track.items():
-        anchors = along(drawing.positions.lines[track])
-        number = free_space(drawing, steps).place([[drawing.number(move)]], anchors)
+        number = _number(drawing, move, track, free_space(drawing, steps))
         for k in steps:
             drawing.shapes[k] += number
 
@@ -114,26 +110,48 @@ def current_labels(drawing: Drawing, k: int) -> Iterator[Shape]:
         for link in links:
             yield from arrow_label(drawing, link, space)
         for link, move in _covered_moves(drawing, k).items():
-            anchors = along(drawing.positions.lines[link.track])
-            yield from space.place_near([[drawing.number(move)]], anchors)
+            line = drawing.positions.lines[link.track]
+            yield from space.place_near([[drawing.number(move)]], line)
     elif drawing.reached(k) and not at_fault and evidence_of(drawing, k):
-        move = drawing.graph.moves_in(k)[0]
-        words = _numbered_forms(drawing, move, NO_CHANGE)
-        anchors = beside(drawing.frame(move.end))
-        yield from free_space(drawing, [k]).place_near(words, anchors)
+        yield from _box_label(drawing, drawing.graph.moves_in(k)[0])
+
+
+def _box_label(drawing: Drawing, move: Move) -> Form:
+    """Return the label of a move without an arrow. The outline of its box takes the place of that arrow."""
+    space, frame = free_space(drawing, [move.step]), drawing.frame(move.end)
+    top_left, top_right = (frame.x, frame.y), (frame.right, frame.y)
+    outline = top_left, top_right, (frame.right, frame.bottom), (frame.x, frame.bottom), top_left
+    words = _numbered_forms(drawing, move, NO_CHANGE)
+    label = space.place_near(words, outline, beside(frame))
+    if not label and _must_stay(drawing, move):
+        return space.place(words, outline, beside(frame))
+    return label
 
 
 def arrow_label(drawing: Drawing, link: Link, space: Space) -> Form:
     """Return the label of a current arrow. Where it is crowded, that is its number: the step's heading has the rest."""
-    move, anchors = link.move, along(drawing.positions.lines[link.track])
+    move, line = link.move, drawing.positions.lines[link.track]
     says = NO_CHANGE if move.start == move.end else action(drawing.graph.trace, move)
     words = _numbered_forms(drawing, move, says)
-    if label := space.place_near(words, anchors):
+    if label := space.place_near(words, line):
         return label
-    label = space.place([[drawing.number(move)]], anchors)
-    if evidence_of(drawing, move.step):
-        label += space.place(words, anchors)
+    label = _number(drawing, move, link.track, space)
+    if _must_stay(drawing, move):
+        label += space.place(words, line, along(line))
     return label
+
+
+def _number(drawing: Drawing, move: Move, track: Track, space: Space) -> Form:
+    """Return only the number of a move, beside the arrow of a track or on it."""
+    area = digits(drawing.number(move).text)
+    spot = space.number_spot(area, drawing.positions.lines[track])
+    return drawing.number_in(spot, move)
+
+
+def _must_stay(drawing: Drawing, move: Move) -> bool:
+    """Return whether the label of a move says what a purge needed. Neither the heading nor the caption has that."""
+    kind, *_ = drawing.graph.trace.schedule[move.step - 1]
+    return kind == "purge" and bool(evidence_of(drawing, move.step))
 
 
 def _numbered_forms(drawing: Drawing, move: Move, says: str) -> list[Form]:
@@ -159,17 +177,10 @@ def _covered_moves(drawing: Drawing, k: int) -> dict[Link, Move]:
 
 
 def free_space(drawing: Drawing, steps: list[int]) -> Space:
-    """Return the room that is free in each of some steps. Words keep away from numbers, names and other words."""
+    """Return the room that is free in each of some steps."""
     taken: dict[Shape, None] = {}
     for k in steps:
-        for shape in drawing.shapes[k] + drawing.token_rects(k):
-            if isinstance(shape, Text) or shape.style == "token":
-                x, y, width, height = extent([shape])[:4]
-                gap = TEXT_GAP if isinstance(shape, Text) else TOKEN_GAP
-                shape = Rect(x - gap, y, width + 2 * gap, height, "")
-            elif isinstance(shape, Arrow) and shape.style == "missed":  # it has no label, and must not seem to
-                taken |= dict.fromkeys(shifted(shape, dx, 0) for dx in (-8, 8))
-            taken[shape] = None
+        taken |= dict.fromkeys(drawing.shapes[k] + drawing.token_rects(k))
     return Space(taken, drawing.positions.bounds)
 
 

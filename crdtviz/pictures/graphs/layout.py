@@ -47,6 +47,7 @@ class Slot:
     tokens: the width of its tokens.
     headroom: more space above its row, for words.
     is_dot: whether it is only a dot, with its tokens on both sides.
+    spare: how much longer its arrows have to be for their numbers, above it and beside it.
 
     The layout sets the other fields, and can increase the width. x is the centre.
     """
@@ -58,6 +59,7 @@ class Slot:
     tokens: float = 0
     headroom: float = 0
     is_dot: bool = False
+    spare: float = 0
     margin: float = 0  # more room on its right, for a horizontal arrow
     x: float = 0
     tokens_x: float = 0
@@ -186,7 +188,7 @@ class Layout:
             boxes_between = [slot for slot in row[left + 1 : right] if slot.is_box]
             if left < right and not boxes_between and not row[left].margin:
                 route.is_horizontal = True
-                row[left].margin = REACH - GAP
+                row[left].margin = REACH - GAP + max(start.spare, end.spare)
 
     def widen(self) -> None:
         """Make room on each box for its tokens and the ends of its arrows."""
@@ -288,6 +290,8 @@ class Layout:
             y = self.bottoms[first.slot.row] - 11
             start_x, end_x = side(first.slot, way), side(last.slot, -way)
             return [(start_x, y), (end_x, y)]
+        if first.slot is last.slot and first.slot.is_dot:
+            return _loop_below(self.frame(first.slot))
         start, goal = self.point(first), self.point(last)
         if first.slot.row == last.slot.row:
             turn = self.tops[first.slot.row] - 5
@@ -302,6 +306,13 @@ class Layout:
             gates += [(top, gate), (bottom, gate)]
         gates.sort(reverse=start[1] > goal[1])
         return [start, *corners(start, gates, goal), goal]
+
+
+def _loop_below(dot: Rect) -> list[Point]:
+    """Return the line of an arrow from the dot to itself. Above the dot, it would cover the other arrows."""
+    left, right = dot.x + 1, dot.right - 1
+    top, turn = dot.bottom, dot.bottom + CHANNEL
+    return [(left, top), (left, turn), (right, turn), (right, top)]
 
 
 def side(slot: Slot, way: int) -> float:
@@ -347,7 +358,7 @@ def channel_above(row: list[Slot]) -> float:
             between_centres = abs(upper.x - slot.x)
             across = max(across, between_centres - (upper.width + slot.width) / 2)
     for_numbers = 5 * max(arrows - 4, 0)
-    headroom = max(slot.headroom for slot in row)
+    headroom = max(slot.headroom + slot.spare for slot in row)
     return CHANNEL + headroom + min(across / 6 + for_numbers, 3 * CHANNEL)
 
 

@@ -26,6 +26,7 @@ RECTS: dict[str, tuple] = {  # style -> fill, border, its width, its dashes
     "missed": ("white", RIGHT, 1.5, DASHES),
     "departed": ("white", GREY, 1, DASHES),
     "fault": (WRONG, "none", 0, "-"),
+    "ground": ("white", "none", 0, "-"),
     "wrong": ("none", WRONG, 2, "-"),
     "lacking": ("none", WRONG, 1.5, DASHES),
     "chip": (INK, "none", 0, "-"),

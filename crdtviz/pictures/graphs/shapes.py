@@ -14,6 +14,7 @@ from ...base.words import printable
 Point = tuple[float, float]
 FONT, LEADING = 12, 14
 PARAGRAPH_LEADING = LEADING + 1
+HEAD = 8  # the length and the width of the head of an arrow
 # Approximate widths in a sans-serif font, in hundredths of its size. Text is fitted to them, whatever the font is.
 CLASSES = {23: "ijl'|′", 28: " \xa0ftI.,:;!/[]", 34: "r(){}-", 50: "cksvxyzJ", 72: "w", 84: "mMW%@…✗✓"}
 WIDTHS = {character: width for width, characters in CLASSES.items() for character in characters}
@@ -80,7 +81,8 @@ class Arrow(NamedTuple):
         """Return the line up to the head, and the corners of the head."""
         before, (x, y) = self.points[-2:]
         length = dist(before, (x, y))
-        dx, dy = 4 * (x - before[0]) / length, 4 * (y - before[1]) / length
+        dx = HEAD / 2 * (x - before[0]) / length
+        dy = HEAD / 2 * (y - before[1]) / length
         base_x, base_y = x - 2 * dx, y - 2 * dy
         return [*self.points[:-1], (base_x, base_y)], [(x, y), (base_x - dy, base_y + dx), (base_x + dy, base_y - dx)]
 

@@ -1,41 +1,58 @@
-"""Find a free spot for a label, as near as possible to what it describes."""
+"""Find a free spot for a label, as near as possible to what it describes.
+
+One rule holds for the labels of arrows. A label is beside its arrow only if all other arrows are further away. If there
+is no such spot, its number is on the arrow.
+"""
 
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import contextmanager
 from itertools import chain, count, pairwise, product
-from math import dist, fsum
+from math import dist, fsum, hypot, inf
 from typing import NamedTuple
 
-from .shapes import Arrow, Point, Rect, Shape, extent, moved, text_width
+from .shapes import HEAD, LEADING, Arrow, Point, Rect, Shape, Text, extent, moved, text_width
 
 CLEARANCE = 2
+TEXT_GAP, TOKEN_GAP = 16, 7  # on both sides; any nearer, a step number would be read as part of a label
 NEAR = 3, 6, 10  # the distances at which a label plainly belongs to something
+_FURTHER = range(16, 100, 8)  # those for a label that has to stay, and has no room there
+_LEAD = 3  # how much further away than its own arrow all others have to be
+_APART = 40  # words lead the eye from their number to their arrow, unless another arrow is this near to the number
 DIGITS = 10  # the height of a number, which has nothing below the line
 Points = Sequence[Point]
+_Segment = tuple[Point, Point]  # a straight part of an arrow
 Forms = Sequence[list[Shape]]  # the ways to write a label
 Spot = tuple[int, Rect]  # the number of a form, and a place for it
 Shift = tuple[int, float, float]  # the number of a form, and how far it has to move
 
 
 class Obstacle(NamedTuple):
-    """A rectangle or, if it has a `line`, a straight part of an arrow inside this rectangle."""
+    """A rectangle or, if it has a `line`, a straight part of an arrow inside this rectangle.
+
+    margin: how much of its width, on each side, is empty. Only a number on an arrow may be there.
+    """
 
     left: float
     top: float
     right: float
     bottom: float
-    line: tuple[Point, Point] | None = None
+    line: _Segment | None = None
+    margin: float = 0
 
 
 class Bounds:
-    """The part of a picture that is in use. Labels may widen it, on either side, until it is `widest`."""
+    """The part of a picture that is in use. Labels may widen it, on either side, until it is `widest`.
+
+    too_short: the lines of the arrows on which a number hides something, because they have no room for it.
+    """
 
     def __init__(self, used: Rect, widest: float):
         self.left, self.right = used.x, used.right
         self.top, self.bottom = used.y - 6, used.bottom  # with room for words above a box
         self.widest = max(widest, used.width)
+        self.too_short: list[Points] = []
 
     def inside(self, left: float, width: float) -> float:
         """Return the x nearest to `left` at which a label does not make the picture too wide."""
@@ -58,42 +75,107 @@ class Space:
         yield
         self.obstacles.remove(obstacle)
 
-    def place(self, forms: Forms, anchors: Points) -> list[Shape]:
-        """Return the shapes of a label in a free spot near some points, in the one of its forms that gets nearest."""
-        choice, dx, dy = self.claim([*map(extent, forms)], anchors)
-        return moved(forms[choice], dx, dy)
+    def place_near(
+        self,
+        forms: Forms,
+        line: Points,
+        anchors: Points = (),
+        distances: Sequence[int] = NEAR,
+    ) -> list[Shape]:
+        """Return a label beside the line of an arrow, or nothing if every good spot is at another arrow too.
 
-    def place_near(self, forms: Forms, anchors: Points) -> list[Shape]:
-        """Return a label as `place` does, or nothing if it would not be NEAR or would make the picture higher."""
+        anchors: the points near which to look. By default, they are along the line.
+        """
         areas = [*map(extent, forms)]
-        if any(self.good_spots(areas, anchors)):
-            return self.place(forms, anchors)
+        for choice, spot in self.good_spots(areas, anchors or along(line), distances):
+            if self._is_nearest(line, spot) and self._has_clear_number(line, spot):
+                return moved(forms[choice], *self._take(areas[choice], spot))
         return []
 
-    def number_spot(self, number: str, line: Points) -> Point:
-        """Return where to write a number, in bold, next to the line of an arrow."""
-        area = Rect(0, 2, text_width(number, True), DIGITS, "")
-        _, x, y = self.claim([area], along(line))
-        return x, y
+    def place(self, forms: Forms, line: Points, anchors: Points) -> list[Shape]:
+        """Return a label that has to stay, however far from a line. Only its words may be next to another arrow."""
+        areas = [*map(extent, forms)]
+        near = self.good_spots(areas, anchors, NEAR)
+        further = self.free_spots(areas, anchors, _FURTHER)
+        nearest_to_line = ((choice, spot) for choice, spot in further if self._is_nearest(line, spot))
+        spots = chain(near, nearest_to_line, self._all_spots(areas, anchors))
+        choice, spot = next(spots)
+        while not self._has_clear_number(line, spot):
+            choice, spot = next(spots)
+        return moved(forms[choice], *self._take(areas[choice], spot))
+
+    def number_spot(self, area: Rect, line: Points) -> Rect:
+        """Take a spot for a number: beside the line of its arrow or else, with the style "ground", on it."""
+        if near := self.place_near([[area]], line):
+            return extent(near)
+        spot = self._spot_on(line, area)
+        self._take(area, spot)
+        return spot
+
+    def _spot_on(self, line: Points, area: Rect) -> Rect:
+        """Return the clearest spot on a line that hides nothing. If there is none, note that the line is too short."""
+        own = [*pairwise(line)]
+        arrow = Arrow(tuple(line), "")
+        nearby = list(self._within(area.width + HEAD, extent([arrow])))
+        solid = [other for other in nearby if not other.line]
+        others = [other.line for other in nearby if other.line and other.line not in own]
+        free = [spot for spot in _spots_on(line, area) if not _touches(spot, solid)]
+        for spot in sorted(free, key=lambda spot: _ambiguity(spot, own, others)):
+            if _gap(spot, own) == 0 or self._is_nearest(line, spot):
+                return spot
+        self.bounds.too_short.append(line)
+        return next(_spots_on(line, area))
+
+    def _has_clear_number(self, line: Points, label: Rect) -> bool:
+        """Return whether the number in the top left corner of a label is next to no other arrow than a line."""
+        width, height = min(label.width, LEADING), min(label.height, LEADING)
+        number = label._replace(width=width, height=height)
+        return self._is_nearest(line, number, far_enough=_APART)
+
+    def _is_nearest(self, line: Points, area: Rect, far_enough: float = inf) -> bool:
+        """Return whether each other arrow is plainly further from an area than a line is, or is far enough."""
+        own = [*pairwise(line)]
+        reach = min(_gap(area, own) + _LEAD, far_enough)
+        for other in self._within(reach, area):
+            if other.line and other.line not in own and _gap(area, [other.line]) < reach:
+                return False
+        return True
+
+    def _within(self, reach: float, area: Rect) -> Iterator[Obstacle]:
+        """Yield the obstacles that may be within some distance of an area."""
+        left, right = area.x - reach, area.right + reach
+        top, bottom = area.y - reach, area.bottom + reach
+        for other in self.obstacles:
+            if other.left < right and left < other.right and other.top < bottom and top < other.bottom:
+                yield other
 
     def claim(self, areas: Sequence[Rect], anchors: Points) -> Shift:
-        """Take the nearest good spot for one of some areas or, if there is none, the nearest free one.
+        """Take the best spot for one of some areas near some points, whichever arrows are there."""
+        choice, spot = next(self._all_spots(areas, anchors))
+        dx, dy = self._take(areas[choice], spot)
+        return choice, dx, dy
 
-        Later labels keep away from it.
-        """
+    def _take(self, area: Rect, spot: Rect) -> Point:
+        """Keep later labels away from a spot, and return how far an area has to move to get there."""
+        self.obstacles += obstacles(spot)
+        self.bounds.left = min(self.bounds.left, spot.x)
+        self.bounds.right = max(self.bounds.right, spot.right)
+        return spot.x - area.x, spot.y - area.y
+
+    def _all_spots(self, areas: Sequence[Rect], anchors: Points) -> Iterator[Spot]:
+        """Yield the good spots that are NEAR, and then the free ones at ever greater distances."""
+        yield from self.good_spots(areas, anchors, NEAR)
         distances = chain(NEAR, count(NEAR[-1] + 6, 8))
-        good = self.good_spots(areas, anchors)
-        free = self.free_spots(areas, anchors, distances)
-        choice, area = next(chain(good, free))
-        self.obstacles += obstacles(area)
-        self.bounds.left = min(self.bounds.left, area.x)
-        self.bounds.right = max(self.bounds.right, area.right)
-        before = areas[choice]
-        return choice, area.x - before.x, area.y - before.y
+        yield from self.free_spots(areas, anchors, distances)
 
-    def good_spots(self, areas: Sequence[Rect], anchors: Points) -> Iterator[Spot]:
-        """Yield the free spots that are NEAR, and leave the height of the picture as it is."""
-        for choice, area in self.free_spots(areas, anchors, NEAR):
+    def good_spots(
+        self,
+        areas: Sequence[Rect],
+        anchors: Points,
+        distances: Iterable[int],
+    ) -> Iterator[Spot]:
+        """Yield the free spots that leave the height of the picture as it is."""
+        for choice, area in self.free_spots(areas, anchors, distances):
             if self.bounds.top <= area.y and area.bottom <= self.bounds.bottom:
                 yield choice, area
 
@@ -138,10 +220,13 @@ class Space:
 
 
 def obstacles(shape: Shape) -> Iterator[Obstacle]:
-    """Yield the room that a shape takes."""
+    """Yield the room that a shape takes. Labels keep further away from numbers, words and names."""
     if not isinstance(shape, Arrow):
-        x, y = shape.x, shape.y
-        yield Obstacle(x, y, x + shape.width, y + shape.height)
+        margin = TOKEN_GAP if shape.style == "token" else 0
+        if isinstance(shape, Text):
+            margin = TEXT_GAP
+        left, right = shape.x - margin, shape.x + shape.width + margin
+        yield Obstacle(left, shape.y, right, shape.y + shape.height, margin=margin)
         return
     for line in pairwise(shape.points):
         xs, ys = zip(*line)
@@ -152,13 +237,83 @@ def obstacles(shape: Shape) -> Iterator[Obstacle]:
     yield Obstacle(left, top, max(xs) - 1, max(ys) - 1)
 
 
-def separates(line: tuple[Point, Point], corner: Point, opposite: Point) -> bool:
+def _spots_on(line: Points, area: Rect) -> Iterator[Rect]:
+    """Yield spots on a line, from its middle outwards: centred, then with an edge on it, then just beside it."""
+    shaft = length(line) - HEAD
+    shares = 0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8, 0.1, 0.9, 1
+    points = [point_at(line, share * shaft) for share in shares]
+    width, height = area.width, area.height
+    lefts = width / 2, 1, width - 1
+    tops = height / 2, 1, height - 1
+    offsets = [(left, top) for top in tops for left in lefts]
+    aside = HEAD / 2 + 1
+    offsets += [(-aside, height / 2), (width + aside, height / 2)]
+    for (left, top), (x, y) in product(offsets, points):
+        yield Rect(x - left, y - top, width, height, "ground", radius=3)
+
+
+def _touches(spot: Rect, solid: Iterable[Obstacle]) -> bool:
+    """Return whether a spot touches any of some rectangles, without their margins."""
+    left, right = spot.x - 1, spot.right + 1
+    top, bottom = spot.y - 1, spot.bottom + 1
+    for other in solid:
+        is_level = other.top < bottom and top < other.bottom
+        if is_level and other.left + other.margin < right and left < other.right - other.margin:
+            return True
+    return False
+
+
+def _ambiguity(spot: Rect, own: list[_Segment], others: list[_Segment]) -> float:
+    """Return how much a spot on an arrow would seem to be on another one, or 0 if that is far enough away."""
+    centre = spot.x + spot.width / 2, spot.y + spot.height / 2
+    radius = hypot(spot.width, spot.height) / 2 + CLEARANCE
+    to_other = min((_distance(centre, segment) for segment in others), default=inf)
+    if to_other >= radius:
+        return 0
+    to_own = min(_distance(centre, segment) for segment in own)
+    return round(radius - to_other + to_own / 2, 1)  # equally good spots have to be a tie on every processor
+
+
+def _distance(point: Point, segment: _Segment) -> float:
+    """Return how far a point is from a segment."""
+    (x, y), (end_x, end_y) = segment
+    dx, dy = end_x - x, end_y - y
+    projection = (point[0] - x) * dx + (point[1] - y) * dy
+    share = min(max(projection / (dx * dx + dy * dy), 0), 1)
+    return dist(point, (x + share * dx, y + share * dy))
+
+
+def _gap(area: Rect, segments: Iterable[_Segment]) -> float:
+    """Return how far a rectangle is from the nearest of some segments."""
+    left, top, right, bottom = area.x, area.y, area.right, area.bottom
+    gaps = []
+    for segment in segments:
+        xs, ys = zip(*segment)
+        is_level = min(ys) < bottom and top < max(ys)
+        overlaps = is_level and min(xs) < right and left < max(xs)
+        if overlaps and separates(segment, (left, top), (right, bottom)):
+            return 0
+        for corner in product((left, right), (top, bottom)):
+            gaps.append(_distance(corner, segment))
+        for x, y in segment:
+            dx = max(left - x, 0, x - right)
+            dy = max(top - y, 0, y - bottom)
+            gaps.append(hypot(dx, dy))
+    return min(gaps)
+
+
+def separates(line: _Segment, corner: Point, opposite: Point) -> bool:
     """Return whether a line, if it had no ends, would pass between the corners of a rectangle."""
     (x, y), (end_x, end_y) = line
     dx, dy = end_x - x, end_y - y
     across = dy * (corner[0] - x), dy * (opposite[0] - x)
     down = dx * (corner[1] - y), dx * (opposite[1] - y)
     return min(across) < max(down) and min(down) < max(across)
+
+
+def digits(number: str) -> Rect:
+    """Return the room for a number in bold."""
+    return Rect(0, 0, text_width(number, True), DIGITS, "")
 
 
 def length(points: Points) -> float:

@@ -163,10 +163,9 @@ def all_versions(family, schedule):
     return compared(Player(family, schedule).traces).drawings
 
 
-def test_words_that_are_not_at_their_arrow_have_the_number_of_their_step():
+def test_the_label_of_a_purge_has_the_number_of_its_step_if_it_is_not_at_its_arrow():
     _, waiting, _ = lesson(5)
-    _, attempt, _ = all_versions("causal_context", DELTAS)
-    assert "8: no change" in texts(waiting, 8) and "1: adds pills" in texts(attempt, 5)
+    assert "8: no change" in texts(waiting, 8)
 
 
 def test_a_label_has_all_its_words_or_only_its_number():

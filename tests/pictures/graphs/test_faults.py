@@ -1,7 +1,6 @@
 """A merge graph has each step that is blamed, and shows clearly in which box a step should have ended."""
 
 import re
-from functools import cache
 
 import pytest
 
@@ -11,46 +10,11 @@ from crdtviz.runs.diagnosis import diagnose
 from tests.cases import everyday_except
 from tests.notebooks.lessons import WITH_VERSIONS
 from tests.notebooks.pictures import player_of
-from tests.pictures.graphs.examples import SEEDS, Union, compared, random_comparison
+from tests.pictures.graphs.examples import OWN_CLASSES, PlainSet, compared, random_drawings
 from tests.pictures.graphs.reading import area, styled, texts
-from tests.runs.random_schedules import at_random
 
 LONG_STORY = """add desk Mia; desk -> gate; desk -> guard; add guard Raj; rem desk Mia; desk -> gate; ack gate desk
 purge desk; gate -> guard; guard -> desk from step 4; ack guard desk; purge desk"""
-
-
-class PlainSet:
-    """A set that ignores times, and merges by union."""
-
-    def __init__(self, me, members):
-        self.items = set()
-
-    def add(self, item, time):
-        self.items.add(item)
-
-    def rem(self, item, time):
-        self.items.discard(item)
-
-    def merge(self, source):
-        self.items |= source.items
-
-    def view(self):
-        return sorted(self.items)
-
-
-OWN_CLASSES = {"or_set": Union, "lww_element_set": PlainSet}
-
-
-@cache
-def random_drawings(family):
-    """The drawings of random schedules in our versions and, for two data types, in a user's class."""
-    drawings = []
-    for seed in SEEDS:
-        drawings += random_comparison(family, seed).drawings
-        if family in OWN_CLASSES:
-            schedule = [*at_random(family, 12, seed)]
-            drawings.append(first_drawing(family, schedule, [OWN_CLASSES[family], "fixed"]))
-    return drawings
 
 
 def first_drawing(family, schedule, versions=None):

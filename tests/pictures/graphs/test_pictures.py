@@ -14,14 +14,22 @@ from matplotlib.transforms import Bbox
 
 from crdtviz import FAMILIES, Player, Playground, Trace, Workshop, draw_merge_graph
 from crdtviz.cli.entry import main
-from crdtviz.pictures.graphs.shapes import Arrow, Rect, Text, shifted
+from crdtviz.pictures.graphs.shapes import Arrow, Rect, Text
 from crdtviz.pictures.player.graph import GraphFigure
 from tests import says
 from tests.cases import slow, slow_except
 from tests.notebooks.lessons import LESSONS
 from tests.notebooks.pictures import player_of
 from tests.pictures.examples import MILK, STORY
-from tests.pictures.graphs.examples import SEEDS, Union, compared, each_family, random_comparison, random_traces
+from tests.pictures.graphs.examples import (
+    CROWDED,
+    SEEDS,
+    Union,
+    compared,
+    each_family,
+    random_comparison,
+    random_traces,
+)
 from tests.pictures.graphs.reading import area, styled, written
 from tests.runs.random_schedules import at_random
 
@@ -33,7 +41,7 @@ def apart(areas):
 
 
 def check_step(comparison, drawing, k):
-    """Nothing collides after k steps, and all is inside the picture."""
+    """Nothing collides after k steps, and all is inside the picture. A number on an arrow has a ground to hide it."""
     whole = Bbox.from_bounds(comparison.x, comparison.y, comparison.width, comparison.height)
     boxes = [*map(area, styled(drawing.shapes[k], Rect, "state", "state held", "state goal", "missed"))]
     labels = [area(shape) for shape in drawing.shapes[k] if isinstance(shape, Text)]
@@ -42,10 +50,12 @@ def check_step(comparison, drawing, k):
     assert apart(boxes + labels) and apart(tokens + labels + inside)
     assert all(any(box.count_contains(text.corners()) == 4 for box in boxes) for text in inside)
     assert all(whole.count_contains(part.corners()) == 4 for part in boxes + labels + tokens)
+    grounds = [area(ground).padded(0.2) for ground in styled(drawing.shapes[k], Rect, "ground", "fault")]
+    bare = [label for label in labels if not any(ground.count_contains(label.corners()) == 4 for ground in grounds)]
     for link in drawing.links[k]:
         points = drawing.arrow(link).points
         line = Path(points)
-        assert not any(line.intersects_bbox(other, filled=False) for other in boxes + labels + tokens)
+        assert not any(line.intersects_bbox(other, filled=False) for other in boxes + bare + tokens)
         assert whole.count_contains(points) == len(points)
         for place, point in ((link.track.start, points[0]), (link.track.end, points[-1])):
             assert area(drawing.positions.frames[place]).padded(1).contains(*point)
@@ -88,6 +98,14 @@ def test_the_same_holds_without_a_notation(family, versions):
             assert all(item in words for view in drawing.graph.trace.views(9) for item in view)
 
 
+@pytest.mark.parametrize("story", CROWDED)
+def test_the_same_holds_in_crowded_graphs(story):
+    comparison = compared(Player(*CROWDED[story]).traces)
+    for drawing in comparison.drawings:
+        for k in drawing.steps:
+            check_step(comparison, drawing, k)
+
+
 def test_a_class_that_starts_with_an_item_has_a_box_at_the_start():
     class Welcome(Union):
         def view(self):
@@ -123,20 +141,6 @@ def test_the_number_of_an_earlier_step_cannot_be_read_as_part_of_a_label(family)
                 words = [area(text) for text in texts if re.search("[a-z]", text.text)]
                 for number in numbers:
                     assert area(number).padded(15, 0).count_overlaps(words) == 0, (seed, k)
-
-
-@each_family
-def test_a_step_number_is_next_to_its_arrow_except_where_arrows_crowd(family):
-    near = []
-    for seed in SEEDS:
-        for drawing in random_comparison(family, seed).drawings:
-            for link in drawing.all_links:
-                if link.style == "past":
-                    line = Path(drawing.arrow(link).points)
-                    number = area(shifted(drawing.number(link.move), *drawing.positions.numbers[link.track]))
-                    near.append(line.intersects_bbox(number.padded(8), filled=False))
-                    assert line.intersects_bbox(number.padded(50), filled=False), seed
-    assert sum(near) >= 0.95 * len(near)
 
 
 @each_family
