@@ -148,7 +148,7 @@ class ExplainedRun(Run):
         Only the first kind of cause that applies is named: an update with a wrong clock, a delayed state that misleads
         even the fixed version, or a mistake of the rule. If none applies, no event is blamed.
         """
-        fixed_view = _fixed_view(self, k, name)  # None unless the class has its own `view`
+        fixed_view = _fixed_view(self, k, name)  # None unless it may read the same data in another way
         if fixed_view is not None and fixed_view.count(item) == count:
             return  # the stored data is right, and only that method misreads it
         if self.family.clocks and self.punctual.view(k, name).count(item) == count:  # right clocks would repair it
@@ -394,12 +394,14 @@ def may_blame_rule(run: ExplainedRun) -> bool:
 
 
 def may_blame_view(run: ExplainedRun) -> bool:
-    """Return whether a class replaces only `view`, apart from the rule. Otherwise, a method it calls may be wrong."""
-    return own_methods(run.family, run.version) == {"view"}
+    """Return whether only `view` and the rule differ from the fixed version. Otherwise, what it calls may be wrong."""
+    family = run.family
+    replaced = overridden(run.version, family.base) | overridden(family.fixed, family.base)
+    return "view" in replaced and own_methods(family, run.version) <= {"view"}
 
 
 def misreads(run: ExplainedRun, k: int, name: str) -> bool:
-    """Return whether a subclass that replaces `view` has a wrong screen after k events, although its data is right."""
+    """Return whether a replica has a wrong screen after k events, although its data is right."""
     seen, right = run.screens[k][name]
     if seen != right and run.judge:  # the judge's text builds on earlier screens, which may be wrong too
         right = run.fixed_texts[k][name]
@@ -417,14 +419,23 @@ def first_misreading(run: ExplainedRun) -> float:
 
 @remembered
 def _fixed_view(run: ExplainedRun, k: int, name: str) -> list | None:
-    """If a subclass replaces `view`, return what the fixed version would show with the data of a replica."""
+    """Return what the fixed version would show with the data of a replica, if it may read that data in another way.
+
+    It may if a subclass replaces `view`, or if the data type was chosen with other semantics.
+    """
     family = run.family
-    if kind_of(family, run.version) in (Kind.ONLY_RULE, Kind.OWN_STORAGE):
-        return None
-    if "view" in overridden(run.version, family.base):
+    has_other_semantics = family.fixed in family.promises.values()
+    if _replaces_view(run) or (has_other_semantics and kind_of(family, run.version).has_our_storage):
         with suppress(Exception):  # it may store its data in another form
             return family.view(as_version(run.worlds[k][name], family.fixed))
     return None
+
+
+def _replaces_view(run: ExplainedRun) -> bool:
+    """Return whether a subclass reads our attributes with a `view` of its own."""
+    if kind_of(run.family, run.version) in (Kind.ONLY_RULE, Kind.OWN_STORAGE):
+        return False
+    return "view" in overridden(run.version, run.family.base)
 
 
 @remembered
@@ -434,8 +445,9 @@ def new_mistakes(run: ExplainedRun) -> dict[int, str]:
     order = _letter_order(run)
     for at, violations in enumerate(run.violations):
         source, name = run.parties(at)
-        if violations and (misreads(run, at - 1, name) or misreads(run, at, name)):
-            continue  # the invariants of counters and texts call `view`
+        may_be_misled = violations and _replaces_view(run)  # the invariants of counters and texts call `view`
+        if may_be_misled and (misreads(run, at - 1, name) or misreads(run, at, name)):
+            continue
         if violations and order and source and (cause := order.in_merge(at, name)):
             found.setdefault(*cause)
             continue

@@ -24,8 +24,8 @@ it wrong as well, the cause is a step that is not safe, because it violates what
 letters in another order than that of the fixed rule take the place of the item. What a user's own class stores is
 unknown, so it usually gets no cause. If a subclass replaces other methods too, and the fixed rule alone would not
 repair its run, a violation is named only if it is a `Fact` that holds for this class; otherwise, only the step is.
-No step is at fault if the data is right and a replaced `view` gives a wrong result. `view` itself is blamed if it is
-the only method that was replaced, apart from the rule. `causes.py` has the code for all this.
+No step is at fault if the data is right, and a replaced `view` or one with other semantics misreads it. `view` itself
+is blamed if no other method differs, apart from the rule. `causes.py` has the code for all this.
 
 While no screen is wrong, these steps are hidden faults:
 

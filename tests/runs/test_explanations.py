@@ -2,11 +2,13 @@
 
 import re
 from collections import Counter, defaultdict
+from contextlib import suppress
 from functools import cache
+from itertools import product
 
 import pytest
 
-from crdtviz import FAMILIES, Trace, Workshop
+from crdtviz import FAMILIES, ScheduleError, Trace, Workshop
 from crdtviz.models import TextFixed
 from crdtviz.pictures.graphs.captions import captions, step_caption
 from crdtviz.pictures.graphs.model import StateGraph
@@ -15,7 +17,9 @@ from crdtviz.pictures.timeline_states import StateTimeline
 from crdtviz.runs.calls import RecordedTrace
 from crdtviz.runs.diagnosis import all_faults, diagnose
 from crdtviz.runs.merge_laws import violated_law
+from crdtviz.runs.states import state_of
 from crdtviz.runs.verdicts import verdict
+from crdtviz.types import KNOWN
 from tests import says
 from tests.cases import everyday, everyday_except
 from tests.runs.random_schedules import at_random
@@ -340,6 +344,47 @@ def test_a_right_view_is_not_blamed_for_a_method_that_it_calls(inherits_rule):
     trace = Trace("text", version, "insert a 0 x; delete a 0")
     assert trace.wrong(2) and not all_faults(trace)
     assert "method view" not in explanations(trace)
+
+
+@pytest.mark.parametrize("version", ["broken", "attempt", "plain fixed"])
+@pytest.mark.parametrize(
+    ("family", "steps"),
+    [
+        ("lww_element_set:remove-wins", "add a x 1; rem b x 1; a -> b"),
+        ("mv_register:once", "write a x; write b x; a -> b"),
+    ],
+)
+def test_a_view_with_other_semantics_is_blamed_instead_of_a_step(family, steps, version):
+    if version == "plain fixed":
+        version = FAMILIES[family.partition(":")[0]].fixed
+    trace = Trace(family, version, steps)
+    assert trace.wrong(3) == ["b"] and not all_faults(trace)
+    assert not any(caption.step for caption in captions(StateGraph(trace)))
+    assert "method view" in explanations(trace)
+    assert not any(box.stored.outlined or box.missing.rows for box in boxes(trace).values())
+
+
+def stored_data(trace):
+    return [state_of(world[name], trace.family) for world in trace.worlds for name in trace.replicas]
+
+
+@pytest.mark.parametrize("family", ["lww_element_set", "mv_register", "lww_map", "playlist"])
+def test_with_other_semantics_a_wrong_screen_is_blamed_on_a_step_exactly_if_the_data_was_wrong(family):
+    checked = 0
+    for semantics, seed in product(KNOWN[family].promises, range(30)):
+        schedule = list(at_random("or_set" if family == "playlist" else family, 14, seed))
+        with suppress(ScheduleError):  # with these semantics, there can be nothing to remove
+            trace = Trace(f"{family}:{semantics}", KNOWN[family].fixed, schedule)
+            if trace.fails():
+                assert bool(all_faults(trace)) == (stored_data(trace) != stored_data(trace.twin)), schedule
+                checked += 1
+    assert checked
+
+
+def test_an_add_that_stores_other_data_than_its_variant_is_at_fault():
+    steps = "add a x; add a x; delta a b 1; delta a c 2; rem c x; delta a b 2; delta c b 1"
+    trace = Trace("causal_context:add-replaces", FAMILIES["causal_context"].fixed, steps)
+    assert trace.wrong(7) == ["b"] and list(all_faults(trace)) == [2]
 
 
 def test_a_wrong_merge_is_still_at_fault_beside_a_wrong_view():
