@@ -30,7 +30,7 @@ is blamed if no other method differs, apart from the rule. `causes.py` has the c
 While no screen is wrong, these steps are hidden faults:
 
 - one that violates the invariant, unless it only repeats a violation, or even the fixed rule could not have avoided it;
-- one that will be the cause of a wrong screen later in the run;
+- one that is the cause of a wrong screen earlier or later in the run;
 - one that is not safe, if the version has done what the fixed one does until then.
 """
 
@@ -82,7 +82,7 @@ def diagnose(trace: Trace, k: int, explain: bool) -> Diagnosis:
     """Return how a version did after k events. Without `explain`, only hidden unsafe steps count as faults."""
     if trace.wrong(k):
         return _wrong_screens(trace, k, explain)
-    hidden = _hidden_faults(trace, k) if explain else _unsafe_steps(trace)
+    hidden = _hidden_faults(trace) if explain else _unsafe_steps(trace)
     if faults := {at: hidden[at] for at in sorted(hidden) if at <= k}:
         return Diagnosis("soon", faults)
     converged = _has_converged(trace, k)
@@ -138,14 +138,15 @@ def _wrong_screens(trace: Trace, k: int, explain: bool) -> Diagnosis:
     return Diagnosis("bad", faults, by_replica, blames_view=is_misread and may_blame_view(trace))
 
 
-def _hidden_faults(trace: Trace, k: int) -> dict[int, str]:
-    """Return the faults that no screen shows after k events, and some later ones."""
+@remembered
+def _hidden_faults(trace: Trace) -> dict[int, str]:
+    """Return the steps of a run that are at fault even while no screen is wrong."""
     faults = _unsafe_steps(trace) | new_mistakes(trace)
     if len(trace) > LONG:
         return faults
-    for later in range(k + 1, len(trace) + 1):
-        if trace.wrong(later):
-            faults = diagnose(trace, later, True).faults | faults
+    for k in range(len(trace) + 1):
+        if trace.wrong(k):
+            faults = diagnose(trace, k, True).faults | faults
     visible = _visible_causes(trace)
     return {at: visible.get(at, cause) for at, cause in faults.items()}
 

@@ -88,7 +88,8 @@ def _marks(drawings: Sequence[Drawing], steps: Sequence[int]) -> Iterator[Symbol
     shapes = [shape for drawing in drawings for k in steps if drawing.column.fault(k) for shape in drawing.picture(k)]
     frames = {shape.style for shape in shapes if isinstance(shape, Rect)}
     signs = {drawing.column.sign(step) for drawing in drawings for step in _marked_steps(drawing, steps)}
-    if "!" in signs or any(caption.status == "soon" for caption in captions):
+    has_blamed_step = "!" in signs or any(drawing.column.blamed for drawing in drawings)
+    if has_blamed_step or any(caption.status == "soon" for caption in captions):
         yield Symbol(badge("!"), "a step at fault", on_timeline=True)
     if any(caption.status == "bad" for caption in captions):
         yield Symbol(badge("✗"), "a wrong screen", on_timeline=True)

@@ -5,8 +5,11 @@ import re
 import pytest
 
 from crdtviz import FAMILIES, Player
+from crdtviz.pictures.graphs.legend import legend
 from crdtviz.pictures.graphs.shapes import Rect, Text, extent
 from crdtviz.runs.diagnosis import diagnose
+from crdtviz.runs.verdicts import verdict
+from tests import says
 from tests.cases import everyday_except
 from tests.notebooks.lessons import WITH_VERSIONS
 from tests.notebooks.pictures import player_of
@@ -111,3 +114,50 @@ def test_in_a_lessons_comparison_every_outlined_box_has_its_label(lesson):
     for drawing in compared(player_of(lesson).traces).drawings:
         for k in drawing.steps:
             assert bool(green_boxes(drawing, k)) == ("should" in texts(drawing, k))
+
+
+class ByIndex:
+    """A text that sends the positions of its edits, so that concurrent inserts end in different orders."""
+
+    def __init__(self, me, members):
+        self.text = ""
+
+    def insert(self, position, letter):
+        return self.apply((position, letter, 0))
+
+    def delete(self, position):
+        return self.apply((position, "", 1))
+
+    def apply(self, operation):
+        position, letter, deleted = operation
+        self.text = self.text[:position] + letter + self.text[position + deleted :]
+        return operation
+
+    def view(self):
+        return self.text
+
+
+def check_marks(drawing):
+    """After each step, a version with a mark has no tick. The legend of the finished graph explains the mark."""
+    for k, caption in enumerate(drawing.captions):
+        assert not (marked_steps(drawing, k) and caption.status == "good"), (drawing.graph.trace.schedule, k)
+    last = drawing.steps[-1]
+    explained = [
+        shape.text for symbol in legend([drawing], [last]) for shape in styled(symbol.shapes, Text, "bold light")
+    ]
+    assert ("!" in explained) == bool(marked_steps(drawing, last))
+
+
+def test_a_fault_is_still_explained_when_a_later_step_has_made_the_screens_right():
+    schedule = "insert ana 0 x; insert ben 0 p; ana -> ben; ben -> ana; delete ana 0"
+    drawing = first_drawing("text", schedule, [ByIndex])
+    check_marks(drawing)
+    assert not drawing.graph.trace.wrong(5) and marked_steps(drawing, 5) == {4}
+    assert says(drawing.captions[5].fault, "step 4 … p before x")
+    assert verdict(drawing.graph.trace, 5).status == drawing.captions[5].status
+
+
+@pytest.mark.parametrize("family", everyday_except(FAMILIES, "mv_register"))
+def test_the_heading_and_the_legend_agree_with_the_marks(family):
+    for drawing in random_drawings(family):
+        check_marks(drawing)
