@@ -15,6 +15,7 @@ from ..runs.causes import remembered
 from ..runs.trace import Trace
 from ..runs.world import PRIME
 from ..types.operations import without_log
+from ..types.subclasses import overridden
 from .long_values import ID, unique_length, with_short_ids, without_middle
 
 MOST_ROWS = 8  # for one field
@@ -64,7 +65,10 @@ def _holds_names(value: Any, me: str, members: Collection[str]) -> bool:
 
 
 def _is_for_simulator(field: str, owner: Any) -> bool:
-    return isinstance(owner, TombstoneGc) and field.split(".")[-1] == "added"
+    """Return whether a field is `TombstoneGc.added`, in a class that replaces no method which could use it."""
+    if not isinstance(owner, TombstoneGc) or field.split(".")[-1] != "added":
+        return False
+    return not overridden(type(owner), TombstoneGc)
 
 
 def _nested_fields(owner: Any, outer: tuple = ()) -> Iterator[_Field]:

@@ -51,9 +51,11 @@ def timeline(
     versions: the versions with which to run the steps instead, such as ["broken", "attempt", "fixed"]. A dictionary
         gives each a label.
 
-    Fields that only hold the replica's name or the members are left out, as are class attributes, the content of deltas
-    and operations, and `TombstoneGc.added`, which only the simulator needs. A field has at most 8 rows, and changed
-    entries have priority. Sets and dictionaries are sorted. An id of 24 or more hexadecimal digits is written as a
+    Fields that only hold the replica's name or the members are left out, as are class attributes and the content of
+    deltas and operations. So is `TombstoneGc.added`, which only the simulator needs, unless a subclass replaces more
+    than the rule.
+
+    A field has at most 8 rows, and changed entries have priority. Sets and dictionaries are sorted. An id of 24 or more hexadecimal digits is written as a
     prefix that is unique in the picture. An integer is shortened only if it has more than 32 digits, as in 123456…e+33.
     A row of more than 160 characters is shortened, and gets a checksum. Data that contains itself or is nested more
     than 5 levels deep is written as "…", and a lock or a library's document as its type, such as <Doc>. Changes inside

@@ -20,7 +20,7 @@ from crdtviz.pictures.player.screens import storage
 from crdtviz.pictures.replicas import field_history
 from crdtviz.pictures.timeline_states import StateTimeline
 from tests import says
-from tests.notebooks.designs import OneVector, OwnTombstones, PassesAcksOn
+from tests.notebooks.designs import OneVector, OwnTombstones
 from tests.pictures.timelines import Picture, nothing_is_crossed_or_overlapped
 from tests.search.libraries import Yjs
 
@@ -139,17 +139,39 @@ def test_only_the_name_and_the_members_are_hidden():
     assert list(dict(field_history(trace).table(1, "a"))) == ["values", "vector", "stuck", "writer"]
 
 
-def test_only_a_users_own_field_added_is_drawn():
+class ShowsAdded(GcFixed):
+    def merge(self, source):
+        super().merge(source)
+        self.added |= source.added
+
+    def view(self):
+        return sorted(self.added)
+
+
+def test_the_field_added_is_hidden_only_where_it_cannot_matter():
     class Own:
         def __init__(self, me, members):
             self.added = set()
 
-    for version in GcFixed, PassesAcksOn, Own:
+    class OnlyRule(GcFixed):
+        def acknowledgers(self, devices, reporters, departed):
+            return reporters
+
+    for version in GcFixed, OnlyRule, ShowsAdded, Own:
         replica = version("a", ["a"])
         for drawn in replica, Holder(replica):
             steps = [{"a": snapshot(drawn, "a", ["a"])}]
-            assert ("added" in FieldHistory(steps, steps).labels) == (version is Own)
+            assert ("added" in FieldHistory(steps, steps).labels) == (version in (ShowsAdded, Own))
         assert replica.added == set()
+
+
+@pytest.mark.parametrize("version", [GcFixed, ShowsAdded])
+def test_the_same_holds_in_the_timeline_of_a_recording(version):
+    story = Recording("tombstone_gc", version, ["a", "b"])
+    a, b = story.replicas
+    a.add("x")
+    b.merge(a)
+    assert ("added is x" in timeline(story, states="fields").get_label()) == (version is ShowsAdded)
 
 
 def test_the_document_of_a_library_is_never_compared():
