@@ -6,8 +6,9 @@ Unlike `words.shown`, this distinguishes values that a program can confuse, such
 from __future__ import annotations
 
 import re
+import sys
 from collections import UserDict, UserList
-from collections.abc import Mapping, Sequence, Set
+from collections.abc import Container, Mapping, Sequence, Set
 from datetime import date, timedelta
 from enum import Enum
 from itertools import count
@@ -143,7 +144,7 @@ def _is_named_tuple(value: Any) -> bool:
 
 def _is_plain_object(value: Any) -> bool:
     """Return whether all data of an object is in its fields. If not, pickle needs special code for it, or fails."""
-    if isinstance(value, SHARED):
+    if isinstance(value, SHARED) or _is_standard_tool(value):
         return False
     kind: Any = type(value)
     if kind.__reduce__ not in (object.__reduce__, SimpleNamespace.__reduce__):
@@ -153,6 +154,16 @@ def _is_plain_object(value: Any) -> bool:
     except TypeError:
         return False
     return bool(fields_of(value))
+
+
+def _is_standard_tool(value: Any) -> bool:
+    """Return whether an object is from the standard library and no container, like a queue or an event."""
+    kind = type(value)
+    package, _, _ = kind.__module__.partition(".")
+    if package not in sys.stdlib_module_names or isinstance(value, Container | SimpleNamespace):
+        return False
+    module = sys.modules.get(kind.__module__)
+    return getattr(module, kind.__name__, None) is kind  # a class that a function made can name any module
 
 
 def _numbers_by_value(entry: Entry) -> tuple[list, str]:

@@ -55,11 +55,11 @@ def timeline(
     deltas and operations. So is `TombstoneGc.added`, which only the simulator needs, unless a subclass replaces more
     than the rule.
 
-    A field has at most 8 rows, and changed entries have priority. Sets and dictionaries are sorted. An id of 24 or more hexadecimal digits is written as a
-    prefix that is unique in the picture. An integer is shortened only if it has more than 32 digits, as in 123456…e+33.
-    A row of more than 160 characters is shortened, and gets a checksum. Data that contains itself or is nested more
-    than 5 levels deep is written as "…", and a lock or a library's document as its type, such as <Doc>. Changes inside
-    these get no mark, and do not count as differences between versions.
+    A field has at most 8 rows, and changed entries have priority. Sets and dictionaries are sorted. An id of 24 or more
+    hexadecimal digits is written as a prefix that is unique in the picture. An integer is shortened only if it has more
+    than 32 digits, as in 123456…e+33. A row of more than 160 characters is shortened, and gets a checksum. Data that
+    contains itself or is nested more than 5 levels deep is written as "…", and a lock, a queue or a library's document
+    as its type, such as <Doc>. Changes inside these get no mark, and do not count as differences between versions.
 
     If a field holds an object during the whole run, as in an adapter, the fields of that object are drawn instead.
     Of a subclass of list, set or dict, only the entries are drawn.

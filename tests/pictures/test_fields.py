@@ -1,9 +1,13 @@
 """Pictures show the fields of any class as they were, and what each step changed in them."""
 
 import ast
+import asyncio
 import copy
+import queue
 import random
 import re
+import threading
+from dataclasses import make_dataclass
 from decimal import Decimal
 from html import escape
 from itertools import product
@@ -172,6 +176,16 @@ def test_the_same_holds_in_the_timeline_of_a_recording(version):
     a.add("x")
     b.merge(a)
     assert ("added is x" in timeline(story, states="fields").get_label()) == (version is ShowsAdded)
+
+
+@pytest.mark.parametrize("make", [asyncio.Queue, asyncio.Event, asyncio.Lock, queue.Queue, threading.Event])
+def test_a_tool_of_the_standard_library_is_one_row_and_a_users_private_fields_stay(make):
+    inner = make_dataclass("Inner", ["_count"])  # it seems to be from the module `types`
+    replica = SimpleNamespace(inbox=make(), waiting=[make()], _log=inner(1), _options=SimpleNamespace(size=2))
+    steps = [{"a": snapshot(replica, "a", ["a"])}]
+    table = {field: [row.text for row in rows] for field, rows in FieldHistory(steps, steps).table(0, "a")}
+    only_type = [f"<{make.__name__}>"]
+    assert table == {"inbox": only_type, "waiting": only_type, "_log._count": ["1"], "_options": ["size=2"]}
 
 
 def test_the_document_of_a_library_is_never_compared():
