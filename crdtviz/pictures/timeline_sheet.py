@@ -400,8 +400,15 @@ def _full_legend(story: StateTimeline, boxes: Sequence[Box]) -> Iterator[Symbol]
     graph = story.versions[0].graph
     if rows and graph and graph.notation:
         yield from field_symbols(rows, [graph.notation], trace)
-    if any(heading(cell) for row in rows for cell in row):
-        labels = initials(trace.worlds[0])
-        meanings = [f"{label.rstrip(':')} is {name}" for name, label in labels.items()]
+    has_headings = any(heading(cell) for row in rows for cell in row)
+    if has_headings and (meanings := list(_abbreviations(trace))):
         yield Symbol([], ", ".join(meanings))
     yield Symbol([], "What a replica should show depends on the updates that have reached it.")
+
+
+def _abbreviations(trace: Trace) -> Iterator[str]:
+    """Explain the headings of cells that are shorter than the names of their replicas."""
+    for name, label in initials(trace.worlds[0]).items():
+        short = label.removesuffix(":")
+        if len(short) < len(name):
+            yield f"{short} is {name}"

@@ -1,5 +1,6 @@
 """On random schedules, a timeline with states is true and readable. The tests read only its shapes."""
 
+import re
 from itertools import pairwise
 
 import pytest
@@ -7,6 +8,8 @@ import pytest
 from crdtviz import FAMILIES, Trace
 from crdtviz.pictures.graphs.boxes import Content, replica_rows
 from crdtviz.pictures.graphs.model import StateGraph
+from crdtviz.pictures.graphs.shapes import Text
+from crdtviz.pictures.timeline_sheet import TimelineSheet
 from crdtviz.runs.states import state_of
 from crdtviz.types.notation import EMPTY, Notation
 from tests.cases import everyday_except
@@ -92,3 +95,13 @@ def test_a_departure_has_its_own_column():
     picture = check("tombstone_gc", "add a x; depart b; add c y", ["a", "b", "c"])
     first, second, third = (card.title.x for (card,) in picture.cards.values())
     assert first < second < third
+
+
+@pytest.mark.parametrize(
+    ("names", "explained"),
+    [(["A", "B"], []), (["a", "b"], []), (["a", "A"], []), (["A", "ben"], ["ben"]), (["ana", "ben"], ["ana", "ben"])],
+)
+def test_the_legend_explains_only_the_names_that_are_abbreviated(names, explained):
+    sheet = TimelineSheet([Trace("tombstone_gc", "fixed", [("add", names[0], "x")], names)])
+    words = " ".join(shape.text for shape in sheet.shapes if isinstance(shape, Text))
+    assert re.findall(r"\b\w is (\w+)", words) == explained
