@@ -10,6 +10,7 @@ from typing import Any
 from ..base.words import filled, isolate, series, shown, visible
 from ..runs.clocks import sentence_with_clock, stamped
 from ..runs.diagnosis import blamed_steps
+from ..runs.states import state_of
 from ..runs.trace import Trace
 from ..schedules.events import Event
 from ..schedules.writing import sentence
@@ -54,6 +55,13 @@ def _turned_wrong(trace: Trace, k: int) -> list[str]:
         if mistakes(trace, k, name) - earlier:
             names.append(name)
     return names
+
+
+def _is_outdated(trace: Trace, k: int) -> bool:
+    """Return whether the sender of the late state in event k has changed since that state left."""
+    _, sender, _, sent = trace.schedule[k - 1]
+    then, now = trace.worlds[sent][sender], trace.worlds[k - 1][sender]
+    return state_of(then, trace.family) != state_of(now, trace.family)
 
 
 def most_serious(flags: Sequence[str]) -> str:
@@ -178,7 +186,7 @@ class Timeline:
         if sends_operations(self.speaker.version) and self.speaker.is_merge(k):
             return "", "receive"
         if self.family.is_late(event):
-            return "", "old copy"
+            return ("", "old copy") if _is_outdated(self.traces[0].twin, k) else SIGNS["merge"]
         sign, text = self.label(event)
         return sign, text + self._time(event)
 

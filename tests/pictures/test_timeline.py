@@ -6,6 +6,7 @@ import re
 import pytest
 
 from crdtviz import Player
+from tests.notebooks.designs import PassesAcksOn
 
 
 def columns(family, schedule, replicas):
@@ -14,7 +15,7 @@ def columns(family, schedule, replicas):
 
 
 def test_only_the_step_of_a_late_state_is_drawn_and_labelled_as_one():
-    start, add, late, merge = columns("or_set", "add a x; deliver a b 1; merge a b", ["a", "b"])
+    start, add, _, late, merge = columns("or_set", "add a x; add a y; deliver a b 1; merge a b", ["a", "b"])
     assert [column["late"] for column in (start, add, late, merge)] == [False, False, True, False]
     assert "old" in late["does"][1] and not any(start["does"])
 
@@ -40,3 +41,21 @@ def test_every_key_of_a_column_is_described():
     timeline = Player("or_set", "add a x").timeline
     described = re.findall(r"^(\w+):", inspect.getdoc(timeline.column), re.MULTILINE)
     assert sorted(described) == sorted(timeline.column(0)) == sorted(timeline.column(1))
+
+
+@pytest.mark.parametrize("versions", [None, [PassesAcksOn]])
+@pytest.mark.parametrize(
+    ("meanwhile", "is_old"),
+    [
+        ("", False),
+        ("add b y;", False),
+        ("a -> c; c -> a; ack c a; purge a;", False),
+        ("rem a x;", True),
+        ("add c y; c -> a;", True),
+        ("reset a;", True),
+    ],
+)
+def test_a_late_copy_is_old_only_if_its_sender_has_changed(meanwhile, is_old, versions):
+    player = Player("tombstone_gc", f"add a x; {meanwhile} a -> b from step 1", [*"abc"], versions)
+    _, label = player.timeline.short(len(player.schedule))
+    assert label and ("old" in label) == is_old

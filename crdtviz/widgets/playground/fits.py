@@ -63,7 +63,7 @@ class Fit(NamedTuple):
 class UnsafeFit(Fit):
     """The same for a schedule that violates what the fixed version assumes about the network. It gets no tick."""
 
-    warning = " An old copy arrives too late to be safe even in the fixed version."
+    warning = " A copy arrives too late to be safe even in the fixed version."
 
 
 def fits(text: str, replicas: Sequence[str]) -> list[Fit]:
