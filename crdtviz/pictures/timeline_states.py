@@ -161,8 +161,8 @@ class VersionStates:
                 views.append(f"{name} correctly shows {shows}")
         causes = []
         for k, cause in sorted(self._causes.items()):
-            problem = "is not safe in general" if k in self.trace.unsafe else "is at fault"
-            causes.append(f"Step {k} {problem}: {cause}.")
+            start = f"In step {k}," if k in self.trace.unsafe else f"Step {k} is at fault:"
+            causes.append(f"{start} {cause}.")
         limitation = " ".join(self._limitations(is_compared))
         return Summary(f"At the end, {'; '.join(views)}.", tuple(causes), limitation)
 

@@ -6,7 +6,8 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
-from ..base.words import series
+from ..base.messages import parts
+from ..base.words import capitalized, series
 from .clocks import sentence_with_clock
 from .diagnosis import WRONG_VIEW, Diagnosis, contradicted_screen, diagnose, have_same_updates, must_only_agree
 from .trace import Trace
@@ -62,8 +63,10 @@ def _wrong_verdict(trace: Trace, k: int, diagnosis: Diagnosis) -> Verdict:
 
 def _hidden_verdict(trace: Trace, k: int, diagnosis: Diagnosis) -> Verdict:
     if k in diagnosis.faults:
-        problem = "this step is not safe in general" if k in trace.unsafe else "there is a mistake in this step"
-        return Verdict("soon", f"The screens are right, but {problem}:", diagnosis.faults[k])
+        cause = diagnosis.faults[k]
+        if cause == trace.unsafe.get(k):
+            return _unsafe_verdict(trace.unsafe[k])
+        return Verdict("soon", "The screens are right, but there is a mistake in this step:", cause)
     mistakes = [at for at in diagnosis.faults if at not in trace.unsafe]
     unsafe = [at for at in diagnosis.faults if at in trace.unsafe]
     problems = []
@@ -72,6 +75,14 @@ def _hidden_verdict(trace: Trace, k: int, diagnosis: Diagnosis) -> Verdict:
     if unsafe:
         problems.append(steps_that(unsafe, "is not safe in general", "are not safe in general"))
     return Verdict("soon", f"The screens are right, although {series(problems)}.")
+
+
+def _unsafe_verdict(violation: str) -> Verdict:
+    """Say in one sentence what has happened in a step that is not safe, and in another what the fixed rule assumes."""
+    texts = {kind: text for text, kind in parts(violation)}
+    if "assumption" in texts:
+        violation = f"{texts['fact']}. {capitalized(texts['assumption'])}"
+    return Verdict("soon", "The screens are right, but", violation)
 
 
 def steps_that(steps: Sequence[int], singular: str, plural: str) -> str:

@@ -170,3 +170,12 @@ def test_a_late_state_is_not_unsafe_for_a_class_that_rejects_it(purge):
     trace = Trace("tombstone_gc", Rejects, f"{ALL_HAVE_THE_REMOVE}; ack b a; ack c a; {purge} b -> a from step 2")
     assert trace.twin.unsafe and not trace.unsafe
     assert verdict(trace, len(trace)).status == "good"
+
+
+@pytest.mark.parametrize("arrival", ["merge a b; ack b a; deliver b a 2", "depart b; merge b a"])
+def test_the_verdict_on_an_unsafe_step_has_one_sentence_for_the_step_and_one_for_the_assumption(arrival):
+    trace = Trace("tombstone_gc", "fixed", f"add a x; merge a b; rem a x; {arrival}")
+    status, text, cause = verdict(trace, len(trace))
+    step, assumption = f"{text} {cause}".split(". ")
+    assert status == "soon" and says(step, "right … b's copy … arrives after")
+    assert says(assumption, "fixed rule … safe only if")

@@ -3,6 +3,7 @@
 from collections.abc import Iterator, Sequence
 from itertools import permutations
 
+from ...base.messages import Message, combined
 from ...schedules.events import Event
 from ..roles import OUTSIDER
 
@@ -37,10 +38,16 @@ def broken_assumption(schedule: Sequence[Event]) -> str:
     if ("depart", sender) in schedule:
         left = schedule.index(("depart", sender)) + 1
         text = f"{sender}'s copy arrives after {sender} left in step {left}"
-        return f"{text}, but even the fixed rule is safe only if {NO_FORMER_MEMBER}"
+        return _against(NO_FORMER_MEMBER, text)
     if kind == "deliver" and (text := overtaken(schedule, same_receiver=True)):
-        return f"{text}, but even the fixed rule is safe only if {NO_OLD_STATE}"
+        return _against(NO_OLD_STATE, text)
     return ""
+
+
+def _against(assumption: str, fact: str) -> Message:
+    """Join what has happened and the assumption that it violates. A verdict can make two sentences of them."""
+    condition = Message(f"even the fixed rule is safe only if {assumption}", "assumption")
+    return combined(Message(fact, "fact"), condition, separator=", but ")
 
 
 def first_tombstone(replicas: Sequence[str], element: str) -> list[Event]:
