@@ -17,7 +17,7 @@ from .shapes import HEAD, LEADING, Arrow, Point, Rect, Shape, Text, extent, move
 CLEARANCE = 2
 TEXT_GAP, TOKEN_GAP = 16, 7  # on both sides; any nearer, a step number would be read as part of a label
 NEAR = 3, 6, 10  # the distances at which a label plainly belongs to something
-_FURTHER = range(16, 100, 8)  # those for a label that has to stay, and has no room there
+_FURTHER = *NEAR, *range(16, 100, 16)  # those for a label that has to stay
 _LEAD = 3  # how much further away than its own arrow all others have to be
 _APART = 40  # words lead the eye from their number to their arrow, unless another arrow is this near to the number
 DIGITS = 10  # the height of a number, which has nothing below the line
@@ -61,7 +61,7 @@ class Bounds:
 
 
 class Space:
-    """The room in a picture that some shapes leave free. If it is too crowded, labels go above or below the picture."""
+    """The room in a picture that some shapes leave free. If it is too crowded, some labels go outside the picture."""
 
     def __init__(self, shapes: Iterable[Shape], bounds: Bounds):
         self.bounds = bounds
@@ -93,16 +93,24 @@ class Space:
         return []
 
     def place(self, forms: Forms, line: Points, anchors: Points) -> list[Shape]:
-        """Return a label that has to stay, however far from a line. Only its words may be next to another arrow."""
+        """Return a label that has to stay, however far from a line. Only its words may be next to another arrow.
+
+        Such labels make the picture higher only at its top, so that they share that room.
+        """
         areas = [*map(extent, forms)]
-        near = self.good_spots(areas, anchors, NEAR)
-        further = self.free_spots(areas, anchors, _FURTHER)
-        nearest_to_line = ((choice, spot) for choice, spot in further if self._is_nearest(line, spot))
-        spots = chain(near, nearest_to_line, self._all_spots(areas, anchors))
+        spots = self._distant_spots(areas, line, anchors)
         choice, spot = next(spots)
-        while not self._has_clear_number(line, spot):
+        while spot.bottom > self.bounds.bottom or not self._has_clear_number(line, spot):
             choice, spot = next(spots)
         return moved(forms[choice], *self._take(areas[choice], spot))
+
+    def _distant_spots(self, areas: Sequence[Rect], line: Points, anchors: Points) -> Iterator[Spot]:
+        """Yield the spots that keep the height of the picture, then those nearest to a line, and then any."""
+        yield from self.good_spots(areas, anchors, _FURTHER)
+        for choice, spot in self.free_spots(areas, anchors, _FURTHER):
+            if self._is_nearest(line, spot):
+                yield choice, spot
+        yield from self._all_spots(areas, anchors)
 
     def number_spot(self, area: Rect, line: Points) -> Rect:
         """Take a spot for a number: beside the line of its arrow or else, with the style "ground", on it."""

@@ -143,6 +143,14 @@ def test_the_label_of_a_purge_has_headings_and_leaves_the_height_of_the_comparis
         assert all(bounds.top <= text.y < bounds.bottom for text in shapes if isinstance(text, Text))
 
 
+def test_the_labels_of_purges_stay_within_a_longer_story():
+    first, *_ = player_of(LESSONS[4]).traces
+    for drawing in all_versions("tombstone_gc", [*first.schedule, ("add", "door", "max")]):
+        bounds = drawing.positions.bounds
+        notes = [text for k in drawing.steps for text in styled(drawing.shapes[k], Text, "bold quiet", "own", "wrong")]
+        assert notes and all(bounds.top <= text.y < bounds.bottom for text in notes)
+
+
 def test_a_note_that_nobody_removed_only_counts_as_removed():
     meanings = [symbol.meaning for symbol in legend(lesson(4), [3])]
     assert "counts as removed" in meanings and "removed" not in meanings
