@@ -157,13 +157,13 @@ def _is_plain_object(value: Any) -> bool:
 
 
 def _is_standard_tool(value: Any) -> bool:
-    """Return whether an object is from the standard library and no container, like a queue or an event."""
+    """Return whether an object is from the standard library and is not a container, such as a queue or an event."""
     kind = type(value)
     package, _, _ = kind.__module__.partition(".")
     if package not in sys.stdlib_module_names or isinstance(value, Container | SimpleNamespace):
         return False
     module = sys.modules.get(kind.__module__)
-    return getattr(module, kind.__name__, None) is kind  # a class that a function made can name any module
+    return getattr(module, kind.__name__, None) is kind  # a user's class can name a module that lacks it
 
 
 def _numbers_by_value(entry: Entry) -> tuple[list, str]:

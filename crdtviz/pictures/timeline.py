@@ -59,8 +59,10 @@ def _turned_wrong(trace: Trace, k: int) -> list[str]:
 
 def _is_outdated(trace: Trace, k: int) -> bool:
     """Return whether the sender of the late state in event k has changed since that state left."""
-    _, sender, _, sent = trace.schedule[k - 1]
-    then, now = trace.worlds[sent][sender], trace.worlds[k - 1][sender]
+    sender, _ = trace.parties(k)
+    assert sender
+    then = trace.worlds[trace.source_step(k)][sender]
+    now = trace.worlds[k - 1][sender]
     return state_of(then, trace.family) != state_of(now, trace.family)
 
 

@@ -394,7 +394,10 @@ def may_blame_rule(run: ExplainedRun) -> bool:
 
 
 def may_blame_view(run: ExplainedRun) -> bool:
-    """Return whether only `view` and the rule differ from the fixed version. Otherwise, what it calls may be wrong."""
+    """Return whether only `view` and the rule differ from the fixed version.
+
+    Otherwise, the mistake may be in a method that `view` calls.
+    """
     family = run.family
     replaced = overridden(run.version, family.base) | overridden(family.fixed, family.base)
     return "view" in replaced and own_methods(family, run.version) <= {"view"}

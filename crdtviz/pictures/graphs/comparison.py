@@ -69,7 +69,7 @@ class Comparison:
         return positions
 
     def _lengthen_arrows(self, positions: Positions) -> None:
-        """Let the next layout have one more line for numbers, at the lower end of each arrow that was too short."""
+        """Make each arrow that was too short for its number one line of text longer in the next layout."""
         places = set()
         for (start, end, _), line in positions.lines.items():
             if line in positions.bounds.too_short:
@@ -116,7 +116,7 @@ class Comparison:
         return spots
 
     def _drawn_with(self) -> dict[Track, set[Track]]:
-        """Return for each track the tracks of all pictures in which the number of an earlier step is on it."""
+        """Return for each track all tracks that are drawn while it has the number of an earlier step."""
         drawn_with: dict[Track, set[Track]] = defaultdict(set)
         for drawing in self.drawings:
             for links in drawing.links:

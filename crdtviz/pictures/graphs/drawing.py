@@ -15,7 +15,7 @@ from .column import Column, Link, Track
 from .grid import Grid
 from .layout import DOT, GAP, Slot
 from .model import Move, StateGraph
-from .shapes import LEADING, Arrow, Point, Rect, Shape, Text, moved, shifted, shortened, text_width
+from .shapes import LEADING, Arrow, Point, Rect, Shape, Text, moved, shortened, text_width
 from .space import Bounds
 
 MOST_STATES, MOST_STEPS = 20, 30
@@ -210,10 +210,7 @@ class Drawing:
 
     def number_in(self, spot: Rect, move: Move) -> list[Shape]:
         """Return the number of a move in the middle of a spot. On an arrow, the spot is drawn too, to hide the line."""
-        number = self.number(move)
-        dx = spot.x + (spot.width - number.width) / 2
-        dy = spot.y + (spot.height - number.height) / 2
-        text = shifted(number, dx, dy)
+        text = _in_centre(self.number(move), spot)
         return [spot, text] if spot.style else [text]
 
     def arrows(self, k: int) -> Iterator[Shape]:
@@ -278,9 +275,14 @@ def _step_label(step: int, frame: Rect) -> Text:
     text = f"step {step}"
     if text_width(text) + PAD > frame.width:
         text = str(step)
-    x = frame.x + (frame.width - text_width(text)) / 2
-    y = frame.y + (frame.height - LEADING) / 2
-    return Text(x, y, text, "quiet")
+    return _in_centre(Text(0, 0, text, "quiet"), frame)
+
+
+def _in_centre(text: Text, frame: Rect) -> Text:
+    """Return a text in the middle of a frame."""
+    x = frame.x + (frame.width - text.width) / 2
+    y = frame.y + (frame.height - text.height) / 2
+    return text._replace(x=x, y=y)
 
 
 def centred(frame: Rect, content: Content, shapes: Iterable[Shape]) -> list[Shape]:

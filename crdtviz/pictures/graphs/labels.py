@@ -51,7 +51,8 @@ def add_fault(drawing: Drawing, fault: Fault) -> None:
     spot = None if label else space.number_spot(extent(number), line)
     directions = directions_by_step(drawing, fault, steps, space)
     if spot:
-        anchors = [*beside(spot), *along(line), line[0], line[-1]]  # the words may be apart from the number
+        ends = [line[0], line[-1]]
+        anchors = beside(spot) + along(line) + ends  # the words need not be next to the number
         words = space.place_near(forms(drawing, move, says, "wrong"), line, anchors, NEXT_TO_BOX)
         if not words and _must_stay(drawing, move):
             numbered = forms(drawing, move, f"{move.step}:\xa0{says}", "wrong")
@@ -119,8 +120,9 @@ def current_labels(drawing: Drawing, k: int) -> Iterator[Shape]:
 def _box_label(drawing: Drawing, move: Move) -> Form:
     """Return the label of a move without an arrow. The outline of its box takes the place of that arrow."""
     space, frame = free_space(drawing, [move.step]), drawing.frame(move.end)
-    top_left, top_right = (frame.x, frame.y), (frame.right, frame.y)
-    outline = top_left, top_right, (frame.right, frame.bottom), (frame.x, frame.bottom), top_left
+    top = [(frame.x, frame.y), (frame.right, frame.y)]
+    bottom = [(frame.right, frame.bottom), (frame.x, frame.bottom)]
+    outline = top + bottom + top[:1]
     words = _numbered_forms(drawing, move, NO_CHANGE)
     label = space.place_near(words, outline, beside(frame))
     if not label and _must_stay(drawing, move):
@@ -149,7 +151,7 @@ def _number(drawing: Drawing, move: Move, track: Track, space: Space) -> Form:
 
 
 def _must_stay(drawing: Drawing, move: Move) -> bool:
-    """Return whether the label of a move says what a purge needed. Neither the heading nor the caption has that."""
+    """Return whether the label of a move says what a purge needed, which the step's heading does not."""
     kind, *_ = drawing.graph.trace.schedule[move.step - 1]
     return kind == "purge" and bool(evidence_of(drawing, move.step))
 

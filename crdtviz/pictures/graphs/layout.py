@@ -311,8 +311,10 @@ class Layout:
 def _loop_below(dot: Rect) -> list[Point]:
     """Return the line of an arrow from the dot to itself. Above the dot, it would cover the other arrows."""
     left, right = dot.x + 1, dot.right - 1
-    top, turn = dot.bottom, dot.bottom + CHANNEL
-    return [(left, top), (left, turn), (right, turn), (right, top)]
+    turn = dot.bottom + CHANNEL
+    down = [(left, dot.bottom), (left, turn)]
+    up = [(right, turn), (right, dot.bottom)]
+    return down + up
 
 
 def side(slot: Slot, way: int) -> float:

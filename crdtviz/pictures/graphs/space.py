@@ -17,9 +17,9 @@ from .shapes import HEAD, LEADING, Arrow, Point, Rect, Shape, Text, extent, move
 CLEARANCE = 2
 TEXT_GAP, TOKEN_GAP = 16, 7  # on both sides; any nearer, a step number would be read as part of a label
 NEAR = 3, 6, 10  # the distances at which a label plainly belongs to something
-_FURTHER = *NEAR, *range(16, 100, 16)  # those for a label that has to stay
+_FURTHER = *NEAR, *range(16, 100, 16)  # those for a label that must not be left out
 _LEAD = 3  # how much further away than its own arrow all others have to be
-_APART = 40  # words lead the eye from their number to their arrow, unless another arrow is this near to the number
+_APART = 40  # an arrow this far from the number of a label with words is not mistaken for the label's own
 DIGITS = 10  # the height of a number, which has nothing below the line
 Points = Sequence[Point]
 _Segment = tuple[Point, Point]  # a straight part of an arrow
@@ -82,30 +82,37 @@ class Space:
         anchors: Points = (),
         distances: Sequence[int] = NEAR,
     ) -> list[Shape]:
-        """Return a label beside the line of an arrow, or nothing if every good spot is at another arrow too.
+        """Return a label beside the line of an arrow, or nothing if no good spot is clearly nearest to that line.
 
         anchors: the points near which to look. By default, they are along the line.
         """
         areas = [*map(extent, forms)]
         for choice, spot in self.good_spots(areas, anchors or along(line), distances):
             if self._is_nearest(line, spot) and self._has_clear_number(line, spot):
-                return moved(forms[choice], *self._take(areas[choice], spot))
+                dx, dy = self._take(areas[choice], spot)
+                return moved(forms[choice], dx, dy)
         return []
 
     def place(self, forms: Forms, line: Points, anchors: Points) -> list[Shape]:
-        """Return a label that has to stay, however far from a line. Only its words may be next to another arrow.
+        """Return a label that must not be left out. Only its words may be next to another arrow.
 
-        Such labels make the picture higher only at its top, so that they share that room.
+        If it does not fit, it goes above the picture, where the labels of all versions can share the extra height.
         """
         areas = [*map(extent, forms)]
         spots = self._distant_spots(areas, line, anchors)
         choice, spot = next(spots)
         while spot.bottom > self.bounds.bottom or not self._has_clear_number(line, spot):
             choice, spot = next(spots)
-        return moved(forms[choice], *self._take(areas[choice], spot))
+        dx, dy = self._take(areas[choice], spot)
+        return moved(forms[choice], dx, dy)
 
-    def _distant_spots(self, areas: Sequence[Rect], line: Points, anchors: Points) -> Iterator[Spot]:
-        """Yield the spots that keep the height of the picture, then those nearest to a line, and then any."""
+    def _distant_spots(
+        self,
+        areas: Sequence[Rect],
+        line: Points,
+        anchors: Points,
+    ) -> Iterator[Spot]:
+        """Yield the spots within the picture's height, then those to which `line` is the nearest arrow, then all."""
         yield from self.good_spots(areas, anchors, _FURTHER)
         for choice, spot in self.free_spots(areas, anchors, _FURTHER):
             if self._is_nearest(line, spot):
@@ -135,13 +142,13 @@ class Space:
         return next(_spots_on(line, area))
 
     def _has_clear_number(self, line: Points, label: Rect) -> bool:
-        """Return whether the number in the top left corner of a label is next to no other arrow than a line."""
+        """Return whether the number in the top left corner of a label is next to no arrow other than `line`."""
         width, height = min(label.width, LEADING), min(label.height, LEADING)
         number = label._replace(width=width, height=height)
         return self._is_nearest(line, number, far_enough=_APART)
 
     def _is_nearest(self, line: Points, area: Rect, far_enough: float = inf) -> bool:
-        """Return whether each other arrow is plainly further from an area than a line is, or is far enough."""
+        """Return whether `line` is clearly the nearest arrow to an area. Arrows that are `far_enough` do not count."""
         own = [*pairwise(line)]
         reach = min(_gap(area, own) + _LEAD, far_enough)
         for other in self._within(reach, area):
@@ -158,7 +165,7 @@ class Space:
                 yield other
 
     def claim(self, areas: Sequence[Rect], anchors: Points) -> Shift:
-        """Take the best spot for one of some areas near some points, whichever arrows are there."""
+        """Take the best spot for one of some areas near some points, even if it is next to an arrow."""
         choice, spot = next(self._all_spots(areas, anchors))
         dx, dy = self._take(areas[choice], spot)
         return choice, dx, dy
@@ -272,7 +279,7 @@ def _touches(spot: Rect, solid: Iterable[Obstacle]) -> bool:
 
 
 def _ambiguity(spot: Rect, own: list[_Segment], others: list[_Segment]) -> float:
-    """Return how much a spot on an arrow would seem to be on another one, or 0 if that is far enough away."""
+    """Return how easily a spot on an arrow could be mistaken for one on another arrow, or 0 if none is near."""
     centre = spot.x + spot.width / 2, spot.y + spot.height / 2
     radius = hypot(spot.width, spot.height) / 2 + CLEARANCE
     to_other = min((_distance(centre, segment) for segment in others), default=inf)

@@ -148,20 +148,24 @@ def test_a_purge_always_says_what_it_needed_and_who_reported():
 
 
 @pytest.mark.parametrize(
-    ("number", "broken", "attempt"),
+    ("number", "version", "words"),
     [
-        (1, "no change", "moves ben"),
-        (2, "same box as step 1", "same box as step 1"),
-        (3, "goes sideways", "goes sideways"),
-        (4, "gets only food", ""),
-        (5, "purges", "no change"),
+        (1, "broken", "no change"),
+        (1, "attempt", "moves ben"),
+        (2, "broken", "same box as step 1"),
+        (2, "attempt", "same box as step 1"),
+        (3, "broken", "goes sideways"),
+        (3, "attempt", "goes sideways"),
+        (4, "broken", "gets only food"),
+        (5, "broken", "purges"),
+        (5, "attempt", "no change"),
     ],
 )
-def test_the_comparison_of_a_lesson_has_the_words_that_explain_its_faults(number, broken, attempt):
+def test_the_comparison_of_a_lesson_has_the_words_that_explain_its_faults(number, version, words):
     drawings = compared(player_of(LESSONS[number - 1]).traces).drawings
-    for drawing, words in zip(drawings, [broken, attempt]):
-        for k in drawing.steps[drawing.captions[-1].step :]:
-            assert words in texts(drawing, k)
+    (drawing,) = [drawing for drawing in drawings if drawing.graph.trace.name == version]
+    for k in drawing.steps[drawing.captions[-1].step :]:
+        assert words in texts(drawing, k)
 
 
 def test_matplotlib_hides_the_line_behind_a_number_on_it():
