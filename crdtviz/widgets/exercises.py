@@ -17,6 +17,7 @@ from ..models.common import covers
 from ..runs.prints import under_heading
 from ..types.displays import NO_RETURN
 from .reasons import crash, endless
+from .remove_check import check_remove
 from .report import Report
 from .solved import solved
 
@@ -123,32 +124,45 @@ def _is_missing_name(error: BaseException, check: Check) -> bool:
 
 
 class Exercise:
-    """Check a learner's answer to one of the EXERCISES, and explain the first mistake.
+    """Check a learner's answer to a small exercise, and explain the first mistake.
 
-    name: "numbers" or "covers".
+    name: "numbers" or "covers" from lesson 03, or "remove" for problem 2 of lesson 04.
     answer: a table {name: number} for "numbers"; a function of two such tables for "covers". The function is tried
-        on some chosen pairs, and then on all pairs of small vectors. No entry is 0.
-    seconds: the time limit for each call of the function.
+        on some chosen pairs, and then on all pairs of small vectors. No entry is 0. For "remove", a subclass of
+        DeltaFixed with its own `rem`.
+    seconds: the time limit for each call of the function, or for each run of the class.
 
     For example, `Exercise("numbers", {"mia": 0, "noah": 1})`. A notebook shows the result: whether it is `solved`,
     and the `reason`. `said` has the result as a list of sentences. Raises ScheduleError for an unknown exercise.
     """
 
     def __init__(self, name: str, answer: Callable | dict, seconds: float = 5):
-        checks: Iterable[Check] = EXERCISES[pick(name, EXERCISES, "exercise")]
+        pick(name, [*EXERCISES, "remove"], "exercise")
+        if name == "remove":
+            self.report = check_remove(answer, seconds)
+        else:
+            self.report = self._run_checks(name, answer, seconds)
+        self.solved = self.report.solved
+        self.reason = self.report.reason
+        if self.solved:
+            self.said = ["✓ Correct."]
+        elif self.reason == START:
+            self.said = [START]
+        else:
+            self.said = [f"✗ {self.reason}", *self.report.remarks, *self.report.steps]
+        self.mark = solved(name, now=self.solved)
+
+    def _run_checks(self, name: str, answer: Any, seconds: float) -> Report:
+        """Return the verdict on an answer to one of the EXERCISES."""
+        checks: Iterable[Check] = EXERCISES[name]
         if name == "covers":
             checks = chain(checks, _suspect_pairs(answer, seconds))
         self._printed: list[str] = []  # by the last call
         mistakes = (self.mistake(name, answer, check, seconds) for check in checks)
         untouched = isinstance(answer, dict) and not any(answer.values())  # as after "Run All Cells"
         problem = [START] if untouched else next(filter(None, mistakes), [])
-        self.solved = not problem
-        self.reason, *advice = problem or [SOLVED[name]]
-        self.report = Report(self.solved, self.reason, advice, printed=self._printed)
-        self.said = [f"✗ {self.reason}", *advice] if problem else ["✓ Correct."]
-        if untouched:
-            self.said = [START]
-        self.mark = solved(name, now=self.solved)
+        reason, *advice = problem or [SOLVED[name]]
+        return Report(not problem, reason, advice, printed=self._printed)
 
     def mistake(self, name: str, answer: Any, check: Check, seconds: float) -> list[str]:
         """Return what is wrong with an answer in one check, and a hint; or an empty list if it is right."""

@@ -76,8 +76,7 @@ def the_verdict_on_problem_2_is_in_view_after_shift_enter(tab, path):
     tab.raw.keyboard.insert_text(answer)
     tab.raw.keyboard.press("Shift+Enter")
     if path.stem == "04_causal_context":
-        tab.raw.keyboard.press("Shift+Enter")  # runs the folded check
-        verdict = tab.output(place + 1).filter(has_text="✓")
+        verdict = cell.locator(".crdtviz-verdict.solved")
     else:
         verdict = cell.locator(".step:last-child").get_by_text("Should be")
     expect(verdict).to_be_in_viewport(ratio=0.99, timeout=PATIENCE)

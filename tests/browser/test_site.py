@@ -24,6 +24,7 @@ from tests.browser.site import EXERCISE, READY, build
 from tests.browser.visitors import Chromium, Visitor
 from tests.browser.walkthrough import FILLS
 from tests.cases import everyday
+from tests.earlier.releases import LESSONS as EARLIER
 from tests.notebooks.designs import NumberedRemoves, OwnTombstones
 from tests.notebooks.invited import INVITED, changed_cell
 from tests.notebooks.lessons import COUNTER, TEXT, solution
@@ -169,24 +170,38 @@ AT_ONCE = """new MutationObserver((_, observer) => {
   editor.dispatchEvent(new KeyboardEvent("keydown", { key: "Enter", keyCode: 13, ctrlKey: true, bubbles: true }));
 }).observe(document, { childList: true, subtree: true })"""
 SPARE = "her-test"  # a cell of lesson 08 that tests may fill with any code
-# Lesson 04's class, without the body of its rem
-NEW_REMOVE = f"""from crdtviz.models import Delta, DeltaFixed
+# Lesson 04's problem 2, without the body of its rem
+NEW_REMOVE = f"""from crdtviz import Exercise
+from crdtviz.models import Delta, DeltaFixed
 {inspect.getsource(NumberedRemoves)}
 class NewRemove(NumberedRemoves):
     def rem(self, element):
-        """
+        %s
+
+Exercise("remove", NewRemove)"""
+# Puts a folded check below that cell, as a saved lesson of version 0.12 has it.
+ADD_CHECK = """(() => {
+  const notebook = jupyterapp.shell.currentWidget.content;
+  const place = notebook.widgets.findIndex(cell => cell.model.id == "design");
+  const metadata = { jupyter: { source_hidden: true }, tags: ["nbval-ignore-output"] };
+  notebook.model.sharedModel.insertCell(place + 1, { cell_type: "code", source: %s, metadata });
+  return true;
+})()"""
 
 
-def test_the_folded_check_of_lesson_04_has_a_button_and_stops_an_endless_loop(chromium, address):
+def test_the_check_of_lesson_04_stops_an_endless_loop_and_that_of_a_saved_lesson_has_a_button(chromium, address):
     with closing(Chromium(chromium)) as window:
         learner = Visitor(window)
         window.goto(f"{address}live/notebooks/index.html?path=04_causal_context.ipynb#design")
         learner.wait(READY)
-        check = ".jp-CodeCell:has(.jp-InputPlaceholder):has(+ .jp-Cell details) > .run-cell"
-        for body, verdict in [("while True: pass", "endless loop"), ("return super().rem(element)", "✓ Part (a)")]:
-            assert window.run(RUN % ('"design"', json.dumps(NEW_REMOVE + body)))
-            window.page.locator(check).last.click()
+        for body, verdict in [("while True: pass", "infinite loop"), ("return super().rem(element)", "✓ Solved")]:
+            assert window.run(RUN % ('"design"', json.dumps(NEW_REMOVE % body)))
             learner.see(verdict)
+
+        (former,) = [code for code in EARLIER["0.12.0 04_causal_context"] if "def check(" in code]
+        assert window.run(ADD_CHECK % json.dumps(former))
+        window.page.locator(".jp-CodeCell:has(.jp-InputPlaceholder):has(+ .jp-Cell details) > .run-cell").last.click()
+        learner.see("✓ Part (a)")
 
 
 class RunningLesson(Visitor):

@@ -10,9 +10,9 @@ from binder.shared.lessons import run
 from crdtviz.check import marks
 from crdtviz.cli import main
 from tests.cases import slow
+from tests.earlier.releases import LESSONS
 
 HERE = Path(__file__).parent
-LESSONS = json.loads((HERE / "lessons.json").read_text(encoding="utf-8"))  # release and name -> the code of its cells
 # release, lesson and exercise -> its cell, with the lesson's solution in it. Those that did not change are listed once.
 SOLUTIONS = json.loads((HERE / "solutions.json").read_text(encoding="utf-8"))
 

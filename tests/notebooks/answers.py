@@ -81,7 +81,8 @@ def worked(path: Path) -> nbformat.NotebookNode:
 
     cells["problem"].source = _completed(cells["problem"].source, _first_answer(path))
     if lesson == "04":
-        cells["design"].source += f"\n{getsource(designs.NumberedRemoves)}\nNewRemove = NumberedRemoves"
+        solution = f"{getsource(designs.NumberedRemoves)}\n\nNewRemove = NumberedRemoves"
+        cells["design"].source = _completed(cells["design"].source, solution)
     else:
         cells["design"].source = recording_of(path, steps_of(answer(lesson, 2)))
     if pasted := code_to_paste(path):
@@ -98,6 +99,6 @@ def _first_answer(path: Path) -> str:
 
 
 def _completed(cell: str, code: str) -> str:
-    """Put code before the last line of a cell, which draws its timeline."""
+    """Put code before the last line of a cell, which shows its result."""
     *start, drawing = cell.splitlines()
     return "\n".join([*start, code, drawing])

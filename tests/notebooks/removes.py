@@ -49,6 +49,24 @@ class StoresZeros(NumberedRemoves):
         return super().rem(element)
 
 
+class MarksEachDotForItself(ExtraDots):
+    def extra(self, element, removed):
+        return {(f"{self.me} removed {author}", counter) for author, counter in removed}
+
+
+class MarksOnlyItsOwnLastDot(ExtraDots):
+    """A replica removes a dot only once, so no other remove has this mark."""
+
+    def extra(self, element, removed):
+        author, counter = max(removed)
+        return {(f"{self.me} removed {author}", counter)}
+
+
+class NamesAllItsDots(ExtraDots):
+    def extra(self, element, removed):
+        return {(str(sorted(removed)), 1)}
+
+
 # Wrong
 
 
@@ -134,9 +152,75 @@ class CountsInANewField(ExtraDots):
         return {(f"{self.me}-rem", self.removes)}
 
 
-RIGHT = [NumberedRemoves, SecondCounter, CounterForEachNote, MarksEachDot, RandomDot, StoresZeros]
+class MarksHowManyDots(ExtraDots):
+    def extra(self, element, removed):
+        return {(f"{self.me} removed", len(removed))}
+
+
+# Wrong, but only if a note is added three times
+
+
+class MarksTheLastTwoDots(ExtraDots):
+    def extra(self, element, removed):
+        return marks(sorted(removed)[-2:])
+
+
+class MarksTheFirstTwoDots(ExtraDots):
+    def extra(self, element, removed):
+        return marks(sorted(removed)[:2])
+
+
+class MarksTheOuterDots(ExtraDots):
+    def extra(self, element, removed):
+        return marks([min(removed), max(removed)])
+
+
+class MarksEachAuthorsOuterDots(ExtraDots):
+    def extra(self, element, removed):
+        outer = []
+        for name in {author for author, _counter in removed}:
+            dots = [dot for dot in removed if dot[0] == name]
+            outer += [min(dots), max(dots)]
+        return marks(outer)
+
+
+class NumbersOnlySmallRemoves(ExtraDots):
+    def extra(self, element, removed):
+        return {self.next_dot(self.me)} if len(removed) < 3 else set()
+
+
+class SendsOnlyTwoDots(NumberedRemoves):
+    def rem(self, element):
+        change = super().rem(element)
+        if len(change.cloud) > 3:
+            change.cloud.remove(min(change.cloud))
+        return change
+
+
+class CountsALargeRemoveTwiceAtHome(NumberedRemoves):
+    def rem(self, element):
+        change = super().rem(element)
+        if len(change.cloud) > 3:
+            self.vector[self.me] += 1
+        return change
+
+
+def marks(dots):
+    return {(f"{author}-removed", counter) for author, counter in dots}
+
+
+RIGHT = [
+    NumberedRemoves,
+    SecondCounter,
+    CounterForEachNote,
+    MarksEachDot,
+    RandomDot,
+    StoresZeros,
+    MarksEachDotForItself,
+    MarksOnlyItsOwnLastDot,
+    NamesAllItsDots,
+]
 WRONG = [
-    DeltaFixed,
     MarksTheNote,
     ForgetsTheAuthor,
     SharedCounter,
@@ -151,32 +235,43 @@ WRONG = [
     SendsItsState,
     RemovesOnlyAtHome,
     CountsInANewField,
+    MarksHowManyDots,
+    MarksTheLastTwoDots,
+    MarksTheFirstTwoDots,
+    MarksTheOuterDots,
+    MarksEachAuthorsOuterDots,
+    NumbersOnlySmallRemoves,
+    SendsOnlyTwoDots,
+    CountsALargeRemoveTwiceAtHome,
 ]
 
 
 # The brute-force test
 
 
-def meets_the_requirements(design, updates):
-    """Try every history of some updates by two replicas, each of which can first receive any of the earlier deltas.
+def meets_the_requirements(design):
+    """Try every history of four updates of two notes, and of five updates of one note.
 
-    After each update, a new replica receives each subset of the deltas. What it should show follows from the history.
+    Each update is made by one of two replicas, which can first receive any of the earlier deltas. After each update,
+    a new replica receives each subset of the deltas. What it should show follows from the history.
     """
     start = _Run(design).then("ana", frozenset(), "add", "pills")  # any other start differs only in its names
-    return _all_continuations_are_right(start, updates - 1)
+    if not _all_continuations_are_right(start, 3, ["pills", "food"]):
+        return False
+    return _all_continuations_are_right(start, 4, ["pills"])
 
 
-def _all_continuations_are_right(run, updates):
+def _all_continuations_are_right(run, updates, notes):
     if not run.is_right():
         return False
     if updates == 0:
         return True
-    for name, kind, note in product(["ana", "ben"], ["add", "rem"], ["pills", "food"]):
+    for name, kind, note in product(["ana", "ben"], ["add", "rem"], notes):
         known = run.history.known[name]
         for arriving in _subsets(set(range(len(run.deltas))) - known):
             if kind == "rem" and note not in run.right_view(known | arriving):
                 continue
-            if not _all_continuations_are_right(run.then(name, arriving, kind, note), updates - 1):
+            if not _all_continuations_are_right(run.then(name, arriving, kind, note), updates - 1, notes):
                 return False
     return True
 

@@ -1,66 +1,63 @@
-"""The check after problem 2 of lesson 04 tests the stated requirements, and says what is wrong."""
-
-import re
+"""The check of problem 2 of lesson 04 tests the stated requirements, and says what is wrong."""
 
 import pytest
 
-from crdtviz import Trace
+from binder.shared.lessons import execute
+from crdtviz import Exercise, Trace
 from crdtviz.models import DeltaFixed
 from tests import says
 from tests.notebooks import removes
-from tests.notebooks.cells import Sources, variables
+from tests.notebooks.cells import Sources
 from tests.notebooks.designs import NumberedRemoves
 from tests.notebooks.lessons import LESSONS
 
-CELLS = Sources(LESSONS[3])
+
+def verdict(design, **options):
+    """Return all that a student is told about a class."""
+    return str(Exercise("remove", design, **options).report)
 
 
-@pytest.fixture
-def check(capsys):
-    """A function that returns what the cell prints for a class."""
-
-    def printed(design):
-        exec(CELLS["design-test"], {"NewRemove": design})
-        return capsys.readouterr().out
-
-    return printed
+def replayed(design):
+    """Return the run of the steps that a student is shown."""
+    steps = Exercise("remove", design).report.steps
+    return Trace("causal_context", design, "\n".join(steps))
 
 
-def steps_in(verdict):
-    return re.findall(r"^ +\d+\. (.*)$", verdict, flags=re.MULTILINE)
-
-
-def test_without_the_class_the_check_says_what_to_run(capsys):
-    variables(CELLS["design-test"])
-    assert says(capsys.readouterr().out, "Run … NewRemove")
-
-
-def test_the_unchanged_class_is_rejected(check):
-    assert check(variables(CELLS["design"])["NewRemove"]).startswith("✗")
+def test_the_unchanged_cell_is_not_solved_and_does_not_answer_problem_1():
+    exercise = execute(Sources(LESSONS[3])["design"])
+    assert not exercise.solved
+    assert not exercise.report.steps
+    assert "vector" not in str(exercise.report)
 
 
 @pytest.mark.slow
 @pytest.mark.everyday
-def test_the_answer_passes_and_its_two_contexts_are_shown(check):
-    assert says(check(NumberedRemoves), "✓ … ana … {'ana': 5} … ben … {'ana': 3} … ('ana', 5)")
+def test_the_answer_passes_and_its_two_contexts_are_shown():
+    assert says(verdict(NumberedRemoves), "✓ … ana … {'ana': 5} … ben … {'ana': 3} … ('ana', 5)")
 
 
 @pytest.mark.slow
 @pytest.mark.everyday
 @pytest.mark.parametrize("design", removes.RIGHT)
-def test_a_right_design_passes_the_check_and_the_brute_force_test(design, check):
-    assert check(design).startswith("✓")
-    assert removes.meets_the_requirements(design, updates=4)
+def test_a_right_design_passes(design):
+    assert Exercise("remove", design).solved
 
 
 @pytest.mark.slow
 @pytest.mark.everyday
 @pytest.mark.parametrize("design", removes.WRONG)
-def test_a_wrong_design_fails_both_with_few_steps(design, check):
-    verdict = check(design)
-    assert verdict.startswith("✗")
-    assert 0 < len(steps_in(verdict)) <= 8
-    assert not removes.meets_the_requirements(design, updates=4)
+def test_a_wrong_design_fails_in_few_steps_that_remove_only_listed_notes(design):
+    assert not Exercise("remove", design).solved
+    trace = replayed(design)
+    assert 0 < len(trace) <= 10
+    for before, (kind, name, note, *_) in enumerate(trace.schedule):
+        assert kind != "rem" or note in trace.twin.view(before, name)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("design", [*removes.RIGHT, *removes.WRONG])
+def test_the_brute_force_test_agrees(design):
+    assert removes.meets_the_requirements(design) == (design in removes.RIGHT)
 
 
 @pytest.mark.parametrize(
@@ -72,46 +69,69 @@ def test_a_wrong_design_fails_both_with_few_steps(design, check):
         (removes.CountsInANewField, "new fields … removes"),
     ],
 )
-def test_the_verdict_names_the_requirement(design, requirement, check):
-    assert says(check(design), requirement)
+def test_the_verdict_names_the_requirement(design, requirement):
+    assert says(verdict(design), requirement)
 
 
-@pytest.mark.parametrize("design", [removes.RepeatsEarlierRemoves, removes.SendsAVector, removes.RemovesOnlyAtHome])
-def test_the_printed_steps_give_a_wrong_list_and_remove_only_listed_notes(design, check):
-    trace = Trace("causal_context", design, "\n".join(steps_in(check(design))))
-    assert trace.wrong(-1)
-    for before, (kind, name, note, *_) in enumerate(trace.schedule):
-        assert kind != "rem" or note in trace.twin.view(before, name)
+@pytest.mark.parametrize("design", [removes.RepeatsEarlierRemoves, removes.SendsAVector, removes.SendsOnlyTwoDots])
+def test_the_steps_give_a_wrong_list(design):
+    assert replayed(design).wrong(-1)
 
 
-def test_a_change_to_another_method_is_rejected(check):
+def test_a_remove_that_marks_only_its_last_two_dots_leads_to_equal_contexts_with_different_lists():
+    trace = replayed(removes.MarksTheLastTwoDots)
+    _source, name = trace.parties(-1)
+    last = trace.worlds[-1][name]
+    states = [world[other] for world in trace.worlds for other in trace.replicas]
+    with_its_context = [state for state in states if (state.vector, state.cloud) == (last.vector, last.cloud)]
+    assert any(state.view() != last.view() for state in with_its_context)
+
+
+def test_a_change_to_another_method_is_rejected():
     class ShowsNothing(NumberedRemoves):
         def view(self):
             return []
 
-    assert says(check(ShowsNothing), "✗ … only rem … view")
+    assert says(verdict(ShowsNothing), "✗ … Only `rem` … view")
 
 
-def test_an_error_is_reported_with_its_line_and_what_was_printed(check):
+def test_a_replica_in_place_of_its_class_is_rejected():
+    assert says(verdict(NumberedRemoves("ana")), "✗ … class itself")
+
+
+def test_an_error_is_reported_with_its_line_and_what_was_printed():
     class UsesAMissingField(DeltaFixed):
         def rem(self, element):
             print("removing", element)
             return self.removed
 
-    verdict = check(UsesAMissingField)
-    assert says(verdict, "✗ … AttributeError … return self.removed … removes pills")
-    assert verdict.count("removing pills") == 1
+    told = verdict(UsesAMissingField)
+    assert says(told, "✗ … AttributeError … return self.removed … removes pills")
+    assert told.count("removing pills") == 1
 
 
-def test_a_remove_without_a_result_is_told_to_return_its_delta(check):
+def test_what_an_unfinished_design_prints_is_shown(capsys):
+    class Looks(DeltaFixed):
+        def rem(self, element):
+            print("removing", element)
+            return super().rem(element)
+
+    assert says(verdict(Looks), "✗ … removing pills … removing food")
+    assert capsys.readouterr().out == ""
+
+
+@pytest.mark.parametrize("dots", [1, 3])
+def test_a_remove_without_a_result_is_told_to_return_its_delta(dots):
     class ReturnsNothing(NumberedRemoves):
         def rem(self, element):
-            super().rem(element)
+            count = sum(name == element for name, *_dot in self.dots)
+            change = super().rem(element)
+            return None if count == dots else change
 
-    assert says(check(ReturnsNothing), "✗ … return its delta")
+    assert says(verdict(ReturnsNothing), "✗ … return its delta")
 
 
-def test_a_mistake_that_does_not_happen_again_is_still_reported(check):
+def test_a_mistake_that_does_not_happen_again_is_still_reported():
     mistakes = [ValueError("only once")]
 
     class FailsOnce(NumberedRemoves):
@@ -120,19 +140,19 @@ def test_a_mistake_that_does_not_happen_again_is_still_reported(check):
                 raise mistakes.pop()
             return super().rem(element)
 
-    verdict = check(FailsOnce)
-    assert says(verdict, "✗ … only once")
-    assert steps_in(verdict)[-1] == "ana removes pills"
+    exercise = Exercise("remove", FailsOnce)
+    assert says(exercise.reason, "only once")
+    assert exercise.report.steps[-1] == "ana removes pills"
 
 
 @pytest.mark.slow
 @pytest.mark.everyday
-def test_an_endless_loop_is_stopped_and_named(check):
+def test_an_endless_loop_is_stopped_and_named():
     class Loops(DeltaFixed):
         def rem(self, element):
             while element in self.view():
                 print("still there")
 
-    verdict = check(Loops)
-    assert says(verdict, "✗ … endless loop … removes pills")
-    assert "still there" not in verdict
+    told = verdict(Loops, seconds=1)
+    assert says(told, "✗ … infinite loop … while element in self.view() … removes pills")
+    assert len(told) < 1000

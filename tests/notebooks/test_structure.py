@@ -40,12 +40,12 @@ def test_code_that_only_shows_a_question_a_picture_or_a_listing_is_folded(path):
 
 
 @each_notebook
-def test_a_folded_cell_says_what_it_is_and_has_a_stored_result_or_asks_to_be_run(path):
+def test_a_folded_cell_says_what_it_is_and_has_a_stored_result(path):
     """JupyterLab shows its first line, and a learner would not think of running it."""
     for cell in filter(is_folded, code_cells(path)):
         first_line = cell.source.splitlines()[0]
         assert first_line.startswith("# the code "), cell.source
-        assert cell.outputs or "run it" in first_line, cell.source
+        assert cell.outputs, cell.source
 
 
 @each_lesson

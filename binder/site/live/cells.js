@@ -3,8 +3,8 @@ import { HERE, LESSON, app, bar, context, notebook, open, pause, session, until 
 
 const buttons = new Map(); // by cell
 
-// Whether a cell needs its button even if its code is folded. A check has no stored result, and a walkthrough has no
-// "What if" after a stopped run.
+// Whether a cell needs its button even if its code is folded. The check in a saved lesson 04 of version 0.12 has no
+// stored result, and a walkthrough has no "What if" after a stopped run.
 function hasToBeRun(cell) {
   const isCheck = cell.model.getMetadata("tags")?.includes("nbval-ignore-output");
   return isCheck || cell.model.sharedModel.getSource().includes("Walkthrough(");

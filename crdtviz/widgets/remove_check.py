@@ -1,0 +1,291 @@
+"""Check an answer to problem 2(a) of lesson 04: a `rem` with which states that have equal contexts show the same list.
+
+The lesson states the requirements. They are tested on problem 1, then on small cases, and then on random runs.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Sequence
+from itertools import combinations, islice, product
+from typing import Any, NamedTuple
+
+from ..base.guard import Case, Result, guarded, users_call
+from ..base.tracebacks import describe, loop_line
+from ..models.causal_context import DeltaFixed, DeltaSet
+from ..runs.prints import prints
+from ..runs.trace import Trace
+from ..runs.wording import items
+from ..schedules.events import Event
+from ..schedules.writing import sentence
+from ..search.random_runs import random_schedules
+from ..search.shrink import blind, reductions
+from ..types.causal_context import FAMILY
+from ..types.subclasses import overridden
+from .reasons import crash, endless
+from .report import TRIED, Report
+from .variables import values_at
+
+_Key = tuple[str, int]  # of a delta: who made the update, and its number there
+
+_WRITERS = ["ana", "ben", "cleo"]
+_NAMES = [*_WRITERS, "dan", "eva"]  # the last two only receive deltas
+_PROBLEM_1 = """
+add ana pills; add ana food; add ana water; rem ana pills; rem ana food
+delta ana ben 3; delta ana ben 5; delta ana ben 1; delta ana ben 2
+"""
+# A small case begins with three adds of one note, by one, two or three replicas.
+_ADDS = [
+    [("ana", 1), ("ana", 2), ("ana", 3)],
+    [("ana", 1), ("ana", 2), ("ben", 1)],
+    [("ana", 1), ("ben", 1), ("cleo", 1)],
+]
+# In random runs, some mistakes need many updates of one note, and others need several notes or replicas.
+_GROUPS = [
+    (["ana", "ben"], ["pills"]),
+    (["ana", "ben"], ["pills", "food"]),
+    (_WRITERS, ["pills", "food", "water"]),
+]
+_RUNS = 100  # for each group
+
+_UNCHANGED = "Problem 1 still ends with equal contexts and different lists. Change `rem`, and run the cell again."
+_SOLVED = "Your `rem` met the requirements of part (a) in every test. At the end of problem 1:"
+_TRIED = (
+    "In each small case, a note is added three times. Two replicas each get some of these deltas and remove the note, "
+    "and a new replica gets any subset of the five deltas. "
+    f"There were also {_RUNS * len(_GROUPS)} random runs, with up to three replicas and three notes. "
+    "Tests cannot cover every schedule, so part (b) asks for an argument."
+)
+
+
+class _Answer(NamedTuple):
+    """A student's class, and the time limit for each of its runs."""
+
+    design: type
+    seconds: float
+
+    def run(
+        self,
+        schedule: Sequence[Event],
+        examine: Callable[[Trace], list],
+    ) -> Result[list]:
+        """Run a schedule and examine its trace, within the time limit and without output."""
+
+        def examined() -> list:
+            return examine(_trace(self.design, schedule))
+
+        return guarded(users_call, examined, seconds=self.seconds, quiet=True)
+
+
+def check_remove(design: Any, seconds: float) -> Report:
+    """Return the verdict on a subclass of DeltaFixed. `seconds` is the time limit for each run."""
+    if not isinstance(design, type):
+        return Report(reason='Pass the class itself, as in `Exercise("remove", NewRemove)`.')
+    changed = overridden(design, DeltaSet) | overridden(design, DeltaFixed)
+    if others := sorted(changed - {"rem"}):
+        return Report(reason=f"Only `rem` may change, so inherit `{others[0]}` from `DeltaFixed`.")
+
+    answer = _Answer(design, seconds)
+    problem = _trace(DeltaFixed, _PROBLEM_1)
+    result = answer.run(problem.schedule, _end_of_problem_1)
+    if result.failed:
+        return _failure(answer, problem.schedule, result)
+    end = result.value
+    if end == _end_of_problem_1(problem):  # as after "Run All Cells", where a counterexample would answer problem 1
+        return Report(reason=_UNCHANGED, printed=_printed(design, problem.schedule))
+
+    for schedule in _schedules(answer):
+        result = answer.run(schedule, _broken_requirement)
+        if result.failed or result.value:
+            return _failure(answer, schedule, result)
+    report = Report(solved=True, reason=_SOLVED, remarks=end)
+    report.printed = _printed(design, problem.schedule)
+    report.more[TRIED] = _TRIED
+    return report
+
+
+def _trace(design: type, schedule: str | Sequence[Event]) -> Trace:
+    return Trace(FAMILY, design, schedule, _NAMES)
+
+
+# The requirements
+
+
+def _broken_requirement(trace: Trace) -> list[str]:
+    """Return the first requirement that a run breaks, followed by the evidence; or an empty list."""
+    fields = vars(trace.model["ana"]).keys()
+    by_context: dict[tuple, int] = {}  # the first step that led to each context
+    by_deltas: dict[frozenset, int] = {}  # and to each set of received deltas
+    for step in range(1, len(trace) + 1):
+        _source, name = trace.parties(step)
+        replica = trace.worlds[step][name]
+        if new_fields := sorted(vars(replica).keys() - fields):
+            return ["A state must not get new fields.", f"After step {step}, {name} has the field `{new_fields[0]}`."]
+
+        seen, right = trace.screens[step][name]
+        if seen != right:
+            return ["The lists must be those of `DeltaFixed`.", _after(trace, step), f"It should show {items(right)}."]
+
+        context = _context(replica)
+        earlier = by_context.setdefault(context, step)
+        if _changed_in(trace, earlier).view() != replica.view():
+            return ["States with equal contexts must show the same list.", _after(trace, earlier), _after(trace, step)]
+
+        earlier = by_deltas.setdefault(trace.received[step][name], step)
+        if _context(_changed_in(trace, earlier)) != context:
+            requirement = "States with the same deltas must have equal contexts."
+            return [requirement, _after(trace, earlier), _after(trace, step)]
+    return []
+
+
+def _changed_in(trace: Trace, step: int) -> Any:
+    """Return the replica that takes a step, as it is afterwards."""
+    _source, name = trace.parties(step)
+    return trace.worlds[step][name]
+
+
+def _context(replica: Any) -> tuple[frozenset, frozenset]:
+    """Return a causal context in a form that depends only on its dots, and not on how they are stored."""
+    compact = _merged([replica])
+    entries = [(name, counter) for name, counter in compact.vector.items() if counter > 0]
+    return frozenset(entries), frozenset(compact.cloud)
+
+
+def _merged(states: list) -> Any:
+    """Return a new replica that has merged some states or deltas."""
+    replica = FAMILY.fixed("dan")
+    for state in states:
+        replica.merge(state)
+    return replica
+
+
+# The schedules
+
+
+def _schedules(answer: _Answer) -> Iterator[list[Event]]:
+    """Yield the schedules on which a design is tested."""
+    yield _trace(DeltaFixed, _PROBLEM_1).schedule
+    for adds in _ADDS:
+        yield from _small_cases(answer, adds)
+    for names, notes in _GROUPS:
+        yield from islice(random_schedules(FAMILY, names, notes), _RUNS)
+
+
+def _small_cases(answer: _Answer, adds: list[_Key]) -> Iterator[list[Event]]:
+    """Yield schedules in which one or two replicas remove a note after these adds of it."""
+    start: list[Event] = [("add", author, "pills") for author, _number in adds]
+    for name in _WRITERS:
+        for remove in _removes(name, adds):  # Dan then gets the deltas that this replica has
+            trace = _trace(DeltaFixed, start + remove)
+            keys = sorted(trace.received[-1][name])
+            yield start + remove + _deliveries(keys, "dan")
+
+    for one, other in combinations(_WRITERS, 2):
+        for first, second in product(_removes(one, adds), _removes(other, adds)):
+            schedule = start + first + second
+            result = answer.run(schedule, _revealing_deliveries)
+            if result.failed:
+                yield schedule
+            elif result.value:
+                yield schedule + result.value
+
+
+def _removes(name: str, adds: list[_Key]) -> Iterator[list[Event]]:
+    """Yield each way in which a replica can get some of the deltas that it lacks, and then remove the note."""
+    lacking = [(author, number) for author, number in adds if author != name]
+    has_the_note = len(lacking) < len(adds)
+    for keys in _subsets(lacking):
+        if keys or has_the_note:
+            yield [*_deliveries(keys, name), ("rem", name, "pills")]
+
+
+def _revealing_deliveries(trace: Trace) -> list[Event]:
+    """Give each subset of a run's deltas to a new replica. Return the steps that show a mistake, or an empty list.
+
+    The replicas are plain objects, because a trace for each subset would take too long.
+    """
+    made = sorted(trace.update_steps)
+    by_context: dict[tuple, tuple] = {}  # the first subset that led to each context, with its list
+    for keys in _subsets(made):
+        replica = _merged([trace.worlds[-1][key] for key in keys])
+        fixed = _merged([trace.model[key] for key in keys])
+        view = replica.view()
+        if view != fixed.view():
+            return _deliveries(keys, "dan")
+        earlier_keys, earlier_view = by_context.setdefault(_context(replica), (keys, view))
+        if earlier_view != view:
+            return _deliveries(earlier_keys, "dan") + _deliveries(keys, "eva")
+    return []
+
+
+def _subsets(keys: list[_Key]) -> Iterator[tuple[_Key, ...]]:
+    for size in range(len(keys) + 1):
+        yield from combinations(keys, size)
+
+
+def _deliveries(keys: Sequence[_Key], receiver: str) -> list[Event]:
+    return [("delta", author, receiver, number) for author, number in keys]
+
+
+# The verdict
+
+
+def _failure(answer: _Answer, schedule: Sequence[Event], result: Result) -> Report:
+    """Report a run that has failed, in as few steps as possible."""
+    schedule = result.origin.schedule or schedule  # up to the error, if there is one
+    if not result.timed_out:
+        schedule, result = _shortened(answer, schedule, result)
+
+    steps = [sentence(event) for event in schedule]
+    report = Report(steps=steps, printed=_printed(answer.design, schedule))
+    if result.timed_out:
+        report.reason = endless("Your code does not finish", loop_line(result.error))
+    elif result.failed:
+        report.reason = crash(describe(result.error))
+        if values := values_at(result.error):
+            report.remarks = [values]
+    else:
+        report.reason, *report.remarks = result.value
+    report.lead = "It happens in the last of these steps:" if result.failed else "These are the steps:"
+    return report
+
+
+def _shortened(
+    answer: _Answer,
+    schedule: Sequence[Event],
+    result: Result,
+) -> tuple[Sequence[Event], Result]:
+    """Leave out steps as long as a design still fails. Return the steps that are left, and their result."""
+    failures = [(schedule, result)]
+
+    def still_fails(steps: list[Event]) -> bool:
+        if blind(_trace(DeltaFixed, steps)):  # a note is removed that is not listed
+            return False
+        result = answer.run(steps, _broken_requirement)
+        if result.timed_out or not (result.failed or result.value):
+            return False
+        failures.append((steps, result))
+        return True
+
+    list(reductions(schedule, FAMILY, still_fails, tries=200))  # each failure is shorter than the one before
+    return failures[-1]
+
+
+def _printed(design: type, schedule: Sequence[Event]) -> list[str]:
+    """Return what a design prints in each step, after a sentence that introduces it; or an empty list."""
+    lines = prints(FAMILY, design, Case(schedule, _NAMES))
+    return ["Your code printed:", *lines] if lines else []
+
+
+def _end_of_problem_1(trace: Trace) -> list[str]:
+    world = trace.worlds[-1]
+    return [_described(world["ana"]), _described(world["ben"])]
+
+
+def _after(trace: Trace, step: int) -> str:
+    return f"After step {step}, {_described(_changed_in(trace, step))}"
+
+
+def _described(replica: Any) -> str:
+    vector = dict(sorted(replica.vector.items()))
+    cloud = sorted(replica.cloud)
+    return f"{replica.me} has the vector `{vector}` and the cloud `{cloud}`, and shows {items(replica.view())}."
