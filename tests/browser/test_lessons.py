@@ -135,10 +135,12 @@ def the_comparison_fits_the_window_from_its_first_step(tab, path):
 def it_still_fits_with_the_controls_after_an_edit_and_after_full_screen(tab, path):
     area = comparison(tab)
     field, steps = area.get_by_role("textbox"), area.locator(".crdtviz:visible [name=step]")
+    examples = area.get_by_role("combobox", name="Example")
+    expect(examples).to_have_count(0)  # as the lesson says, "What if" brings the menu
     run_it(tab)
+    expect(examples).to_be_visible()
     expect(steps.last).to_be_checked()
     is_inside_the_window(tab)
-    examples = area.get_by_role("combobox", name="Example")
     original = field.input_value()
     field.fill(walkthrough_at_what_if(path).steps.value)
     field.press("Enter")

@@ -206,6 +206,15 @@ def test_01_a_slow_clock_loses_an_add_that_right_clocks_and_lamport_timestamps_k
     assert ends("lww_element_set", "fixed", lamport, "ana", ["ana", "ben"]) == ["milk"]
 
 
+def test_01_after_a_remove_from_a_fast_clock_an_add_works_only_once_the_other_clock_has_caught_up():
+    def bens_list_after_an_add_at(time):
+        schedule = f"add ana milk 1; rem ana milk 2; ana -> ben; add ben milk {time}"
+        return Trace("lww_element_set", "fixed", schedule, clocks={"ana": 1000}).view(-1, "ben")
+
+    assert bens_list_after_an_add_at(3) == bens_list_after_an_add_at(1001) == []
+    assert bens_list_after_an_add_at(1002) == ["milk"]
+
+
 def hybrid_timestamp(replica, clock):
     """Return the pair of a time and a counter for the next update of a replica whose clock shows this time."""
     time, counter = max([(0, 0), *replica.adds.values(), *replica.removes.values()])
@@ -268,6 +277,15 @@ def test_02_no_further_merge_brings_evas_stop_back():
 def test_02_a_remove_cancels_every_add_that_it_has_seen():
     both_calls = "add omar lake; add nora lake; nora -> omar; rem omar lake; omar -> nora"
     assert ends("or_set", "fixed", both_calls, "nora", ["nora", "omar"]) == []
+
+
+def test_02_if_an_add_replaces_the_earlier_ones_buried_grows_instead_of_live():
+    def sizes_after_100_adds(version):
+        nora = Trace("or_set", version, "add nora lake\n" * 100).worlds[-1]["nora"]
+        return len(nora.live), len(nora.buried)
+
+    assert sizes_after_100_adds("fixed") == (100, 0)
+    assert sizes_after_100_adds(told("02", "AddReplaces")) == (1, 99)
 
 
 def test_02_equal_screens_are_not_equivalent_states():
@@ -584,6 +602,50 @@ def test_05_two_replicas_can_keep_passing_a_tombstone_back():
 def test_05_a_late_state_brings_tom_back_unless_it_is_rejected():
     assert ends("tombstone_gc", "fixed", asked("late-state"), "door", DEVICES[:2]) == ["tom"]
     assert ends("tombstone_gc", told("05", "RejectsLate"), asked("late-state"), "door", DEVICES[:2]) == []
+
+
+@pytest.mark.parametrize(
+    ("arrivals", "purges"),
+    [([1, 2], True), ([2, 1, 2, 1], True), ([2, 2], False), ([2, 2, 1], True)],
+    ids=["in order", "reordered and repeated", "the first is lost", "the first is resent"],
+)
+def test_05_with_numbered_messages_tom_stays_out_but_a_lost_one_blocks_the_purge_until_it_is_resent(arrivals, purges):
+    trace = Trace("tombstone_gc", "fixed", "add door tom; door -> laptop; rem door tom; door -> laptop")
+    door = deepcopy(trace.worlds[-1]["door"])
+    messages = {1: (door.merge, trace.worlds[2]["laptop"]), 2: (door.ack, trace.worlds[4]["laptop"])}
+    arrived, expected = set(), 1
+    for number in arrivals:
+        arrived.add(number)
+        while expected in arrived:
+            receive, message = messages[expected]
+            receive(message)
+            door.purge()
+            expected += 1
+    assert door.view() == []
+    assert (not door.tombstones) == purges
+
+
+def test_05_each_replica_decides_alone_when_to_purge():
+    schedule = "add door tom; rem door tom; door -> laptop; ack laptop door; purge laptop; purge door"
+    trace = Trace("tombstone_gc", "fixed", schedule)
+    assert trace.drawn(-1, "door") == [] and trace.drawn(-1, "laptop") == ["†tom"]
+    assert vars(trace.worlds[-1]["laptop"]) == vars(trace.worlds[-2]["laptop"])
+
+
+def test_05_tom_returns_if_the_replicas_disagree_on_the_membership():
+    door, laptop = GcFixed("door", ["door"]), GcFixed("laptop", ["door", "laptop"])
+    door.add("tom")
+    laptop.merge(door)
+    door.rem("tom")
+    door.purge()
+    door.merge(laptop)
+    assert door.view() == ["tom"]
+
+
+def test_05_one_silent_member_stops_all_the_others_from_purging():
+    schedule = "add door tom; rem door tom; door -> phone; ack phone door; ack door phone; purge door; purge phone"
+    trace = Trace("tombstone_gc", "fixed", schedule, DEVICES)
+    assert trace.drawn(-1, "door") == trace.drawn(-1, "phone") == ["†tom"]
 
 
 def test_05_the_cell_that_rejects_late_states_prints_both_results(capsys):
