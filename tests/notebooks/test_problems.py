@@ -86,6 +86,7 @@ def test_with_the_steps_of_the_answer_the_cell_opens_at_the_counterexample(path)
     failing = [trace.name for trace in player.traces if trace.fails()]
     assert failing == [DESIGNS[lesson]]
     assert player.end and player.traces[0].wrong(-1)
+    assert player.verdict(player.traces[0], len(player.schedule)).status == "bad"
 
 
 @each_design
