@@ -1,4 +1,4 @@
-"""Check an answer to problem 2(a) of lesson 04: a `rem` with which states that have equal contexts show the same list.
+"""Check an answer to problem 2(a) of lesson 04: change `rem` so that equal contexts mean equal lists.
 
 The lesson states the requirements. They are tested on problem 1, then on small cases, and then on random runs.
 """
@@ -6,7 +6,7 @@ The lesson states the requirements. They are tested on problem 1, then on small 
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Sequence
-from itertools import combinations, islice, product
+from itertools import chain, combinations, islice, product
 from typing import Any, NamedTuple
 
 from ..base.guard import Case, Result, guarded, users_call
@@ -93,7 +93,7 @@ def check_remove(design: Any, seconds: float) -> Report:
     if end == _end_of_problem_1(problem):  # as after "Run All Cells", where a counterexample would answer problem 1
         return Report(reason=_UNCHANGED, printed=_printed(design, problem.schedule))
 
-    for schedule in _schedules(answer):
+    for schedule in chain([problem.schedule], _schedules(answer)):
         result = answer.run(schedule, _broken_requirement)
         if result.failed or result.value:
             return _failure(answer, schedule, result)
@@ -123,21 +123,23 @@ def _broken_requirement(trace: Trace) -> list[str]:
 
         seen, right = trace.screens[step][name]
         if seen != right:
-            return ["The lists must be those of `DeltaFixed`.", _after(trace, step), f"It should show {items(right)}."]
+            requirement = "The lists must be those of `DeltaFixed`."
+            return [requirement, _evidence(trace, step), f"It should show {items(right)}."]
 
         context = _context(replica)
         earlier = by_context.setdefault(context, step)
-        if _changed_in(trace, earlier).view() != replica.view():
-            return ["States with equal contexts must show the same list.", _after(trace, earlier), _after(trace, step)]
+        if _replica_after(trace, earlier).view() != replica.view():
+            requirement = "States with equal contexts must show the same list."
+            return [requirement, _evidence(trace, earlier), _evidence(trace, step)]
 
         earlier = by_deltas.setdefault(trace.received[step][name], step)
-        if _context(_changed_in(trace, earlier)) != context:
+        if _context(_replica_after(trace, earlier)) != context:
             requirement = "States with the same deltas must have equal contexts."
-            return [requirement, _after(trace, earlier), _after(trace, step)]
+            return [requirement, _evidence(trace, earlier), _evidence(trace, step)]
     return []
 
 
-def _changed_in(trace: Trace, step: int) -> Any:
+def _replica_after(trace: Trace, step: int) -> Any:
     """Return the replica that takes a step, as it is afterwards."""
     _source, name = trace.parties(step)
     return trace.worlds[step][name]
@@ -162,8 +164,7 @@ def _merged(states: list) -> Any:
 
 
 def _schedules(answer: _Answer) -> Iterator[list[Event]]:
-    """Yield the schedules on which a design is tested."""
-    yield _trace(DeltaFixed, _PROBLEM_1).schedule
+    """Yield the small cases, and then the random runs."""
     for adds in _ADDS:
         yield from _small_cases(answer, adds)
     for names, notes in _GROUPS:
@@ -183,7 +184,7 @@ def _small_cases(answer: _Answer, adds: list[_Key]) -> Iterator[list[Event]]:
         for first, second in product(_removes(one, adds), _removes(other, adds)):
             schedule = start + first + second
             result = answer.run(schedule, _revealing_deliveries)
-            if result.failed:
+            if result.failed:  # the caller runs it again, and reports the error
                 yield schedule
             elif result.value:
                 yield schedule + result.value
@@ -281,8 +282,8 @@ def _end_of_problem_1(trace: Trace) -> list[str]:
     return [_described(world["ana"]), _described(world["ben"])]
 
 
-def _after(trace: Trace, step: int) -> str:
-    return f"After step {step}, {_described(_changed_in(trace, step))}"
+def _evidence(trace: Trace, step: int) -> str:
+    return f"After step {step}, {_described(_replica_after(trace, step))}"
 
 
 def _described(replica: Any) -> str:

@@ -189,7 +189,7 @@ ADD_CHECK = """(() => {
 })()"""
 
 
-def test_the_check_of_lesson_04_stops_an_endless_loop_and_that_of_a_saved_lesson_has_a_button(chromium, address):
+def test_the_check_of_lesson_04_works_and_so_does_the_former_one_in_a_saved_lesson(chromium, address):
     with closing(Chromium(chromium)) as window:
         learner = Visitor(window)
         window.goto(f"{address}live/notebooks/index.html?path=04_causal_context.ipynb#design")

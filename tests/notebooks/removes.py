@@ -20,6 +20,11 @@ class ExtraDots(DeltaFixed):
         return name, self.vector.get(name, 0) + 1
 
 
+def marks(dots):
+    """Return a further dot for each of some dots, which says that it was removed."""
+    return {(f"{author}-removed", counter) for author, counter in dots}
+
+
 # Right
 
 
@@ -35,7 +40,7 @@ class CounterForEachNote(ExtraDots):
 
 class MarksEachDot(ExtraDots):
     def extra(self, element, removed):
-        return {(f"{author}-removed", counter) for author, counter in removed}
+        return marks(removed)
 
 
 class RandomDot(ExtraDots):
@@ -49,12 +54,12 @@ class StoresZeros(NumberedRemoves):
         return super().rem(element)
 
 
-class MarksEachDotForItself(ExtraDots):
+class MarksEachDotWithItsName(ExtraDots):
     def extra(self, element, removed):
         return {(f"{self.me} removed {author}", counter) for author, counter in removed}
 
 
-class MarksOnlyItsOwnLastDot(ExtraDots):
+class MarksTheLastDotWithItsName(ExtraDots):
     """A replica removes a dot only once, so no other remove has this mark."""
 
     def extra(self, element, removed):
@@ -97,8 +102,7 @@ class NumbersOnlyForOwnNotes(ExtraDots):
 
 class MarksOnlyTheLastDot(ExtraDots):
     def extra(self, element, removed):
-        author, counter = max(removed)
-        return {(f"{author}-removed", counter)}
+        return marks([max(removed)])
 
 
 class NumbersAfterTheLastAdd(ExtraDots):
@@ -205,10 +209,6 @@ class CountsALargeRemoveTwiceAtHome(NumberedRemoves):
         return change
 
 
-def marks(dots):
-    return {(f"{author}-removed", counter) for author, counter in dots}
-
-
 RIGHT = [
     NumberedRemoves,
     SecondCounter,
@@ -216,8 +216,8 @@ RIGHT = [
     MarksEachDot,
     RandomDot,
     StoresZeros,
-    MarksEachDotForItself,
-    MarksOnlyItsOwnLastDot,
+    MarksEachDotWithItsName,
+    MarksTheLastDotWithItsName,
     NamesAllItsDots,
 ]
 WRONG = [
