@@ -15,7 +15,7 @@ VENV := .venv
 BIN := $(VENV)/bin/python
 # The environment has its own copy of the constraints, from which this command removes what pip cannot get.
 # It first adds pip if that is missing, and repairs what an interrupted run has left.
-INSTALL := $(BIN) -m binder.install $(VENV)/constraints.txt
+INSTALL := $(BIN) -m tools.install $(VENV)/constraints.txt
 # The environment is set up in four stages, each of which adds to the one before and leaves a stamp file.
 LESSONS := $(VENV)/.installed
 NBVAL := $(VENV)/.installed-nbval
@@ -85,19 +85,19 @@ fuzz: $(TESTS) ## Test with random input and classes for some minutes
 	@$(BIN) -m pytest -n 2 tests/test_fuzz.py --hypothesis-profile=fuzz $(ARGS_ALL)
 
 site: $(SITE) ## Write the whole course as a web site into build/site; needs npm
-	@$(BIN) -m binder.site.build build/site
+	@$(BIN) -m tools.site.build build/site
 
 handouts: $(TESTS) ## Write only its pages, into build/handouts
-	@$(BIN) -m binder.site.handouts build/handouts
+	@$(BIN) -m tools.site.handouts build/handouts
 
 slides: $(TESTS) ## Write slides and notes for four classes; ARGS='https://…' is where students open the lessons
-	@$(BIN) -m binder.slides.build build/slides $(call quoted,$(ARGS))
+	@$(BIN) -m tools.slides.build build/slides $(call quoted,$(ARGS))
 
 worksheets: $(TESTS) ## Write a sheet to print for each lesson, and the answers; ARGS=letter for US paper
-	@$(BIN) -m binder.worksheets.build build/worksheets $(call quoted,$(ARGS))
+	@$(BIN) -m tools.worksheets.build build/worksheets $(call quoted,$(ARGS))
 
 links: ## Print the links that open the lessons on Binder; with ARGS=https://…, on that JupyterHub too
-	@$(PYTHON) -m binder.shared.links $(call quoted,$(ARGS_ALL))
+	@$(PYTHON) -m tools.shared.links $(call quoted,$(ARGS_ALL))
 
 notebooks: $(TESTS) ## Execute the lessons and exercises again, in place
 	@$(IN_CLONE) $(BIN) -m tests.notebooks.execute $(ARGS_ALL)

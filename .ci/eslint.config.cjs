@@ -10,12 +10,12 @@ module.exports = [
     languageOptions: {ecmaVersion: 2022, sourceType: "script", globals: globals.browser},
     rules: {"no-shadow": "error", "no-use-before-define": "error", "no-var": "error", "prefer-const": "error"},
   },
-  {files: ["binder/site/live/*.js", "**/*.mjs"], languageOptions: {sourceType: "module"}},
+  {files: ["tools/site/live/*.js", "**/*.mjs"], languageOptions: {sourceType: "module"}},
   {
     // These older scripts are not checked.
     ignores: [
-      "binder/site/live/{answers,cells,failures,first,interpreter,keys,lesson,live,pages,python,unpack,work}.js",
-      "binder/slides/slides.js",
+      "tools/site/live/{answers,cells,failures,first,interpreter,keys,lesson,live,pages,python,unpack,work}.js",
+      "tools/slides/slides.js",
     ],
   },
 ];

@@ -19,7 +19,7 @@ HERE = Path(__file__).parents[1]  # the package
 INSIDE = (HERE / "notebooks").exists()
 LESSONS, SETTINGS = (HERE / "notebooks", HERE) if INSIDE else (HERE.parent / "notebooks", HERE.parent / "binder")
 # Only these are copied, signed, tested and published. In a clone, their folder can also contain students' notebooks.
-# binder/shared/course.py reads this list without running it, so write out each name.
+# tools/shared/course.py reads this list without running it, so write out each name.
 COURSE = (
     "00_start_here",
     "01_lww_element_set",

@@ -6,10 +6,10 @@ import nbformat
 import pytest
 from nbformat.v4 import new_code_cell, new_markdown_cell, new_output, new_raw_cell
 
-from binder.shared.lessons import lesson
-from binder.site import build, handouts, jupyterlite
 from tests import says
 from tests.notebooks.execute import CORE, client
+from tools.shared.lessons import lesson
+from tools.site import build, handouts, jupyterlite
 
 BANNER = "# CS 451\n\nQuestions? [Write to me](mailto:teacher@example.edu)."
 SECTION = "## For next week\n\nRead chapter 5."
@@ -28,7 +28,7 @@ def fork(tmp_path, monkeypatch):
             cells.append(cell)
         notebook.cells = [*cells, new_markdown_cell(SECTION)]
         nbformat.write(notebook, tmp_path / "notebooks" / path.name)
-    for module in ("binder.site.build", "binder.site.handouts", "binder.site.jupyterlite"):
+    for module in ("tools.site.build", "tools.site.handouts", "tools.site.jupyterlite"):
         monkeypatch.setattr(f"{module}.ROOT", tmp_path)
         monkeypatch.setattr(f"{module}.LESSONS", [path.stem for path in CORE[:2]])
     return tmp_path

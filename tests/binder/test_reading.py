@@ -3,9 +3,9 @@
 import pytest
 from nbformat.v4 import new_code_cell
 
-from binder.shared.lessons import Lesson, Section, options, pieces
-from binder.worksheets.build import worksheet
 from crdtviz import Quiz
+from tools.shared.lessons import Lesson, Section, options, pieces
+from tools.worksheets.build import worksheet
 
 
 def sheet(*cells):

@@ -4,11 +4,11 @@ import re
 
 import pytest
 
-from binder.shared.lessons import options
-from binder.slides import build
 from crdtviz.base.errors import ScheduleError
 from crdtviz.pictures.player.quiz import questions
 from tests import says
+from tools.shared.lessons import options
+from tools.slides import build
 
 MINUTES = 90
 DATA_TYPES = {"01", "02", "03", "04", "05", "07", "08"}  # by their lessons

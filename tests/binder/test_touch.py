@@ -2,9 +2,9 @@
 
 import pytest
 
-from binder.site.handouts import for_touch
 from tests.notebooks.execute import CORE
 from tests.notebooks.lessons import prose
+from tools.site.handouts import for_touch
 
 
 @pytest.mark.parametrize("path", CORE, ids=lambda path: path.stem)

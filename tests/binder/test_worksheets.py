@@ -8,13 +8,13 @@ import nbformat
 import pytest
 from markupsafe import Markup
 
-from binder.worksheets.pdfs import find_browser, usual_places
 from crdtviz import Player, Trace
 from crdtviz.pictures.player.quiz import questions
 from tests.binder import run_tool
 from tests.binder.worksheets import LESSONS, TOOL, write_pages
 from tests.notebooks.cells import code_cell_with
 from tests.notebooks.execute import EVERY, NOTEBOOKS
+from tools.worksheets.pdfs import find_browser, usual_places
 
 
 @pytest.fixture(scope="module")

@@ -7,7 +7,7 @@ from tests.binder import run_tool
 from tests.notebooks.execute import EVERY
 
 LESSONS = [path.stem for path in EVERY if path.match("0[1-578]_*")]
-TOOL = "binder.worksheets.build"
+TOOL = "tools.worksheets.build"
 
 
 def write_pages(folder):

@@ -9,11 +9,11 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import expect, sync_playwright
 
-from binder.worksheets.pdfs import find_browser
 from tests.browser.firefox import FIREFOX, Firefox
 from tests.browser.lab import RESULTS, Lab, LabPage
 from tests.browser.servers import PLAIN_HOST
 from tests.browser.visitors import Chromium
+from tools.worksheets.pdfs import find_browser
 
 CHROMIUM = Path(find_browser() or os.environ.get("CHROMIUM") or "/usr/bin/chromium")
 # A busy machine is slow, not wrong: five seconds, the default, would fail there.

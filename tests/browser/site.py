@@ -11,7 +11,7 @@ EXERCISE = ".jp-Cell:has([data-jupyter-id='Your-turn']) ~ .jp-CodeCell"
 
 
 def build(folder: Path) -> Path:
-    command = [sys.executable, "-m", "binder.site.build", str(folder)]
+    command = [sys.executable, "-m", "tools.site.build", str(folder)]
     done = subprocess.run(command, cwd=REPOSITORY, capture_output=True, text=True)
     assert done.returncode == 0, done.stderr
     return folder

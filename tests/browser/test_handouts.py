@@ -34,7 +34,7 @@ STUCK = """players => {
 @pytest.fixture(scope="session")
 def site(tmp_path_factory):
     folder = tmp_path_factory.mktemp("site") / "handouts"
-    run_tool("binder.site.handouts", folder)
+    run_tool("tools.site.handouts", folder)
     return folder
 
 

@@ -6,10 +6,10 @@ from pathlib import Path
 
 import pytest
 
-from binder.shared import PAGE_STYLE
 from crdtviz.pictures.player import Player, Quiz
 from tests.browser.accessibility import unreadable
 from tests.browser.players import ASK, STORY, story
+from tools.shared import PAGE_STYLE
 
 THEMES = Path(sys.prefix, "share", "jupyter", "lab", "themes", "@jupyterlab")
 BODY = "<style>body{color:var(--jp-ui-font-color1);background:var(--jp-layout-color0)}</style>"

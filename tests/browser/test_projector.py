@@ -3,13 +3,13 @@
 import pytest
 from playwright.sync_api import expect
 
-from binder.shared.lessons import execute
 from crdtviz import Player
 from crdtviz.widgets.walkthrough import EDITED, _page
 from tests.browser.screens import LEGIBLE, MEASURE, SCREENS, VIEWS, choose, smallest, whole
 from tests.browser.walkthrough import FILLS
 from tests.notebooks.lessons import LESSONS, WITH_VERSIONS
 from tests.notebooks.pictures import on_main_path, player_of
+from tools.shared.lessons import execute
 
 # The sizes of the graphs that are too tall or too wide to be as large as their captions
 SMALLER = {"three-way concurrency": 12.5, "gaps stay in the cloud": 15.5, "Noah merges before he writes": 16}

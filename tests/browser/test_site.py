@@ -14,8 +14,6 @@ from zipfile import ZipFile
 import pytest
 from playwright.sync_api import expect
 
-from binder.shared.links import LESSONS
-from binder.site.browser_python import TOOLS
 from crdtviz import Trace, timeline
 from tests import says
 from tests.browser.conftest import require
@@ -29,6 +27,8 @@ from tests.notebooks.designs import NumberedRemoves, OwnTombstones
 from tests.notebooks.invited import INVITED, changed_cell
 from tests.notebooks.lessons import COUNTER, TEXT, solution
 from tests.notebooks.saved import saved_playground
+from tools.shared.links import LESSONS
+from tools.site.browser_python import TOOLS
 
 pytestmark = pytest.mark.slow
 

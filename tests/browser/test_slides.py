@@ -5,9 +5,9 @@ import re
 import pytest
 from playwright.sync_api import expect
 
-from binder.slides.build import plan
 from tests.binder import run_tool
 from tests.browser import screens
+from tools.slides.build import plan
 
 CLASSES = plan()
 LEGIBLE = 1 / 29  # of the screen's height: the smallest text that is to be read
@@ -53,7 +53,7 @@ EACH_PRESS = f"""() => {{
 @pytest.fixture(scope="module")
 def folder(tmp_path_factory):
     made = tmp_path_factory.mktemp("slides")
-    run_tool("binder.slides.build", made, "https://example.edu/~course/crdts/")
+    run_tool("tools.slides.build", made, "https://example.edu/~course/crdts/")
     return made
 
 

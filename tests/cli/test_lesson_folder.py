@@ -10,9 +10,9 @@ import pytest
 from nbformat.sign import NotebookNotary
 from nbformat.v4 import new_code_cell, new_notebook, new_output
 
-from binder.shared.course import lesson_files
 from crdtviz.cli.lab import COURSE, lay_out, trust
 from tests import says
+from tools.shared.course import lesson_files
 
 FIRST, SECOND = "00_start_here.ipynb", "01_lww_element_set.ipynb"
 SCRIPT = "<script>alert(1)</script>"

@@ -24,7 +24,7 @@ from pathlib import Path
 from types import FunctionType, ModuleType
 from typing import Any
 
-from binder.shared.course import lesson_files
+from tools.shared.course import lesson_files
 
 DOCS = ["README.md", "CONTRIBUTING.md", *Path("docs").glob("*.md")]
 METHODS = (FunctionType, classmethod, staticmethod, property, cached_property)

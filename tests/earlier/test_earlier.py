@@ -6,11 +6,11 @@ from pathlib import Path
 
 import pytest
 
-from binder.shared.lessons import run
 from crdtviz.check import marks
 from crdtviz.cli import main
 from tests.cases import slow
 from tests.earlier.releases import LESSONS
+from tools.shared.lessons import run
 
 HERE = Path(__file__).parent
 # release, lesson and exercise -> its cell, with the lesson's solution in it. Those that did not change are listed once.

@@ -18,11 +18,11 @@ import nbformat
 from nbclient import NotebookClient
 from nbclient.exceptions import CellExecutionError
 
-from binder.shared.course import COURSE, NOTEBOOKS, lesson_files, other_notebooks, report_others
 from crdtviz.cli.lab import trust
 from crdtviz.widgets.panel import WIDGET_VIEW
 from tests.notebooks.figures import figures_in
 from tests.notebooks.renderer import DRAWN_WITH, renderer_in
+from tools.shared.course import COURSE, NOTEBOOKS, lesson_files, other_notebooks, report_others
 
 EVERY = lesson_files()
 CORE = [path for path in EVERY if path.match("0[0-8]_*")]  # these share one form; any other lesson only has to work

@@ -11,11 +11,11 @@ from IPython.display import display
 from IPython.utils.capture import capture_output
 from markupsafe import Markup
 
-from binder.shared.lessons import execute
 from crdtviz import Vectors
 from crdtviz.widgets import solved
 from tests import REPOSITORY
 from tests.notebooks.cells import Sources
+from tools.shared.lessons import execute
 
 DEFINITION = re.compile(r"^(?:class|def) .*?\n(?=\n\n)", re.DOTALL | re.MULTILINE)
 SOLUTION = re.compile(r"<summary>(?:The fix|A solution)</summary>.*?```py(?:thon)?\n(.*?)```", re.DOTALL)

@@ -16,8 +16,8 @@ from unittest.mock import patch
 
 import pytest
 
-from binder.shared import course
 from tests.notebooks.nbval_figures import changed_figures, report_skipped_pixels
+from tools.shared import course
 
 REPLACEMENTS = Path(__file__).with_name("nbval.cfg")
 NOTEBOOKS = ("tests/notebooks/exercises.ipynb", "notebooks")  # the exercises take longest, so they come first

@@ -5,8 +5,8 @@ from itertools import takewhile
 
 import nbformat
 
-from binder.shared.lessons import execute, run
 from tests.notebooks.lessons import WITH_VERSIONS, prose
+from tools.shared.lessons import execute, run
 
 
 def on_main_path(path, code):

@@ -7,11 +7,11 @@ from inspect import getsource
 import nbformat
 import pytest
 
-from binder.shared.lessons import printed, run
 from crdtviz import FAMILIES, Trace
 from tests.notebooks.cells import Sources, code_cell_with, variables
 from tests.notebooks.invited import INVITED, changed_cell
 from tests.notebooks.lessons import LESSONS, WITH_VERSIONS
+from tools.shared.lessons import printed, run
 
 each_lesson = pytest.mark.parametrize("path", LESSONS, ids=lambda path: path.stem)
 

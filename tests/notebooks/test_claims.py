@@ -7,7 +7,6 @@ from itertools import islice, permutations, product
 import nbformat
 import pytest
 
-from binder.shared.lessons import FOLDED, run
 from crdtviz import FAMILIES, Dots, Player, Quiz, Trace
 from crdtviz.models import (
     DeltaBroken,
@@ -31,6 +30,7 @@ from tests.notebooks.designs import OwnTombstones
 from tests.notebooks.execute import EVERY, NOTEBOOKS
 from tests.notebooks.late_messages import DEVICES, in_any_order, in_order, tom_comes_back
 from tests.notebooks.lessons import prose
+from tools.shared.lessons import FOLDED, run
 
 VERSIONS = ("broken", "attempt", "fixed")
 

@@ -10,13 +10,13 @@ from itertools import islice
 
 import pytest
 
-from binder.shared.lessons import run
 from crdtviz import FAMILIES, Player, Trace, hunt, merge_graph
 from crdtviz.models.text import Insert, TextFixed
 from crdtviz.search.random_runs import random_schedules
 from tests.cases import slow
 from tests.notebooks.lessons import COUNTER, TEXT, solution
 from tests.pictures.graphs.reading import taken
+from tools.shared.lessons import run
 
 DOORS, WRITERS = ["north", "south"], ["ana", "ben"]
 BOTH_SEE_AT = "insert ana 0 a; insert ana 1 t; ana -> ben"

@@ -5,12 +5,12 @@ from itertools import permutations, product
 import networkx as nx
 import pytest
 
-from binder.shared.lessons import printed, run
 from crdtviz import Trace, merge_graph, solve
 from crdtviz.models import MapFixed, covers
 from crdtviz.widgets.vectors import writes_in
 from tests.notebooks.cells import Sources, code_cell_with, variables
 from tests.notebooks.execute import NOTEBOOKS
+from tools.shared.lessons import printed, run
 
 REGISTER = NOTEBOOKS / "03_mv_register.ipynb"
 CONTEXT = NOTEBOOKS / "04_causal_context.ipynb"

@@ -5,7 +5,6 @@ from itertools import pairwise
 
 import pytest
 
-from binder.shared.lessons import lesson
 from crdtviz import Player, Trace, draw_merge_graph, merge_graph
 from crdtviz.pictures.graphs.captions import captions
 from crdtviz.pictures.graphs.column import Column
@@ -18,6 +17,7 @@ from tests.notebooks.execute import NOTEBOOKS
 from tests.notebooks.lessons import LESSONS, WITH_VERSIONS
 from tests.notebooks.pictures import on_main_path, player_of, step_of_figure
 from tests.pictures.graphs.reading import taken
+from tools.shared.lessons import lesson
 
 
 def graphs(number):

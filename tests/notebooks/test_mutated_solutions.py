@@ -10,9 +10,9 @@ from pathlib import Path
 
 import pytest
 
-from binder.shared.lessons import execute
 from tests.notebooks.learner import DEFINITION, Learner
 from tests.tools.mutants import faults
+from tools.shared.lessons import execute
 
 EXERCISES = tomllib.loads(Path(__file__).with_name("mutated_solutions.toml").read_text(encoding="utf-8"))
 COMPARISONS = [ast.Lt, ast.LtE, ast.Gt, ast.GtE, ast.Eq, ast.NotEq]

@@ -9,7 +9,6 @@ from pathlib import Path
 
 import pytest
 
-from binder.shared.lessons import execute
 from crdtviz import FAMILIES, Trace, timeline
 from crdtviz.models import GcFixed, covers
 from crdtviz.runs.verdicts import verdict
@@ -20,6 +19,7 @@ from tests.notebooks.answers import DESIGNS, IN_TEXT, PAGE, answer, code_to_past
 from tests.notebooks.cells import Sources, variables
 from tests.notebooks.late_messages import in_any_order, in_order, no_ack_overtakes, tom_comes_back
 from tests.notebooks.lessons import LESSONS, prose
+from tools.shared.lessons import execute
 
 COMMANDS = re.compile(r"^```sh\n(.*?)^```$", re.DOTALL | re.MULTILINE)
 

@@ -2,7 +2,6 @@
 
 import pytest
 
-from binder.shared.lessons import execute
 from crdtviz import Exercise, Trace
 from crdtviz.models import DeltaFixed
 from tests import says
@@ -10,6 +9,7 @@ from tests.notebooks import removes
 from tests.notebooks.cells import Sources
 from tests.notebooks.designs import NumberedRemoves
 from tests.notebooks.lessons import LESSONS
+from tools.shared.lessons import execute
 
 
 def verdict(design, **options):

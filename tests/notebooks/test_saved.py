@@ -8,10 +8,10 @@ import re
 import nbformat
 import pytest
 
-from binder.shared.lessons import run
 from crdtviz.cli.lab import lay_out
 from tests.notebooks.execute import EVERY
 from tests.notebooks.saved import by_id, saved_playground
+from tools.shared.lessons import run
 
 
 def headings(notebook):

@@ -5,12 +5,12 @@ import re
 import nbformat
 import pytest
 
-from binder.shared.lessons import lesson, run
 from crdtviz import Player
 from crdtviz.pictures.player.quiz import questions
 from tests.notebooks.cells import code_cell_with
 from tests.notebooks.execute import CORE
 from tests.notebooks.lessons import WITH_VERSIONS, prose
+from tools.shared.lessons import lesson, run
 
 each_notebook = pytest.mark.parametrize("path", CORE, ids=lambda path: path.stem)
 each_lesson = pytest.mark.parametrize("path", WITH_VERSIONS, ids=lambda path: path.stem)

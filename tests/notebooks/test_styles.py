@@ -6,11 +6,11 @@ import re
 import nbformat
 from nbval.plugin import get_sanitize_patterns
 
-from binder.shared.lessons import execute
 from crdtviz import Acknowledgements
 from crdtviz.widgets.walkthrough import Walkthrough, _page
 from tests.notebooks.execute import CORE, EXERCISE
 from tests.notebooks.nbval_plugin import REPLACEMENTS
+from tools.shared.lessons import execute
 
 
 def stored_pages():

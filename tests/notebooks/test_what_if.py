@@ -4,13 +4,13 @@ import re
 
 import pytest
 
-from binder.shared.lessons import execute
 from crdtviz import Trace
 from crdtviz.records.cases import RECORDS, answer, fixtures
 from tests.cases import slow_except
 from tests.notebooks.cells import Sources
 from tests.notebooks.lessons import LESSONS, WITH_VERSIONS, prose
 from tests.notebooks.pictures import on_main_path, questions, walkthrough_at_what_if
+from tools.shared.lessons import execute
 
 
 def what_if(number, *order):

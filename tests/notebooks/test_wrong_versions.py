@@ -4,7 +4,6 @@ import re
 
 import pytest
 
-from binder.shared.lessons import run
 from crdtviz import Cases, Trace
 from crdtviz.models import DeltaAttempt, DeltaFixed, DeltaSet
 from crdtviz.pictures.graphs.captions import captions, step_caption
@@ -13,6 +12,7 @@ from crdtviz.pictures.player.screens import transfer
 from tests import says
 from tests.notebooks.lessons import LESSONS, WITH_VERSIONS, cell_of, prose
 from tests.notebooks.pictures import player_of, step_of_figure
+from tools.shared.lessons import run
 
 
 @pytest.mark.parametrize("path", LESSONS[3:], ids=lambda path: path.stem)

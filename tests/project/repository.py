@@ -7,8 +7,8 @@ from pathlib import Path
 
 import pytest
 
-from binder.shared.course import other_notebooks
 from tests import REPOSITORY
+from tools.shared.course import other_notebooks
 
 
 def files() -> list[str]:

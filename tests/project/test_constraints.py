@@ -9,7 +9,6 @@ from pathlib import Path
 import pytest
 from packaging.requirements import Requirement
 
-from binder import install
 from tests import GROUPS, PROJECT, REPOSITORY
 from tests.cases import everyday, slow
 from tests.project.requirements import (
@@ -24,6 +23,7 @@ from tests.project.requirements import (
     requirements_of,
 )
 from tests.project.wheels import write_wheel
+from tools import install
 
 
 def test_the_file_has_only_exact_versions():

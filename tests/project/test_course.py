@@ -66,12 +66,12 @@ def test_the_remedy_for_a_named_notebook_names_it_too(fork):
 
 
 def test_only_lessons_get_links_and_that_needs_no_installed_package(fork):
-    links = python(fork, "-S", "-m", "binder.shared.links")
+    links = python(fork, "-S", "-m", "tools.shared.links")
     assert set(re.findall(r"\?path=(\S+)\.ipynb", links)) == LESSONS
 
 
 def test_only_lessons_get_pages(fork, tmp_path):
-    printed = python(fork, "-m", "binder.site.handouts", tmp_path)
+    printed = python(fork, "-m", "tools.site.handouts", tmp_path)
     assert {path.stem for path in tmp_path.iterdir()} == {*LESSONS, "index"}
     assert says(printed, "my_02.ipynb … COURSE")
 

@@ -28,7 +28,7 @@ FENCED = re.compile(r"^ *```.*?^ *```$", re.DOTALL | re.MULTILINE)
 def pages() -> list[str]:
     """The Markdown files at the top of the repository, in docs, and in the folders with its code."""
     paths = [*REPOSITORY.glob("*.md")]
-    for folder in ("binder", "crdtviz", "docs", "notebooks", "tests"):
+    for folder in ("binder", "crdtviz", "docs", "notebooks", "tests", "tools"):
         paths += (REPOSITORY / folder).rglob("*.md")
     names = [path.relative_to(REPOSITORY).as_posix() for path in paths]
     return sorted(name for name in names if "/." not in name)  # not the copies in .ipynb_checkpoints
@@ -247,5 +247,5 @@ def test_the_files_and_constants_on_the_page_of_the_architecture_exist():
     places = re.findall(r"(?:`(\w+)` in )?`(\w+/[\w/]+\.\w+)`", read("docs/architecture.md"))
     assert places
     for constant, file in places:
-        folder = REPOSITORY if file.startswith(("binder/", "tests/")) else REPOSITORY / "crdtviz"
+        folder = REPOSITORY if file.startswith(("binder/", "tests/", "tools/")) else REPOSITORY / "crdtviz"
         assert constant in (folder / file).read_text(encoding="utf-8"), file

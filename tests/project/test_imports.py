@@ -100,7 +100,7 @@ def test_only_the_tests_of_compatibility_import_from_former_paths():
 
 
 def test_no_file_imports_a_file_of_tests():
-    graph = grimp.build_graph("tests", "binder", "crdtviz", cache_dir=None)
+    graph = grimp.build_graph("tests", "tools", "crdtviz", cache_dir=None)
     tests = [module for module in sorted(graph.modules) if ".test_" in module]
     assert __name__ in tests
     for module in tests:

@@ -7,16 +7,16 @@ import sys
 
 import pytest
 
-from binder.install import repair
 from tests import REPOSITORY
 from tests.project.repository import make
 from tests.project.requirements import installed_in
 from tests.project.wheels import write_wheel
+from tools.install import repair
 
 
 def install(folder, *names):
     """Install into the environment of a folder, as make does. Return what is printed."""
-    command = [folder / ".venv/bin/python", "-m", "binder.install", folder / "constraints.txt"]
+    command = [folder / ".venv/bin/python", "-m", "tools.install", folder / "constraints.txt"]
     command += ["--no-index", "--find-links", folder, *names]
     environment = os.environ | {"PIP_CONFIG_FILE": os.devnull}
     done = subprocess.run(command, cwd=REPOSITORY, env=environment, capture_output=True, text=True)

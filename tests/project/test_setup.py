@@ -17,17 +17,17 @@ import pytest
 from hypothesis import given, strategies
 
 import crdtviz
-from binder.shared.links import on_pages, remote
 from tests import FIGURES, PROJECT, REPOSITORY, mark
 from tests.project.repository import files, make
 from tests.project.requirements import DEPENDENCIES, RUNTIME, TEST, conda, distribution
 from tests.tools import benchmark, course_memory, faults, open_lessons, visits
+from tools.shared.links import on_pages, remote
 
 PUBLISHED = {"nexus", "xotl"}  # the tests find them, where make has put them
 BROWSER = {"pyodide", "pyodide_js"}  # Python in a browser has them
 JUPYTER = {"IPython", "jupyter_core", "traitlets", "zmq"}  # JupyterLab chooses their versions
 TOP_LEVEL = {
-    "notebooks", "crdtviz", "tests", "binder", "docs", "environment.yml", "pyproject.toml", "Makefile",
+    "notebooks", "crdtviz", "tests", "binder", "tools", "docs", "environment.yml", "pyproject.toml", "Makefile",
     "README.md", "CONTRIBUTING.md", "LICENSE", "CHANGELOG.md", ".ci",
 }  # fmt: skip
 
@@ -66,7 +66,7 @@ def test_every_import_is_a_direct_dependency(folder, allowed):
     missing = {
         name: str(path)
         for name, path in imported(folder).items()
-        if name not in sys.stdlib_module_names | {"binder", "crdtviz", "tests"} | PUBLISHED | BROWSER | JUPYTER
+        if name not in sys.stdlib_module_names | {"crdtviz", "tests", "tools"} | PUBLISHED | BROWSER | JUPYTER
         and (folder, name) != ("tests", "numpy")  # it comes with matplotlib
         and not known & {distribution(provider) for provider in providers.get(name, [name])}
     }
@@ -174,11 +174,11 @@ def test_scripts_can_be_run(path):
 def test_links_follow_the_remote(tmp_path, origin, address, where):
     (tmp_path / "notebooks").mkdir()
     (tmp_path / "notebooks" / "00_start_here.ipynb").touch()
-    shutil.copytree(REPOSITORY / "binder", tmp_path / "binder")
+    shutil.copytree(REPOSITORY / "tools", tmp_path / "tools")
     shutil.copytree(REPOSITORY / "crdtviz/cli", tmp_path / "crdtviz/cli")
     for command in (["init", "-q"], ["remote", "add", "origin", origin]):
         subprocess.run(["git", "-C", tmp_path, *command], check=True)
-    links = [sys.executable, "-m", "binder.shared.links", "https://hub.uni.edu/"]
+    links = [sys.executable, "-m", "tools.shared.links", "https://hub.uni.edu/"]
     done = subprocess.run(links, cwd=tmp_path, capture_output=True, text=True)
     if not address:
         assert "git remote set-url origin" in done.stderr and len(done.stderr.splitlines()) == 1 == done.returncode

@@ -6,9 +6,9 @@ from importlib.metadata import version
 
 import pytest
 
-from binder.shared.course import lesson_files
 from tests import REPOSITORY
 from tests.project.requirements import pinned_versions
+from tools.shared.course import lesson_files
 
 
 @pytest.mark.parametrize(

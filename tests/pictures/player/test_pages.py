@@ -16,8 +16,8 @@ from tests import REPOSITORY
 SOURCES = [
     *HERE.iterdir(),
     REPOSITORY / "crdtviz" / "homework" / "feedback.html",
-    *(REPOSITORY / "binder").rglob("*.css"),
-    *(REPOSITORY / "binder").rglob("*.j2"),
+    *(REPOSITORY / "tools").rglob("*.css"),
+    *(REPOSITORY / "tools").rglob("*.j2"),
 ]
 
 

@@ -1,6 +1,6 @@
 """Write each notebook as a page that needs no kernel, JavaScript or network, and an index of them.
 
-python -m binder.site.handouts build/handouts
+python -m tools.site.handouts build/handouts
 """
 
 from __future__ import annotations

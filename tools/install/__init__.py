@@ -1,6 +1,6 @@
 """Run `pip install` with pinned versions, and take other versions where pip cannot get them.
 
-python -m binder.install .venv/constraints.txt -e .
+python -m tools.install .venv/constraints.txt -e .
 
 Afterwards, the file has only the constraints that were kept. This runs before any package is installed, so it imports
 only the standard library.

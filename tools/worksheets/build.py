@@ -1,7 +1,7 @@
 """Write a worksheet for each lesson, to print and write on, and a page with all answers for the teacher.
 
-python -m binder.worksheets.build build/worksheets         # with PDFs for A4, if there is a Chromium
-python -m binder.worksheets.build build/worksheets letter  # with PDFs for US Letter
+python -m tools.worksheets.build build/worksheets         # with PDFs for A4, if there is a Chromium
+python -m tools.worksheets.build build/worksheets letter  # with PDFs for US Letter
 """
 
 from __future__ import annotations

@@ -1,4 +1,4 @@
-"""The command `python -m binder.install`: repair the environment, and then install."""
+"""The command `python -m tools.install`: repair the environment, and then install."""
 
 import sys
 from pathlib import Path

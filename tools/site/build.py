@@ -1,6 +1,6 @@
 """Write the whole course as a web site: a start page, the pages of handouts.py, and live notebooks.
 
-python -m binder.site.build build/site
+python -m tools.site.build build/site
 
 Any web server can serve the folder, under any address.
 """

@@ -31,7 +31,7 @@ class AddedFiles(BuildHookInterface):
 
     def _add_lessons(self, build_data: dict[str, Any]) -> None:
         """Include the notebooks of the course. pyproject.toml excludes all notebooks."""
-        course = run_path(str(Path(self.root, "binder", "shared", "course.py")))
+        course = run_path(str(Path(self.root, "tools", "shared", "course.py")))
         build_data["artifacts"] += [f"/notebooks/{name}.ipynb" for name in course["COURSE"]]
 
     def _add_stubs(self, build_data: dict[str, Any]) -> None:

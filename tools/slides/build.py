@@ -1,6 +1,6 @@
 """Write the slides of each class and the teacher's notes, from the lessons and the plan in classes.toml.
 
-python -m binder.slides.build build/slides
+python -m tools.slides.build build/slides
 """
 
 from __future__ import annotations
@@ -210,9 +210,9 @@ def graph(part: Part, version: str) -> dict[str, Any]:
 def plan() -> dict[str, Any]:
     """Return the classes by name, as in classes.toml."""
     try:
-        return tomllib.loads((HERE.parent / "classes.toml").read_text(encoding="utf-8"))
+        return tomllib.loads((HERE / "classes.toml").read_text(encoding="utf-8"))
     except tomllib.TOMLDecodeError as error:
-        raise ScheduleError(f"binder/classes.toml is not valid TOML: {error}") from None
+        raise ScheduleError(f"tools/slides/classes.toml is not valid TOML: {error}") from None
 
 
 def slides(name: str, entries: list[dict[str, Any]]) -> list[dict[str, Any]]:
@@ -224,7 +224,7 @@ def slides(name: str, entries: list[dict[str, Any]]) -> list[dict[str, Any]]:
             clock += entry["minutes"]
         except (KeyError, ScheduleError) as error:
             missing = f"it has no {error}: add it" if isinstance(error, KeyError) else error
-            raise ScheduleError(f"binder/classes.toml, {name}, slide {number}: {missing}") from None
+            raise ScheduleError(f"tools/slides/classes.toml, {name}, slide {number}: {missing}") from None
     return made
 
 

@@ -1,7 +1,7 @@
 """Print links that open the notebooks, derived from the address of this clone's `origin`.
 
-python -m binder.shared.links                          # on Binder and on the published web site
-python -m binder.shared.links https://hub.example.edu  # on a JupyterHub with nbgitpuller too
+python -m tools.shared.links                          # on Binder and on the published web site
+python -m tools.shared.links https://hub.example.edu  # on a JupyterHub with nbgitpuller too
 """
 
 from __future__ import annotations

@@ -1,0 +1,1 @@
+"""Slides and notes. classes.toml says what each slide shows, `parts` finds it in a lesson, and `build` writes it."""
