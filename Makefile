@@ -106,7 +106,7 @@ pictures: $(TESTS) ## Draw the manual's timelines again, and for a new version i
 	@$(BIN) -m tests.tools.pictures
 
 bench: $(TESTS) ## Measure how long users wait, and write it into docs/benchmarks.md
-	@$(BIN) -m tests.tools.benchmark $(ARGS_ALL)
+	@$(BIN) -m tests.benchmarks.benchmark $(ARGS_ALL)
 
 mutants: $(TESTS) ## Mutation testing: print small faults that no test notices
 	@PYTHONHASHSEED=1 $(BIN) -m tests.tools.mutants $(ARGS_ALL)

@@ -7,10 +7,10 @@ from pathlib import Path
 
 import pytest
 
-from tests.binder import run_tool
 from tests.browser.lab import play
 from tests.cases import everyday, slow
 from tests.notebooks.execute import EVERY, NOTEBOOKS
+from tests.tools import run_tool
 
 LESSONS = [path.stem for path in EVERY]
 # Does what `play` does to each player, but by clicks and in one call. Returns the numbers of those that do not follow.

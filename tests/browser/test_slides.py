@@ -5,8 +5,8 @@ import re
 import pytest
 from playwright.sync_api import expect
 
-from tests.binder import run_tool
 from tests.browser import screens
+from tests.tools import run_tool
 from tools.slides.build import plan
 
 CLASSES = plan()

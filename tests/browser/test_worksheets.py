@@ -6,7 +6,7 @@ import sys
 
 import pytest
 
-from tests.binder.worksheets import LESSONS, TOOL, write_pages
+from tests.tools.worksheets import LESSONS, TOOL, write_pages
 
 
 @pytest.fixture(scope="module", params=["a4", "letter"])

@@ -13,7 +13,7 @@ from tests.browser.servers import Quiet, python_server
 from tests.cases import slow
 from tests.project.repository import committed, outside_make
 from tests.project.requirements import pinned_versions
-from tests.project.wheels import write_wheel
+from tests.tools.wheels import write_wheel
 from tools import install
 
 CAUSES = {401: "index … login", 403: "index … 403", 503: "index … 503", None: "cannot reach … index"}

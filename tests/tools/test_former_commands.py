@@ -4,7 +4,7 @@ from importlib.util import find_spec
 
 import pytest
 
-from tests.binder import run_tool
+from tests.tools import run_tool
 
 
 @pytest.mark.parametrize(

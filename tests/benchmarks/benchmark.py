@@ -1,15 +1,15 @@
 """How long users wait, and what a class costs its server.
 
-python -m tests.tools.benchmark         # a step, an edit and a verdict; writes them into docs/benchmarks.md
-python -m tests.tools.benchmark class   # what a class of ten costs the machine that serves it
-python -m tests.tools.benchmark course  # how much memory one student needs for all lessons
-python -m tests.tools.benchmark faults  # how many wrong classes each search finds
-python -m tests.tools.benchmark input   # whether the time to read a line grows in proportion to its length
-python -m tests.tools.benchmark long    # whether anything piles up in long use
-python -m tests.tools.benchmark mutants # which faults in right classes the search misses
-python -m tests.tools.benchmark site    # what a visit of the web site costs
-python -m tests.tools.benchmark tabs    # what it costs to open five lessons in one window
-python -m tests.tools.benchmark timelines  # how long a timeline takes, with and without states
+python -m tests.benchmarks.benchmark         # a step, an edit and a verdict; writes them into docs/benchmarks.md
+python -m tests.benchmarks.benchmark class   # what a class of ten costs the machine that serves it
+python -m tests.benchmarks.benchmark course  # how much memory one student needs for all lessons
+python -m tests.benchmarks.benchmark faults  # how many wrong classes each search finds
+python -m tests.benchmarks.benchmark input   # whether the time to read a line grows in proportion to its length
+python -m tests.benchmarks.benchmark long    # whether anything piles up in long use
+python -m tests.benchmarks.benchmark mutants # which faults in right classes the search misses
+python -m tests.benchmarks.benchmark site    # what a visit of the web site costs
+python -m tests.benchmarks.benchmark tabs    # what it costs to open five lessons in one window
+python -m tests.benchmarks.benchmark timelines  # how long a timeline takes, with and without states
 """
 
 from __future__ import annotations
@@ -28,14 +28,23 @@ from playwright.sync_api import sync_playwright
 from crdtviz import FAMILIES, Workshop
 from crdtviz.records.cases import RECORDS
 from tests import write_figures
+from tests.benchmarks import (
+    course_memory,
+    faults,
+    long_input,
+    long_use,
+    mutated_classes,
+    open_lessons,
+    timelines,
+    visits,
+)
+from tests.benchmarks.long_use import memory, opened
 from tests.browser.conftest import CHROMIUM, FLAGS
 from tests.browser.lab import Lab, LabPage
 from tests.browser.screens import VIEWS, choose
 from tests.browser.walkthrough import comparison, run_it
 from tests.notebooks.answers import worked
 from tests.notebooks.execute import EVERY, client
-from tests.tools import course_memory, faults, long_input, long_use, mutated_classes, open_lessons, timelines, visits
-from tests.tools.long_use import memory, opened
 
 TABLE = """
 | what | time |

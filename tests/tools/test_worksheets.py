@@ -10,10 +10,10 @@ from markupsafe import Markup
 
 from crdtviz import Player, Trace
 from crdtviz.pictures.player.quiz import questions
-from tests.binder import run_tool
-from tests.binder.worksheets import LESSONS, TOOL, write_pages
 from tests.notebooks.cells import code_cell_with
 from tests.notebooks.execute import EVERY, NOTEBOOKS
+from tests.tools import run_tool
+from tests.tools.worksheets import LESSONS, TOOL, write_pages
 from tools.worksheets.pdfs import find_browser, usual_places
 
 

@@ -3,7 +3,7 @@
 import pytest
 
 from crdtviz.types import FAMILIES
-from tests.tools import faults
+from tests.benchmarks import faults
 
 pytestmark = pytest.mark.slow
 

@@ -3,8 +3,8 @@
 import os
 from unittest.mock import patch
 
-from tests.binder import run_tool
 from tests.notebooks.execute import EVERY
+from tests.tools import run_tool
 
 LESSONS = [path.stem for path in EVERY if path.match("0[1-578]_*")]
 TOOL = "tools.worksheets.build"

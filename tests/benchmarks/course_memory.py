@@ -9,10 +9,10 @@ from tempfile import TemporaryDirectory
 from nbclient import NotebookClient
 
 from tests import write_figures
+from tests.benchmarks.long_use import memory
 from tests.browser.lab import Lab
 from tests.notebooks.answers import worked
 from tests.notebooks.execute import CORE, client
-from tests.tools.long_use import memory
 
 TABLE = """
 | what | memory |

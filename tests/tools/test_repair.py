@@ -10,7 +10,7 @@ import pytest
 from tests import REPOSITORY
 from tests.project.repository import make
 from tests.project.requirements import installed_in
-from tests.project.wheels import write_wheel
+from tests.tools.wheels import write_wheel
 from tools.install import repair
 
 

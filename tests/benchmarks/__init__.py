@@ -1,0 +1,1 @@
+"""What `make bench` runs. `benchmark` lists the parts."""
