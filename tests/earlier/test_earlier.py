@@ -1,7 +1,8 @@
-"""What users made with earlier versions still works. The first is commit 70c81d4."""
+"""What users made with earlier versions still works."""
 
 import json
 import runpy
+import shutil
 from pathlib import Path
 
 import pytest
@@ -13,31 +14,16 @@ from tests.earlier.releases import LESSONS
 from tools.shared.lessons import run
 
 HERE = Path(__file__).parent
+PROGRAMS = sorted(path.stem for path in HERE.glob("programs/*.py"))
+SCHEDULES = HERE / "schedules"
 # release, lesson and exercise -> its cell, with the lesson's solution in it. Those that did not change are listed once.
 SOLUTIONS = json.loads((HERE / "solutions.json").read_text(encoding="utf-8"))
 
 
-@pytest.mark.parametrize(
-    "file",
-    [
-        "program.py",
-        slow("program_0_2.py"),
-        "program_09b4ad3.py",
-        "program_0_3.py",
-        "program_0_4.py",
-        "program_0_5.py",
-        "program_0_6.py",
-        "program_0_7.py",
-        "program_0_8.py",
-        "program_0_9.py",
-        "program_0_10.py",
-        "program_0_11.py",
-        "program_0_12.py",
-        "program_g_counter.py",
-    ],
-)
-def test_a_program_runs(file):
-    runpy.run_path(str(HERE / file))
+@pytest.mark.parametrize("program", [slow(name) if name == "0.2.0" else name for name in PROGRAMS])
+def test_a_program_runs(program, tmp_path):
+    shutil.copytree(SCHEDULES / "0.1.0", tmp_path, dirs_exist_ok=True)  # the first program reads them from its folder
+    runpy.run_path(shutil.copy(HERE / "programs" / f"{program}.py", str(tmp_path)))
 
 
 @pytest.mark.slow
@@ -60,21 +46,23 @@ def test_the_solution_of_a_lesson_is_still_solved(exercise):
 
 @pytest.mark.parametrize("file", ["schedule.txt", "schedule.json"])
 def test_a_schedule_opens_from_the_command_line(file, capsys, tmp_path):
-    assert main(["run", "lww_element_set", "broken", str(HERE / file), "--replicas", "tablet,phone", "--json"]) == 0
+    schedule = str(SCHEDULES / "0.1.0" / file)
+    assert main(["run", "lww_element_set", "broken", schedule, "--replicas", "tablet,phone", "--json"]) == 0
     told = json.loads(capsys.readouterr().out)
     assert told["replicas"] == ["tablet", "phone"] and len(told["schedule"]) == 5
     assert told["shows"][5] == [["brown bread"], ["brown bread", "milk"]] and told["right"][5] == [["brown bread"]] * 2
     picture = tmp_path / "x.html"
-    assert main(["draw", "lww_element_set", "--schedule", str(HERE / file), "--out", str(picture)]) == 0
+    assert main(["draw", "lww_element_set", "--schedule", schedule, "--out", str(picture)]) == 0
     assert picture.read_text(encoding="utf-8").count('name="step"') == 6
     assert main(["check", "lww_element_set", "broken", "--variant", "1", "--json"]) == 1
 
 
 @pytest.mark.parametrize("suffix", ["txt", "json"])
 @pytest.mark.parametrize("family", ["counter", "text"])
-def test_a_schedule_of_5060066_gives_the_events_and_views_that_it_gave_then(family, suffix, capsys):
-    then = json.loads((HERE / f"schedule_{family}.json").read_text(encoding="utf-8"))  # what `run --json` printed
-    assert main(["run", family, "fixed", str(HERE / f"schedule_{family}.{suffix}"), "--json"]) == 0
+def test_a_schedule_of_0_3_0_gives_the_events_and_views_that_it_gave_then(family, suffix, capsys):
+    folder = SCHEDULES / "0.3.0"
+    then = json.loads((folder / f"{family}.json").read_text(encoding="utf-8"))  # what `run --json` printed
+    assert main(["run", family, "fixed", str(folder / f"{family}.{suffix}"), "--json"]) == 0
     output, warnings = capsys.readouterr()
     assert then.items() <= json.loads(output).items() and not warnings
 
