@@ -10,12 +10,12 @@ import pytest
 import crdtviz
 from crdtviz import FAMILIES, Family, Player, Playground, Trace
 from crdtviz.compat.table import FORMER
-from tests.earlier.releases import RELEASES, lines
+from tests.earlier.releases import NAMES
 from tests.earlier.surface import public_members
 from tests.project.repository import has_a_file
 
 PRESENT = [f"crdtviz.{path}" for path in FORMER if has_a_file(f"crdtviz.{path}")]
-# public methods that no release has yet
+# New public methods, such as "Trace.view". An entry is needed only until a release has recorded it.
 NEW_FOR_USERS: set[str] = set()
 
 
@@ -39,14 +39,13 @@ def test_a_module_exports_what_its_file_states(path):
 def test_a_star_imports_every_name_that_a_release_recorded(package):
     imported = {}
     exec(f"from crdtviz.{package} import *", imported)
-    for release in RELEASES:
-        recorded = re.findall(rf"crdtviz\.{package}:(\w+)", " ".join(lines(f"names_{release}.txt")))
-        assert set(recorded) <= set(imported)
+    recorded = re.findall(rf"crdtviz\.{package}:(\w+)", " ".join(NAMES))
+    assert set(recorded) <= set(imported)
     assert "Any" not in imported
 
 
 def test_a_new_method_of_an_exported_class_is_private_unless_it_is_meant_for_users():
-    released = re.findall(r"crdtviz:(\w+\.\w+)", " ".join(lines(f"names_{RELEASES[-1]}.txt")))
+    released = re.findall(r"crdtviz:(\w+\.\w+)", " ".join(NAMES))
     public = set()
     for name in crdtviz.__all__:
         held = getattr(crdtviz, name)

@@ -1,12 +1,7 @@
 """List what a version of the package offers: its exports, their public members, and what lessons and docs import.
 
-To record a release, run this at the top of its checkout:
-
-    python - < tests/earlier/surface.py > tests/earlier/names_RELEASE.txt
-
 A line is `module`, `module:name` or `module:Class.name`. Arguments follow in brackets; `=` marks an optional one.
-Attributes that only instances have are not listed: a program in this folder has to read them. The lists for 70c81d4 and
-c6a3b45 are longer, because they have every public name of every module.
+Attributes that only instances have are not listed: a file in programs/ has to read them.
 """
 
 from __future__ import annotations
@@ -99,7 +94,3 @@ def surface() -> Iterator[str]:
         if path == "crdtviz" and inspect.isclass(held) and held.__name__ == name:
             for member in sorted({*public_members(held, docs)}):
                 yield f"{path}:{name}.{member}{arguments(getattr(held, member))}"
-
-
-if __name__ == "__main__":
-    print("\n".join(surface()))

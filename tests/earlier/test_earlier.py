@@ -3,21 +3,17 @@
 import json
 import runpy
 import shutil
-from pathlib import Path
 
 import pytest
 
 from crdtviz.check import marks
 from crdtviz.cli import main
 from tests.cases import slow
-from tests.earlier.releases import LESSONS
+from tests.earlier.releases import HERE, LESSONS, SOLUTIONS
 from tools.shared.lessons import run
 
-HERE = Path(__file__).parent
 PROGRAMS = sorted(path.stem for path in HERE.glob("programs/*.py"))
 SCHEDULES = HERE / "schedules"
-# release, lesson and exercise -> its cell, with the lesson's solution in it. Those that did not change are listed once.
-SOLUTIONS = json.loads((HERE / "solutions.json").read_text(encoding="utf-8"))
 
 
 @pytest.mark.parametrize("program", [slow(name) if name == "0.2.0" else name for name in PROGRAMS])

@@ -1,4 +1,4 @@
-"""The names and arguments that were recorded for each release are still there. `surface.py` says which these are."""
+"""The names and arguments of all releases are still there. `surface.py` says which these are."""
 
 import inspect
 import re
@@ -8,7 +8,7 @@ from pkgutil import resolve_name
 import pytest
 
 from crdtviz import FAMILIES, BreakIt, Family, Player, Playground, Trace, Workshop
-from tests.earlier.releases import RELEASES, lines
+from tests.earlier.releases import NAMES, lines
 from tests.earlier.surface import arguments, public_members
 
 
@@ -46,12 +46,20 @@ def problem(line, keyword_only):
     return ""
 
 
-@pytest.mark.parametrize("release", RELEASES)
-def test_released_names_keep_their_paths_and_arguments(release):
-    excepted = {line.split()[1] for line in lines("names_excepted.txt") if line.startswith(release)}
-    found = {line.partition("(")[0]: problem(line, release != RELEASES[0]) for line in lines(f"names_{release}.txt")}
-    assert {name: why for name, why in found.items() if why and name not in excepted} == {}
-    assert [name for name in excepted if not found[name]] == [], "these need no exception"
+def test_released_names_keep_their_paths_and_arguments():
+    excepted = lines("names_excepted.txt")
+    problems = {}
+    exceptions_used = set()
+    for line, release in NAMES.items():
+        only_in_first = release == "0.1.0-only"  # since 0.2.0, new arguments are keyword-only
+        why = problem(line, keyword_only=not only_in_first)
+        name = line.partition("(")[0]
+        if why and only_in_first and name in excepted:
+            exceptions_used.add(name)
+        elif why:
+            problems[f"{release} {line}"] = why
+    assert problems == {}
+    assert set(excepted) - exceptions_used == set(), "these need no exception"
 
 
 @pytest.mark.parametrize(
