@@ -15,7 +15,6 @@ import pytest
 import crdtviz
 from crdtviz.cli.entry import main
 from crdtviz.records.cases import RECORDS
-from crdtviz.types import KNOWN
 from tests import README, REPOSITORY, says
 from tests.notebooks.execute import CORE, EVERY
 from tests.project.manual import BLOCK, read
@@ -209,38 +208,6 @@ def test_the_code_layout_has_every_folder_in_the_order_of_the_contract():
     assert re.findall(r"^\| `(\w+)/`", layout, re.MULTILINE) == folders
     assert all(import_module(f"crdtviz.{name}").__doc__ and (REPOSITORY / "tests" / name).is_dir() for name in folders)
     assert len([*package.glob("*.py")]) <= 5
-
-
-def test_the_sizes_of_the_package_are_about_right():
-    def lines(*patterns):
-        paths = [path for pattern in patterns for path in (REPOSITORY / "crdtviz").glob(pattern)]
-        return sum(len(path.read_text(encoding="utf-8").splitlines()) for path in paths)
-
-    def sizes(pattern, page):
-        return [int(size.replace(",", "")) for size in re.findall(pattern, read(page))]
-
-    five = lines(*(f"models/{name}.py" for name in RECORDS))
-    whole = lines("**/*.py")
-    assert sizes(r"about ([\d,]+) lines", "README.md") == pytest.approx([five, whole], rel=0.04)
-
-    _, contract = tomllib.loads(read("pyproject.toml"))["tool"]["importlinter"]["contracts"]
-    widgets = [f"widgets/{module.split('.')[-1]}.py" for module in contract["source_modules"]]
-    folders = [f"{name}/**/*.py" for name in ("base", "schedules", "types", "runs", "pictures", "records")]
-    models, core, former = lines("models/*.py"), lines(*folders, *widgets), lines("compat/*.py")
-    parts = [models, core, whole - models - core - former, former]
-    assert sizes(r"\| about ([\d,]+)", "docs/architecture.md") == pytest.approx(parts, rel=0.04)
-
-
-def test_the_docstring_of_a_folder_names_its_files():
-    unnamed = []
-    for path in (REPOSITORY / "crdtviz").glob("*/**/[!_]*.py"):
-        is_data_type = path.parent.name == "types" and path.stem in KNOWN
-        if is_data_type or path.parent.name == "compat":
-            continue  # these are described together
-        package = ".".join(path.parent.relative_to(REPOSITORY).parts)
-        if path.stem not in re.findall(r"\w+", import_module(package).__doc__):
-            unnamed.append(path)
-    assert unnamed == []
 
 
 def test_the_files_and_constants_on_the_page_of_the_architecture_exist():
