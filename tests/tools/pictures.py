@@ -1,12 +1,14 @@
 """Make the pictures of the manual: the timelines of its examples, and an animation of the comparison in lesson 01.
 
-python -m tests.tools.pictures
+python -m tests.tools.pictures            # the timelines
+python -m tests.tools.pictures animation  # the animation too
 
-The animation is large, and git keeps each one, so it is made once for a release. To make it again, delete its file.
+The animation is large, and git keeps each one, so record it only when its screen has changed.
 """
 
 from __future__ import annotations
 
+import argparse
 from collections.abc import Iterator
 from contextlib import chdir
 from io import BytesIO
@@ -16,7 +18,7 @@ from tempfile import TemporaryDirectory
 from PIL import Image
 from playwright.sync_api import Locator, expect, sync_playwright
 
-from crdtviz import __version__, save, timeline
+from crdtviz import save, timeline
 from tests import REPOSITORY
 from tests.browser.conftest import CHROMIUM, FLAGS
 from tests.browser.lab import Lab, LabPage
@@ -34,14 +36,6 @@ WHAT_IF = ["; ana", " ->", " ben"]  # typed at the end of the steps, with a fram
 OTHER_VIEWS = ["Phones", "Code"]  # a frame for each, at the last step
 WINDOW = {"width": 1100, "height": 720}  # small, because the README shows it at a width of 820
 TYPING, STEP, VIEW, RESULT = 900, 1500, 3000, 5000  # milliseconds for which a frame is shown
-
-
-def animated_version() -> str:
-    """Return the version for which the animation was made, or "" if there is no animation."""
-    if not ANIMATION.exists():
-        return ""
-    with Image.open(ANIMATION) as picture:
-        return picture.info["comment"].decode()
 
 
 def photograph(area: Locator) -> Image.Image:
@@ -93,7 +87,7 @@ def save_animation() -> None:
     start = len(player.schedule) - 1
     pictures, durations = zip(*recorded[start:], *recorded[:start])
     first, *rest = pictures
-    first.save(ANIMATION, save_all=True, append_images=rest, duration=durations, loop=0, comment=__version__)
+    first.save(ANIMATION, save_all=True, append_images=rest, duration=durations, loop=0)
 
 
 def save_timeline(page: str, file: Path) -> None:
@@ -106,9 +100,12 @@ def save_timeline(page: str, file: Path) -> None:
 
 
 def main() -> None:
+    parser = argparse.ArgumentParser(prog="make pictures")
+    parser.add_argument("also", nargs="?", choices=["animation"])
+    arguments = parser.parse_args()
     for page, name in TIMELINES.items():
         save_timeline(page, FOLDER / name)
-    if animated_version() != __version__:
+    if arguments.also == "animation":
         save_animation()
     print(f"Saved the pictures in {FOLDER.relative_to(REPOSITORY)}")
 
