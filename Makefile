@@ -102,7 +102,7 @@ links: ## Print the links that open the lessons on Binder; with ARGS=https://…
 notebooks: $(TESTS) ## Execute the lessons and exercises again, in place
 	@$(IN_CLONE) $(BIN) -m tests.notebooks.execute $(ARGS_ALL)
 
-pictures: $(TESTS) ## Draw the manual's timelines again; ARGS=animation also records its animation
+pictures: $(TESTS) ## Draw the manual's timelines again; ARGS=animation also records the README's animation
 	@$(BIN) -m tests.tools.pictures $(ARGS)
 
 bench: $(TESTS) ## Measure how long users wait, and write it into docs/benchmarks.md

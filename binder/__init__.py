@@ -1,4 +1,4 @@
-"""Keeps former commands, such as `python -m binder.site.build`, working. Their code is in tools/."""
+"""The code that was here is now in tools/. With this path, commands such as `python -m binder.site.build` find it."""
 
 from pathlib import Path
 

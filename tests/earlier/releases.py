@@ -1,6 +1,6 @@
 """Read the names, lessons and solutions of earlier releases.
 
-A release is named by its version. Three commits had the version 0.2.0, so two of them have their commit added.
+A release is named by its version. Three commits had version 0.2.0, so the names of two of them end with their commit.
 """
 
 import json

@@ -19,7 +19,8 @@ SCHEDULES = HERE / "schedules"
 @pytest.mark.parametrize("program", [slow(name) if name == "0.2.0" else name for name in PROGRAMS])
 def test_a_program_runs(program, tmp_path):
     shutil.copytree(SCHEDULES / "0.1.0", tmp_path, dirs_exist_ok=True)  # the first program reads them from its folder
-    runpy.run_path(shutil.copy(HERE / "programs" / f"{program}.py", str(tmp_path)))
+    copy = shutil.copy(HERE / "programs" / f"{program}.py", tmp_path)
+    runpy.run_path(str(copy))
 
 
 @pytest.mark.slow

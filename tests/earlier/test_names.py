@@ -51,7 +51,8 @@ def test_released_names_keep_their_paths_and_arguments():
     problems = {}
     exceptions_used = set()
     for line, release in NAMES.items():
-        only_in_first = release == "0.1.0-only"  # since 0.2.0, new arguments are keyword-only
+        # 0.2.0 added positional arguments to some names of 0.1.0. Since then, new arguments are keyword-only.
+        only_in_first = release == "0.1.0-only"
         why = problem(line, keyword_only=not only_in_first)
         name = line.partition("(")[0]
         if why and only_in_first and name in excepted:

@@ -1,4 +1,4 @@
-"""Tests of tools/, and three scripts for maintainers: `mutants`, `notebook_text` and `pictures`."""
+"""Tests of tools/. This folder also has three scripts for maintainers: `mutants`, `notebook_text` and `pictures`."""
 
 import runpy
 import warnings
