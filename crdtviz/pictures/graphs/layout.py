@@ -291,10 +291,11 @@ class Layout:
             start_x, end_x = side(first.slot, way), side(last.slot, -way)
             return [(start_x, y), (end_x, y)]
         if first.slot is last.slot and first.slot.is_dot:
-            return _loop_below(self.frame(first.slot))
+            return _loop_below(self.frame(first.slot), first.slot.spare)
         start, goal = self.point(first), self.point(last)
         if first.slot.row == last.slot.row:
-            turn = self.tops[first.slot.row] - 5
+            spare = max(first.slot.spare, last.slot.spare)
+            turn = self.tops[first.slot.row] - 5 - spare
             return [start, (first.x, turn), (last.x, turn), goal]
         gates = []
         for end in (first, last):
@@ -308,10 +309,10 @@ class Layout:
         return [start, *corners(start, gates, goal), goal]
 
 
-def _loop_below(dot: Rect) -> list[Point]:
+def _loop_below(dot: Rect, spare: float) -> list[Point]:
     """Return the line of an arrow from the dot to itself. Above the dot, it would cover the other arrows."""
     left, right = dot.x + 1, dot.right - 1
-    turn = dot.bottom + CHANNEL
+    turn = dot.bottom + CHANNEL + spare
     down = [(left, dot.bottom), (left, turn)]
     up = [(right, turn), (right, dot.bottom)]
     return down + up

@@ -45,7 +45,7 @@ class Obstacle(NamedTuple):
 class Bounds:
     """The part of a picture that is in use. Labels may widen it, on either side, until it is `widest`.
 
-    too_short: the lines of the arrows on which a number hides something, because they have no room for it.
+    too_short: the lines of the arrows that have no room for one of their numbers.
     """
 
     def __init__(self, used: Rect, widest: float):
@@ -120,15 +120,21 @@ class Space:
         yield from self._all_spots(areas, anchors)
 
     def number_spot(self, area: Rect, line: Points) -> Rect:
-        """Take a spot for a number: beside the line of its arrow or else, with the style "ground", on it."""
+        """Take a spot for a number: beside the line of its arrow or else, with the style "ground", on it.
+
+        If neither has room, note that the line is too short, and take a spot further away.
+        """
         if near := self.place_near([[area]], line):
             return extent(near)
-        spot = self._spot_on(line, area)
-        self._take(area, spot)
-        return spot
+        if spot := self._spot_on(line, area):
+            self._take(area, spot)
+            return spot
+        self.bounds.too_short.append(line)
+        distant = self.place([[area]], line, along(line))
+        return extent(distant)
 
-    def _spot_on(self, line: Points, area: Rect) -> Rect:
-        """Return the clearest spot on a line that hides nothing. If there is none, note that the line is too short."""
+    def _spot_on(self, line: Points, area: Rect) -> Rect | None:
+        """Return the clearest spot on a line that hides nothing, if there is one."""
         own = [*pairwise(line)]
         arrow = Arrow(tuple(line), "")
         nearby = list(self._within(area.width + HEAD, extent([arrow])))
@@ -138,8 +144,7 @@ class Space:
         for spot in sorted(free, key=lambda spot: _ambiguity(spot, own, others)):
             if _gap(spot, own) == 0 or self._is_nearest(line, spot):
                 return spot
-        self.bounds.too_short.append(line)
-        return next(_spots_on(line, area))
+        return None
 
     def _has_clear_number(self, line: Points, label: Rect) -> bool:
         """Return whether the number in the top left corner of a label is next to no arrow other than `line`."""

@@ -11,6 +11,7 @@ from crdtviz.pictures.graphs.model import StateGraph
 from tests.cases import slow_except
 from tests.pictures.examples import NAMES, renamed
 from tests.runs.random_schedules import at_random
+from tests.types.flag import flag
 
 SEEDS = [*range(16), 17, 20, 24, 25]  # the last five have rare faults, such as a wrong order of letters
 each_family = pytest.mark.parametrize("family", slow_except(FAMILIES, "or_set"))
@@ -77,6 +78,11 @@ CROWDED = {  # the arguments of a Player
         "mv_register",
         "write cleo y; cleo -> ben; write ben w; cleo -> dan; write ana y; ben -> dan; write dan w",
         [*THREE, "dan"],
+    ),
+    "many faults on one loop": (
+        flag(),
+        "enable a; disable a; enable a; enable a; enable a; disable a; enable a",
+        ["a"],
     ),
     "parallel arrows": ("or_set", "add ana x; ana -> ben; rem ben x; ben -> ana", THREE[:2], [NeverRemoves, "fixed"]),
 }

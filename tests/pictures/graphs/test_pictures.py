@@ -32,6 +32,7 @@ from tests.pictures.graphs.examples import (
 )
 from tests.pictures.graphs.reading import area, styled, written
 from tests.runs.random_schedules import at_random
+from tests.types.flag import flag
 
 
 def apart(areas):
@@ -104,6 +105,12 @@ def test_the_same_holds_in_crowded_graphs(story):
     for drawing in comparison.drawings:
         for k in drawing.steps:
             check_step(comparison, drawing, k)
+
+
+def test_the_same_holds_if_a_loop_has_more_faults_than_it_has_room_for():
+    steps = ["enable a", "disable a", *["enable a"] * 10, "disable a", "enable a"]
+    comparison = compared(Player(flag(), "; ".join(steps), ["a"]).traces)
+    check_step(comparison, comparison.drawings[0], len(steps))
 
 
 def test_a_class_that_starts_with_an_item_has_a_box_at_the_start():
