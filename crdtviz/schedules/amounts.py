@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Sequence
+from copy import copy
 from typing import Any
 
 from ..base.errors import ScheduleError
@@ -49,4 +50,4 @@ def single_steps(
     if has_word:
         kind, replica, position, _ = event
         return [[kind, replica, position + place, letter] for place, letter in enumerate(word)]
-    return [event.copy() for _ in range(count)]
+    return [copy(event) for _ in range(count)]

@@ -13,7 +13,7 @@ from itertools import repeat
 from typing import Any, NamedTuple
 
 from ..base.words import short
-from .events import REPLICA_ROLES, Grammar, event_place, keyed, replica_arguments
+from .events import REPLICA_ROLES, Grammar, event_place, keyed, replica_arguments, with_delta_step
 from .forms import WHOSE, Trust
 from .spelling import folded
 from .tables import KNOWN_COLUMNS
@@ -29,7 +29,6 @@ PUNCTUATED = re.compile(r"""^[?!*~`_(\[{<"']|[?!*~`_)\]}>"'.:…]$|n't$""")
 OUTCOME = re.compile(r"[a-z]{3,}ed|fails?|failure|error|timeout|lost|pending|ok|done", re.IGNORECASE)  # write failed
 DESCRIPTION = re.compile("(?:space|blank|newline|tab|comma|letter|char|character|word|text)s?", re.IGNORECASE)
 FIRST_STEPS = ("add", "set", "write")  # what a replica can do before it has received anything
-_DELTA_STEP = 'to deliver a delta, write its sender, its receiver and its number, as in "delta ana ben 1"'
 MAP_VALUE = "value of a key"  # in this role, anything can stand, also the name of a replica
 
 
@@ -99,8 +98,8 @@ def doubts(
             if mention.name not in reported and (why := names.doubt(mention)):
                 reported.add(mention.name)
                 remedy = remedy_for(mention)
-                if "delta" in grammar and step.kind == "merge" and mention.role == "source":  # as in `ben gets pills`
-                    remedy += f"; {_DELTA_STEP}"
+                if step.kind == "merge" and mention.role == "source":  # as in `ben gets pills`
+                    remedy = with_delta_step(remedy, grammar)
                 replica = mention.name if mention.role in REPLICA_ROLES else ""
                 found.append(doubt_about(step, f"{short(mention.name)} {why}; {remedy}", replica))
         if step.doubt:

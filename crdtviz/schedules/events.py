@@ -26,6 +26,17 @@ REPLICA_ROLES = ("replica", "source", "destination", "leaver", "device")
 BETWEEN_EVENTS = re.compile(r";|\n(?=[^\n;,:]+:)")  # in the text of a grammar
 
 
+class Gets(list):
+    """A merge that was written as `ben gets ana`. Its source may be meant as an item, as in `ben gets pills`."""
+
+
+def with_delta_step(remedy: str, grammar: Grammar) -> str:
+    """Return the remedy for a merge with a doubtful source. If there are deltas, it also says how to deliver one."""
+    if "delta" not in grammar:
+        return remedy
+    return f'{remedy}; to deliver a delta, write its sender, its receiver and its number, as in "delta ana ben 1"'
+
+
 def with_common(grammar: Grammar) -> Grammar:
     """Return a grammar with the events that every data type has."""
     return {**grammar, **COMMON, **grammar}  # its own events come first, and replace common ones of the same name

@@ -306,7 +306,7 @@ def record_events(item: Any, reader: Reader, before: int) -> list:
         step = reader.record_step(item)
     elif isinstance(item, str) and len(steps := reader.steps(item)) == 1:
         step = steps[0]._replace(text=item)
-    event = reader.event(step.event)
+    event = step.event if isinstance(item, str) else reader.event(step.event)
     if not event:
         return [step.event if isinstance(item, dict) and step.kind else item]
     reader.used.append(step._replace(event=event, where=event_place(before + 1)))

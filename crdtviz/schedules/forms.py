@@ -24,6 +24,7 @@ VERBS = {
     "SEND": "send push upload",
     "ONLY_SEND": "send",
     "TAKE": "merge read pull fetch get receive load download",
+    "GET": "read fetch get receive load download",  # these can also have an item as their object
     "SYNC": "merge sync synchronize synchronise copy replicate rep transfer join",
     "UPDATE": "set update edit change",
 }
@@ -95,6 +96,7 @@ MERGE = {
     f"{{1}} TAKE|VERB [{STATE}] from {{0}}": "",
     f"{{1}}! SYNC|TAKE {{0}} 's [{STATE}]": "",
     "{1} SYNC|TAKE {0} 's ANY": "a merge takes all that a replica has, not one part; if that is meant, write an arrow",
+    "{1} GET {0}": "",
     "{1} TAKE {0}": "",
     "{0} SEND {1}": "",
     "{0} SYNC {1}": WHO_SENDS,

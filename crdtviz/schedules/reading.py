@@ -10,7 +10,18 @@ from ..base.errors import ScheduleError, check_integer, check_list, check_name, 
 from ..base.messages import Message, kinds, message_of
 from ..base.words import amount, listed, series, short
 from .doubts import names_after_reset
-from .events import COUNT_ROLES, EVENTS, REPLICA_ROLES, Event, Grammar, event_place, replica_arguments, with_common
+from .events import (
+    COUNT_ROLES,
+    EVENTS,
+    REPLICA_ROLES,
+    Event,
+    Gets,
+    Grammar,
+    event_place,
+    replica_arguments,
+    with_common,
+    with_delta_step,
+)
 from .formats import Parsed, Reading, parse_with_doubts, unreadable
 from .refusals import NotUnderstood, how_to_write, left_out, refuse
 from .samples import NamesByRole, present_names, sample_step
@@ -144,7 +155,7 @@ def named_replicas(schedule: Any, grammar: Grammar) -> list[str]:
             idle.add(name)
         uses.setdefault(name, []).append(number)
     if isinstance(schedule, (str, Parsed, Reading)) and len(uses) <= NAMES:
-        check_names(events, uses, idle, lines)
+        check_names(events, uses, idle, lines, grammar=grammar)
     for doubt in doubts:
         if doubt.replica:
             warn(doubt.message)
@@ -203,6 +214,8 @@ def check_event(
             check_name(value, role, where)
         if role in REPLICA_ROLES and replicas is not None and value not in replicas:
             text = f"unknown replica {short(value)}; use one of {listed(sorted(replicas))}"
+            if role == "source" and isinstance(event, Gets):
+                text = with_delta_step(text, grammar)
             raise located(where, Message(text, f"unknown replica {value}"))
         if role == "step sent" and value >= number:
             raise located(where, f"step {value} has not happened yet; name an earlier step, or 0 for the start")

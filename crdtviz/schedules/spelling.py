@@ -8,7 +8,7 @@ from itertools import combinations
 
 from ..base.errors import CHARACTERS, located
 from ..base.words import common_start, short
-from .events import event_place
+from .events import COMMON, Gets, Grammar, event_place, with_delta_step
 
 ROWS = "qwertyuiop", "asdfghjkl", "zxcvbnm"  # of a keyboard
 KEYS = {letter: (row, place) for row, keys in enumerate(ROWS) for place, letter in enumerate(keys)}
@@ -56,13 +56,19 @@ def doubtful(uses: Mapping[str, int], idle: set[str]) -> tuple[str, str] | None:
 
 
 def check_names(
-    events: Sequence[Sequence], uses: Mapping[str, Sequence[int]], idle: set[str], lines: Sequence[int]
+    events: Sequence[Sequence],
+    uses: Mapping[str, Sequence[int]],
+    idle: set[str],
+    lines: Sequence[int],
+    *,
+    grammar: Grammar = COMMON,
 ) -> None:
     """Raise ScheduleError if the names in a text are probably not meant like that.
 
     uses: the places of the events that name each replica.
     idle: the replicas that send their state before they have done or received anything.
     lines: the lines of the events.
+    grammar: the events that a remedy can name.
     """
 
     def where(at: int) -> str:
@@ -72,6 +78,11 @@ def check_names(
     merging = {name for words in told.values() if words[:1] == ["merge"] for name in words[1:]}
     changes = [at for at, words in told.items() if len(words) > 2 and words[0] in ("add", "rem", "write", "set")]
     if merging and changes and all(told[at][2] in merging and told[at][1] not in merging for at in changes):
+        items = {told[at][2] for at in changes}
+        if (at := _merge_of_an_item(events, uses, items)) is not None:
+            what = f"{short(events[at][1])} was read as the replica that sends, but it is also an item"
+            remedy = with_delta_step('to merge a state, write an arrow, as in "ana -> ben"', grammar)
+            raise located(where(at), f"{what}; {remedy}")
         kind, item, replica = told[changes[0]][:3]
         remedy = f"the replica comes first, as in {kind} {short(replica)} {short(item)}"
         raise located(where(changes[0]), f"{short(replica)} takes part in merges, so it cannot be an item; {remedy}")
@@ -80,3 +91,12 @@ def check_names(
         remedy = "use one spelling, or list all replicas yourself, as in --replicas a,b (in Python, replicas=)"
         later = max(uses[name][0] for name in pair)
         raise located(where(later), f"{what}; {remedy}")
+
+
+def _merge_of_an_item(events: Sequence[Sequence], uses: Mapping[str, Sequence[int]], items: set[str]) -> int | None:
+    """Return the place of the first step such as `ben gets pills`, unless another step has an item as a replica."""
+    places = {at for item in items for at in uses.get(item, ())}
+    for at in places:
+        if not isinstance(events[at], Gets) or events[at][2] in items:
+            return None
+    return min(places, default=None)

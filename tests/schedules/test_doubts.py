@@ -11,7 +11,7 @@ from crdtviz.widgets.playground.playground import Playground
 from crdtviz.widgets.typed_steps import read_steps
 from tests import says
 from tests.schedules.forms import FORMS, OWN
-from tests.schedules.messages import read
+from tests.schedules.messages import read, refusal
 
 MISREAD, TYPED = (
     json.loads(Path(__file__).with_name(name).read_text("utf-8")) for name in ("misread.json", "typed.json")
@@ -275,6 +275,56 @@ def test_a_walkthrough_doubts_a_name_with_a_prime_only_after_a_reset():
 def test_the_label_of_a_delta_gets_the_step_that_delivers_it(family, line):
     _, (message,) = read(f"add ana pills\nana -> ben\n{line}", family)
     assert ("delta ana ben 1" in message) == (family == "causal_context")
+
+
+@pytest.mark.parametrize("replicas", [None, ["ana", "ben"]])
+@pytest.mark.parametrize("family", ["causal_context", "or_set"])
+@pytest.mark.parametrize(
+    "text",
+    [
+        "ana adds pills\nben gets pills",
+        "add ana pills; ben receives the pills",
+        'ana adds "oat milk"\nben gets "oat milk"',
+        "ana.add('pills')\nben.get('pills')",
+        '["ana adds pills", "ben gets pills"]',
+    ],
+)
+def test_a_step_that_gets_an_item_is_blamed_and_not_the_add(text, family, replicas):
+    message = refusal(text, family, replicas)
+    assert message.startswith("event 2")
+    assert ("delta ana ben 1" in message) == (family == "causal_context")
+
+
+@pytest.mark.parametrize(
+    ("family", "change"), [("mv_register", "ana writes draft"), ("lww_map", "ana sets draft to old at 1")]
+)
+def test_a_step_that_reads_a_value_is_blamed_and_not_the_write(family, change):
+    assert says(refusal(f"{change}\nben reads draft", family), 'line 2 … "draft"')
+
+
+def test_the_command_blames_the_step_that_gets_an_item(tmp_path, capsys):
+    (tmp_path / "steps.txt").write_text("ana adds pills\nben gets pills\n")
+    assert main(["run", "causal_context", "fixed", str(tmp_path / "steps.txt")]) == 2
+    assert says(capsys.readouterr().err, "line 2 … delta ana ben 1")
+
+
+@pytest.mark.parametrize(
+    "steps",
+    [
+        "ana -> ben",
+        "ben merges ana",
+        "ben gets changes from ana",
+        "ana -> ben; cleo gets ana",
+        "add food ben; ben gets ana",
+    ],
+)
+def test_an_add_with_its_item_first_is_still_blamed(steps):
+    assert says(refusal(f"add pills ana\n{steps}", "causal_context"), 'line 1 … add "ana" "pills"')
+
+
+@pytest.mark.parametrize("line", ["anna -> ben", "bne gets ana"])
+def test_a_misspelled_replica_gets_no_advice_on_deltas(line):
+    assert "delta" not in refusal(f"add ana pills\n{line}", "causal_context", ["ana", "ben"])
 
 
 def test_a_walkthrough_doubts_a_new_replica_only_if_it_is_also_an_element():
