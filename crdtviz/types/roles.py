@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Collection, Iterator, Sequence
 from itertools import cycle
 from typing import Any, cast
 
 from ..base.words import amount
 from ..schedules.events import REPLICA_ROLES, Event
+from ..schedules.writing import show_event
 from .family import Family
 from .notation import Tombstone
 from .replica import AddsOnce, HasLetters, Member, Replica, World
@@ -15,6 +17,7 @@ from .replica import AddsOnce, HasLetters, Member, Replica, World
 IMPLICIT = "replica", "destination", "number"  # roles that are not arguments of the method
 OUTSIDER = "printer"  # the device that is tried for the role `outsider`
 ALPHABETS = "xyzuvw", "PQRSTU", "klmnop", "123456"  # one for each replica, so a letter shows who typed it
+_MEANS_TOMBSTONES = re.compile("tombstones?|†.+", re.IGNORECASE)  # as the element of a remove
 
 
 def candidates(world: World, elements: Sequence[str], times: Sequence[int]) -> dict[str, Sequence]:
@@ -122,7 +125,11 @@ def _unseen(name: str, element: str, world: World, family: Family) -> str:
         reason = f"in the fixed version, {element} was removed at {name} before"
         return f"{reason}, and this model removes an element only once; choose another element"
     if "new element" in family.all_roles and not any(element in ever_added(one) for one in world.values()):
-        return f"{name} does not see {element}, because nobody has added it; add it first"
+        remedy = "add it first"
+        if "purge" in family.events and _MEANS_TOMBSTONES.fullmatch(element):
+            purge = show_event(("purge", name))
+            remedy = f'to delete tombstones, write "{purge}"'
+        return f"{name} does not see {element}, because nobody has added it; {remedy}"
     return f"{name} does not see {element} in the fixed version; let it arrive there first"
 
 

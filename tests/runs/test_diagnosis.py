@@ -227,6 +227,21 @@ def test_a_remove_is_refused_for_its_true_reason(schedule, reason):
     assert says(str(caught.value), reason)
 
 
+@pytest.mark.filterwarnings("ignore::crdtviz.ScheduleWarning")  # that nobody adds this element
+@pytest.mark.parametrize(
+    "step", ["door deletes its tombstones", "door removes the Tombstone", "rem door tombstones", "door deletes †tom"]
+)
+def test_a_remove_of_tombstones_is_told_to_purge(step):
+    with pytest.raises(ScheduleError, match="purge door") as caught:
+        Trace(GC, "broken", f"add door tom; rem door tom; {step}")
+    assert "add it" not in str(caught.value)
+
+
+def test_an_element_can_be_called_tombstones():
+    trace = Trace(GC, "fixed", "door adds tombstones; door deletes its tombstones")
+    assert trace.schedule[-1] == ("rem", "door", "tombstones")
+
+
 @pytest.mark.parametrize(
     ("family", "version", "schedule", "converged"),
     [
