@@ -5,7 +5,7 @@ from __future__ import annotations
 import sys
 from collections.abc import Callable
 from importlib import import_module
-from importlib.machinery import ModuleSpec, PathFinder, SourceFileLoader
+from importlib.machinery import ModuleSpec, PathFinder
 from importlib.util import module_from_spec
 from types import ModuleType
 from typing import Any
@@ -38,11 +38,17 @@ def public_names(module: ModuleType) -> dict[str, Any]:
     return {name: value for name, value in vars(module).items() if not name.startswith("_")}
 
 
-class _RestoringLoader(SourceFileLoader):
-    """The loader of modules that still have a file, but have lost some names."""
+class _RestoringLoader:
+    """Wraps the loader of a module that still has a file, but has lost some names. The file can be in a ZIP archive."""
+
+    def __init__(self, loader: Any):
+        self._loader = loader
+
+    def __getattr__(self, name: str) -> Any:
+        return getattr(self._loader, name)
 
     def exec_module(self, module: ModuleType) -> None:
-        super().exec_module(module)
+        self._loader.exec_module(module)
         restore_names(module)
 
 
@@ -55,7 +61,7 @@ class FormerModules:
             return None
         on_disk = PathFinder.find_spec(name, path or [])
         if on_disk and on_disk.origin:  # without an origin, it is only an old folder that still has a __pycache__
-            on_disk.loader = _RestoringLoader(name, on_disk.origin)
+            on_disk.loader = _RestoringLoader(on_disk.loader)  # type: ignore[assignment]
             return on_disk
         had_modules = any(other.startswith(f"{former}.") for other in FORMER)
         return ModuleSpec(name, self, is_package=had_modules)  # type: ignore[arg-type]

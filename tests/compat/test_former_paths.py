@@ -1,10 +1,12 @@
 """Former paths work in every way of importing. tests/earlier checks that none is missing."""
 
+import compileall
+import os
 import pickle
 import subprocess
 import sys
 from importlib import import_module
-from shutil import copytree
+from shutil import copytree, ignore_patterns, make_archive
 
 import pytest
 
@@ -43,6 +45,33 @@ def test_a_folder_that_git_left_behind_does_not_hide_a_former_path(tmp_path):
     copytree(REPOSITORY / "crdtviz", tmp_path / "crdtviz")
     (tmp_path / "crdtviz/player/__pycache__").mkdir(parents=True, exist_ok=True)
     subprocess.run([sys.executable, "-c", "from crdtviz.player import Player"], cwd=tmp_path, check=True, timeout=60)
+
+
+WITHOUT_SOURCE_FILES = """
+import os
+import crdtviz
+from crdtviz.pictures.timeline import one_schedule
+from crdtviz.records import solve
+from crdtviz.runs import play
+from crdtviz.types.family import shown
+
+assert crdtviz.__file__.startswith(os.environ["PYTHONPATH"])
+assert crdtviz.Trace("or_set", "fixed", "add ana milk; ana -> ben").view(-1, "ben") == ["milk"]
+"""
+
+
+@pytest.mark.parametrize("form", ["zip", "bytecode"])
+def test_the_package_can_be_imported_without_source_files_on_disk(tmp_path, form):
+    path = tmp_path / "library"
+    copytree(REPOSITORY / "crdtviz", path / "crdtviz", ignore=ignore_patterns("__pycache__"))
+    if form == "zip":
+        path = make_archive(str(path), "zip", path)
+    else:
+        compileall.compile_dir(path, legacy=True, quiet=1)
+        for source in path.rglob("*.py"):
+            source.unlink()
+    environment = {**os.environ, "PYTHONPATH": str(path)}
+    subprocess.run([sys.executable, "-c", WITHOUT_SOURCE_FILES], cwd=tmp_path, env=environment, check=True, timeout=60)
 
 
 MOVED = {
