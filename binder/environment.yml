@@ -11,6 +11,7 @@ dependencies:
       - ipykernel
       - ipywidgets
       - Jinja2
+      - jupyter-server
       - jupyterlab
       - MarkupSafe
       - matplotlib
