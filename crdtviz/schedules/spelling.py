@@ -95,7 +95,9 @@ def check_names(
 
 def _merge_of_an_item(events: Sequence[Sequence], uses: Mapping[str, Sequence[int]], items: set[str]) -> int | None:
     """Return the place of the first step such as `ben gets pills`, unless another step has an item as a replica."""
-    places = {at for item in items for at in uses.get(item, ())}
+    places: list[int] = []
+    for item in items:
+        places += uses.get(item, ())
     for at in places:
         if not isinstance(events[at], Gets) or events[at][2] in items:
             return None
