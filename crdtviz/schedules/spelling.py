@@ -79,7 +79,8 @@ def check_names(
     changes = [at for at, words in told.items() if len(words) > 2 and words[0] in ("add", "rem", "write", "set")]
     if merging and changes and all(told[at][2] in merging and told[at][1] not in merging for at in changes):
         items = {told[at][2] for at in changes}
-        if (at := _merge_of_an_item(events, uses, items)) is not None:
+        at = _merge_of_an_item(events, uses, items)
+        if at is not None and at > changes[0]:  # before that, there is no item to get
             what = f"{short(events[at][1])} was read as the replica that sends, but it is also an item"
             remedy = with_delta_step('to merge a state, write an arrow, as in "ana -> ben"', grammar)
             raise located(where(at), f"{what}; {remedy}")

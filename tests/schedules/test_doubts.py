@@ -322,6 +322,10 @@ def test_an_add_with_its_item_first_is_still_blamed(steps):
     assert says(refusal(f"add pills ana\n{steps}", "causal_context"), 'line 1 … add "ana" "pills"')
 
 
+def test_a_step_before_any_add_is_not_taken_to_get_an_item():
+    assert says(refusal("ben gets ana\nadd pills ana", "causal_context"), 'line 2 … add "ana" "pills"')
+
+
 @pytest.mark.parametrize("line", ["anna -> ben", "bne gets ana"])
 def test_a_misspelled_replica_gets_no_advice_on_deltas(line):
     assert "delta" not in refusal(f"add ana pills\n{line}", "causal_context", ["ana", "ben"])
