@@ -94,7 +94,11 @@ def check_names(
         raise located(where(later), f"{what}; {remedy}")
 
 
-def _merge_of_an_item(events: Sequence[Sequence], uses: Mapping[str, Sequence[int]], items: set[str]) -> int | None:
+def _merge_of_an_item(
+    events: Sequence[Sequence],
+    uses: Mapping[str, Sequence[int]],
+    items: set[str],
+) -> int | None:
     """Return the place of the first step such as `ben gets pills`, unless another step has an item as a replica."""
     places: list[int] = []
     for item in items:
