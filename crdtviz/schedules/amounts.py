@@ -50,4 +50,4 @@ def single_steps(
     if has_word:
         kind, replica, position, _ = event
         return [[kind, replica, position + place, letter] for place, letter in enumerate(word)]
-    return [copy(event) for _ in range(count)]
+    return [copy(event) for _ in range(count)]  # unlike list.copy, this keeps an AmbiguousMerge

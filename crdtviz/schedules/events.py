@@ -26,7 +26,7 @@ REPLICA_ROLES = ("replica", "source", "destination", "leaver", "device")
 BETWEEN_EVENTS = re.compile(r";|\n(?=[^\n;,:]+:)")  # in the text of a grammar
 
 
-class Gets(list):
+class AmbiguousMerge(list):
     """A merge that was written as `ben gets ana`. Its source may be meant as an item, as in `ben gets pills`."""
 
 

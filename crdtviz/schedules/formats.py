@@ -306,6 +306,7 @@ def record_events(item: Any, reader: Reader, before: int) -> list:
         step = reader.record_step(item)
     elif isinstance(item, str) and len(steps := reader.steps(item)) == 1:
         step = steps[0]._replace(text=item)
+    # A sentence is already an event. Reading it again would turn an AmbiguousMerge into a plain list.
     event = step.event if isinstance(item, str) else reader.event(step.event)
     if not event:
         return [step.event if isinstance(item, dict) and step.kind else item]

@@ -14,7 +14,7 @@ from . import tables
 from .amounts import COUNTING, is_delete, single_steps
 from .dates import Calendar
 from .doubts import VAGUE, Step
-from .events import COUNT_ROLES, EVENTS, REPLICA_ROLES, Gets, Grammar, keyed, with_common
+from .events import COUNT_ROLES, EVENTS, REPLICA_ROLES, AmbiguousMerge, Grammar, keyed, with_common
 from .forms import (
     AT_ONCE,
     LINKS,
@@ -497,7 +497,7 @@ def as_step(event: list, names: Sequence[Name], form: Form, tokens: Sequence[Tok
         least = [replica if role in REPLICA_ROLES else Trust.LITERAL for role in form.roles]
         return Step(event, [*map(max, trusts, least)])
     if "GET" in form.parts:
-        event = Gets(event)
+        event = AmbiguousMerge(event)
     return Step(event, trusts, form.doubt.format(*event[1:]))
 
 

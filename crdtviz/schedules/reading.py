@@ -14,8 +14,8 @@ from .events import (
     COUNT_ROLES,
     EVENTS,
     REPLICA_ROLES,
+    AmbiguousMerge,
     Event,
-    Gets,
     Grammar,
     event_place,
     replica_arguments,
@@ -214,7 +214,7 @@ def check_event(
             check_name(value, role, where)
         if role in REPLICA_ROLES and replicas is not None and value not in replicas:
             text = f"unknown replica {short(value)}; use one of {listed(sorted(replicas))}"
-            if role == "source" and isinstance(event, Gets):
+            if role == "source" and isinstance(event, AmbiguousMerge):
                 text = with_delta_step(text, grammar)
             raise located(where, Message(text, f"unknown replica {value}"))
         if role == "step sent" and value >= number:

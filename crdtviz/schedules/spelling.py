@@ -8,7 +8,7 @@ from itertools import combinations
 
 from ..base.errors import CHARACTERS, located
 from ..base.words import common_start, short
-from .events import COMMON, Gets, Grammar, event_place, with_delta_step
+from .events import COMMON, AmbiguousMerge, Grammar, event_place, with_delta_step
 
 ROWS = "qwertyuiop", "asdfghjkl", "zxcvbnm"  # of a keyboard
 KEYS = {letter: (row, place) for row, keys in enumerate(ROWS) for place, letter in enumerate(keys)}
@@ -79,8 +79,7 @@ def check_names(
     changes = [at for at, words in told.items() if len(words) > 2 and words[0] in ("add", "rem", "write", "set")]
     if merging and changes and all(told[at][2] in merging and told[at][1] not in merging for at in changes):
         items = {told[at][2] for at in changes}
-        at = _merge_of_an_item(events, uses, items)
-        if at is not None and at > changes[0]:  # before that, there is no item to get
+        if (at := _first_step_that_gets(items, events, uses, after=changes[0])) is not None:
             what = f"{short(events[at][1])} was read as the replica that sends, but it is also an item"
             remedy = with_delta_step('to merge a state, write an arrow, as in "ana -> ben"', grammar)
             raise located(where(at), f"{what}; {remedy}")
@@ -94,16 +93,23 @@ def check_names(
         raise located(where(later), f"{what}; {remedy}")
 
 
-def _merge_of_an_item(
+def _first_step_that_gets(
+    items: set[str],
     events: Sequence[Sequence],
     uses: Mapping[str, Sequence[int]],
-    items: set[str],
+    after: int,
 ) -> int | None:
-    """Return the place of the first step such as `ben gets pills`, unless another step has an item as a replica."""
+    """Return the place of the first step such as `ben gets pills`, or None if any other step uses an item as a replica.
+
+    after: the place of the first change. Before that, there is no item to get.
+    """
     places: list[int] = []
     for item in items:
         places += uses.get(item, ())
     for at in places:
-        if not isinstance(events[at], Gets) or events[at][2] in items:
+        if at < after or not isinstance(events[at], AmbiguousMerge):
+            return None
+        _kind, _source, receiver = events[at]
+        if receiver in items:
             return None
     return min(places, default=None)
