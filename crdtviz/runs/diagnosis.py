@@ -37,12 +37,15 @@ While no screen is wrong, these steps are hidden faults:
 from __future__ import annotations
 
 from collections.abc import Mapping
+from functools import partial
 from math import inf
 from typing import NamedTuple
 
 from ..types.notation import Surprise
+from ..types.roles import gone
 from ..types.text_judge import Screen
 from .causes import by_step, may_blame_view, misreads, new_mistakes, remembered
+from .laws import diverged
 from .letter_order import Cause
 from .run import LONG
 from .states import states
@@ -207,6 +210,14 @@ def _omission(trace: Trace, k: int) -> str:
 def have_same_updates(trace: Trace, k: int) -> bool:
     """Return whether all replicas have received the same updates after k events."""
     return len({*trace.received[k].values()}) == 1
+
+
+def wrongly_diverged(trace: Trace, k: int) -> list[str]:
+    """Return the same as `Run.diverged`, but without replicas that have left the group, which may show anything."""
+    fixed = trace.twin.worlds[k]
+    members = [name for name in trace.replicas if not gone(fixed[name])]
+    known = {name: trace.received[k][name] for name in members}
+    return diverged(partial(trace.view, k), known)
 
 
 def _has_converged(trace: Trace, k: int) -> bool:

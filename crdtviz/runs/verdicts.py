@@ -9,7 +9,15 @@ from typing import NamedTuple
 from ..base.messages import parts
 from ..base.words import capitalized, series
 from .clocks import sentence_with_clock
-from .diagnosis import WRONG_VIEW, Diagnosis, contradicted_screen, diagnose, have_same_updates, must_only_agree
+from .diagnosis import (
+    WRONG_VIEW,
+    Diagnosis,
+    contradicted_screen,
+    diagnose,
+    have_same_updates,
+    must_only_agree,
+    wrongly_diverged,
+)
 from .trace import Trace
 from .wording import contrast
 from .wording import items as items
@@ -155,6 +163,27 @@ def corrections(trace: Trace, k: int) -> str:
             alike.setdefault(view.right, []).extend(view.names)
     demands = "; ".join(f"{series(names)} should show {right}" for right, names in alike.items())
     return " ".join([f"{demands}.", *conflicts] if demands else conflicts)
+
+
+def divergence(trace: Trace, k: int, names: Sequence[str]) -> str:
+    """Say that some replicas have the same updates after k events, and what each of them shows."""
+    views = [trace.view(k, name) for name in names]
+    texts = [items(view) for view in views]
+    if len(set(texts)) == 1:  # they only read the same
+        place = next(place for place, view in enumerate(views) if view != views[0])
+        texts[0], texts[place] = contrast(views[0], views[place])
+    shows = " and ".join(f"{name} shows {text}" for name, text in zip(names, texts))
+    return f"{series(names)} received the same updates, but {shows}."
+
+
+def unexplained_divergence(trace: Trace, k: int, faults: bool = True) -> str:
+    """Return that sentence for a picture that would name the cause of a wrong screen, but knows none; or else ""."""
+    diagnosis = diagnose(trace, k, faults)
+    has_cause = diagnosis.faults or diagnosis.blames_view
+    if not faults or diagnosis.status != "bad" or has_cause:
+        return ""
+    names = wrongly_diverged(trace, k)
+    return divergence(trace, k, names) if names else ""
 
 
 def shown_step(trace: Trace, k: int) -> str:

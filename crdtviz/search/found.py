@@ -5,12 +5,11 @@ from __future__ import annotations
 from typing import Any, NamedTuple
 
 from ..base.guard import Case, Outcome
-from ..base.words import amount, plain_spaces, printable, series, steps
+from ..base.words import amount, plain_spaces, printable, steps
 from ..runs.clocks import wrong_clock
 from ..runs.storage import STORAGE_LAWS
 from ..runs.trace import Trace
-from ..runs.verdicts import shown_steps, wrong_screens
-from ..runs.wording import contrast, items
+from ..runs.verdicts import divergence, shown_steps, wrong_screens
 from ..schedules.events import Event
 from ..schedules.writing import plot, sentence
 from ..types import name_of_type
@@ -160,11 +159,4 @@ def mistake(trace: Trace, law: str) -> str:
         return f"{[text for found in trace.violations for _, text in found][-1]}."
     if law == "shows":
         return wrong_screens(trace, last)
-    names = trace.diverged(last)
-    views = [trace.view(last, name) for name in names]
-    texts = [items(view) for view in views]
-    if len(set(texts)) == 1:  # they only read the same
-        place = next(place for place, view in enumerate(views) if view != views[0])
-        texts[0], texts[place] = contrast(views[0], views[place])
-    shows = " and ".join(f"{name} shows {text}" for name, text in zip(names, texts))
-    return f"{series(names)} received the same updates, but {shows}."
+    return divergence(trace, last, trace.diverged(last))

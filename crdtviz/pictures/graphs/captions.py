@@ -7,7 +7,7 @@ from typing import NamedTuple
 from ...base.words import capitalized, series
 from ...runs.diagnosis import WRONG_VIEW, Diagnosis, diagnose, have_same_updates
 from ...runs.trace import Trace
-from ...runs.verdicts import CORRECT, corrections, items, steps_that, wrong_views
+from ...runs.verdicts import CORRECT, corrections, items, steps_that, unexplained_divergence, wrong_views
 from ...schedules.writing import predicate, sentence
 from ...types.notation import Tombstone
 from ...types.operations import sends_operations
@@ -146,7 +146,7 @@ def _caption(graph: StateGraph, k: int, faults: bool) -> Caption:
     if status == "soon" and not faults:
         unsafe = steps_that(list(diagnosis.faults), "is", "are")
         return Caption(status, f"No screen is wrong, but {unsafe} not safe in general.")
-    result = corrections(graph.trace, k) if status == "bad" else "No screen is wrong."
+    result = _symptom(graph.trace, k, faults) if status == "bad" else "No screen is wrong."
     if faults and diagnosis.first_fault:
         return Caption(status, result, diagnosis.first_fault, _faults(graph, diagnosis))
     if diagnosis.blames_view:
@@ -157,6 +157,11 @@ def _caption(graph: StateGraph, k: int, faults: bool) -> Caption:
     if faults and since:
         return Caption(status, result, since, f"In step {since}, {UNKNOWN_CAUSE}.")
     return Caption(status, result)
+
+
+def _symptom(trace: Trace, k: int, faults: bool) -> str:
+    """Say what the wrong screens should show after k steps and, if no cause is known, which replicas have diverged."""
+    return f"{corrections(trace, k)} {unexplained_divergence(trace, k, faults)}".strip()
 
 
 def step_caption(graph: StateGraph, k: int) -> Caption:
@@ -184,7 +189,7 @@ def step_caption(graph: StateGraph, k: int) -> Caption:
 def _next_symptom(trace: Trace, k: int) -> str:
     """Say which screens are wrong after step k or, if none is, after the next step that makes one wrong."""
     if trace.wrong(k):
-        return corrections(trace, k)
+        return _symptom(trace, k, True)
     for later in range(k + 1, len(trace) + 1):
         if views := wrong_views(trace, later):
             return f"After step {later}, {views[0].clause()}."

@@ -15,7 +15,7 @@ from ...runs.diagnosis import blamed_steps
 from ...runs.run import step_number
 from ...runs.states import states
 from ...runs.trace import Trace
-from ...runs.verdicts import Verdict, verdict
+from ...runs.verdicts import Verdict, unexplained_divergence, verdict
 from ...types import Family
 from ...types.family import THREE, Versions
 from ...types.roles import gone
@@ -260,6 +260,7 @@ class Player(CellOutput):
             {
                 "phones": [self.phone(number, k, name, source, at) for name in self.lanes],
                 "line": self.verdict(trace, k),
+                "divergence": unexplained_divergence(trace, k, self.faults),
                 "load": transfer(trace, k, source["name"], at["name"]) if source and at else {},
                 "stored": self.open and stored[number],
                 "apart": self.code is True and not trace.is_known,  # a user's class stays in the column of its code

@@ -114,7 +114,7 @@ def test_different_wrong_screens_that_should_be_equal_share_one_correction():
 
     trace = run("or_set", Deaf, "add a milk; add b eggs; merge a b; merge b a")
     assert trace.wrong(4) == ["a", "b"] and trace.view(4, "a") != trace.view(4, "b")
-    assert captions(StateGraph(trace))[-1].result.count("milk") == 1
+    assert captions(StateGraph(trace))[-1].result.count("eggs and milk") == 1
 
 
 def test_a_wrong_clock_is_blamed_on_its_step():
