@@ -89,6 +89,16 @@ def test_with_the_steps_of_the_answer_the_cell_opens_at_the_counterexample(path)
     assert player.verdict(player.traces[0], len(player.schedule)).status == "bad"
 
 
+@pytest.mark.parametrize("lesson", ["01", "03"])
+def test_only_the_whole_answer_gets_the_sentence_about_divergence(lesson):
+    steps = steps_of(answer(lesson, 2))
+    player = execute(recording_of(LESSONS[int(lesson) - 1], steps))
+    whole, unfinished = (player.step(k)["worlds"][0] for k in (-1, -2))
+    assert whole["divergence"]
+    assert unfinished["line"].status == "bad"
+    assert not unfinished["divergence"]
+
+
 @each_design
 def test_the_commands_of_the_answers_use_the_designs_of_the_lessons(path):
     family, names = FAMILIES[path.stem[3:]], ["a", "b", "c"]
