@@ -1,11 +1,13 @@
 """Check an answer to problem 2(a) of lesson 04: change `rem` so that equal contexts mean equal lists.
 
 The lesson states the requirements. They are tested on problem 1, then on small cases, and then on random runs.
+A dot with a high number does harm only after many adds, so such dots are examined without running these adds.
 """
 
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Sequence
+from copy import deepcopy
 from itertools import chain, combinations, islice, product
 from typing import Any, NamedTuple
 
@@ -26,6 +28,8 @@ from .report import TRIED, Report
 from .variables import values_at
 
 _Key = tuple[str, int]  # of a delta: who made the update, and its number there
+_Examine = Callable[[Trace], list]  # returns what is wrong in a run, or an empty list
+_Test = tuple[Sequence[Event], _Examine]
 
 _WRITERS = ["ana", "ben", "cleo"]
 _NAMES = [*_WRITERS, "dan", "eva"]  # the last two only receive deltas
@@ -63,11 +67,7 @@ class _Answer(NamedTuple):
     design: type
     seconds: float
 
-    def run(
-        self,
-        schedule: Sequence[Event],
-        examine: Callable[[Trace], list],
-    ) -> Result[list]:
+    def run(self, schedule: Sequence[Event], examine: _Examine) -> Result[list]:
         """Run a schedule and examine its trace, within the time limit and without output."""
 
         def examined() -> list:
@@ -88,15 +88,15 @@ def check_remove(design: Any, seconds: float) -> Report:
     problem = _trace(DeltaFixed, _PROBLEM_1)
     result = answer.run(problem.schedule, _end_of_problem_1)
     if result.failed:
-        return _failure(answer, problem.schedule, result)
+        return _failure(answer, problem.schedule, _broken_requirement, result)
     end = result.value
     if end == _end_of_problem_1(problem):  # as after "Run All Cells", where a counterexample would answer problem 1
         return Report(reason=_UNCHANGED, printed=_printed(design, problem.schedule))
 
-    for schedule in chain([problem.schedule], _schedules(answer)):
-        result = answer.run(schedule, _broken_requirement)
+    for schedule, examine in _tests(answer, problem.schedule):
+        result = answer.run(schedule, examine)
         if result.failed or result.value:
-            return _failure(answer, schedule, result)
+            return _failure(answer, schedule, examine, result)
     report = Report(solved=True, reason=_SOLVED, remarks=end)
     report.printed = _printed(design, problem.schedule)
     report.more[TRIED] = _TRIED
@@ -136,7 +136,36 @@ def _broken_requirement(trace: Trace) -> list[str]:
         if _context(_replica_after(trace, earlier)) != context:
             requirement = "States with the same deltas must have equal contexts."
             return [requirement, _evidence(trace, earlier), _evidence(trace, step)]
+
+        for author, number in sorted(replica.cloud):
+            if author in _NAMES and not trace.worlds[step][author].claims(author, number):
+                requirement = "A delta must not claim a dot that another replica has not used yet."
+                harm = f"If {author} later adds a note with the number {number}, {name} will treat it as removed."
+                return [requirement, _evidence(trace, step), harm]
     return []
+
+
+def _cancelled_add(trace: Trace) -> list[str]:
+    """Return a requirement and evidence if a remove claims one of its replica's dots, even where an add has used it."""
+    for step, (kind, name, note, *_) in enumerate(trace.schedule, 1):
+        if kind != "rem":
+            continue
+        before, after = trace.worlds[step - 1][name], trace.worlds[step][name]
+        for author, number in sorted(after.cloud - before.cloud):
+            if author == name and _cancels_add(before, note, number):
+                requirement = "A remove must not claim a dot that the add of another note can have."
+                harm = f"If {name} had first added a note with the number {number}, this step would remove it too."
+                return [requirement, _evidence(trace, step), harm]
+    return []
+
+
+def _cancels_add(replica: Any, note: str, number: int) -> bool:
+    """Return whether a replica would also remove another note, if it had first added that one with this number."""
+    busy = deepcopy(replica)
+    busy.vector[busy.me] = number - 1
+    busy.add("another note")
+    busy.rem(note)
+    return "another note" not in busy.view()
 
 
 def _replica_after(trace: Trace, step: int) -> Any:
@@ -163,23 +192,36 @@ def _merged(states: list) -> Any:
 # The schedules
 
 
+def _tests(answer: _Answer, problem: Sequence[Event]) -> Iterator[_Test]:
+    """Yield the schedules to run, each with what to look for. The mistake that is hardest to explain comes last."""
+    for schedule in chain([problem], _schedules(answer)):
+        yield schedule, _broken_requirement
+    for schedule in chain([problem], *map(_single_removes, _ADDS)):
+        yield schedule, _cancelled_add
+
+
 def _schedules(answer: _Answer) -> Iterator[list[Event]]:
     """Yield the small cases, and then the random runs."""
     for adds in _ADDS:
-        yield from _small_cases(answer, adds)
+        yield from _single_removes(adds)
+        yield from _double_removes(answer, adds)
     for names, notes in _GROUPS:
         yield from islice(random_schedules(FAMILY, names, notes), _RUNS)
 
 
-def _small_cases(answer: _Answer, adds: list[_Key]) -> Iterator[list[Event]]:
-    """Yield schedules in which one or two replicas remove a note after these adds of it."""
-    start: list[Event] = [("add", author, "pills") for author, _number in adds]
+def _single_removes(adds: list[_Key]) -> Iterator[list[Event]]:
+    """Yield schedules in which one replica removes a note after these adds of it."""
+    start = _add_events(adds)
     for name in _WRITERS:
         for remove in _removes(name, adds):  # Dan then gets the deltas that this replica has
             trace = _trace(DeltaFixed, start + remove)
             keys = sorted(trace.received[-1][name])
             yield start + remove + _deliveries(keys, "dan")
 
+
+def _double_removes(answer: _Answer, adds: list[_Key]) -> Iterator[list[Event]]:
+    """Yield those schedules in which two replicas remove it, and the class makes a mistake."""
+    start = _add_events(adds)
     for one, other in combinations(_WRITERS, 2):
         for first, second in product(_removes(one, adds), _removes(other, adds)):
             schedule = start + first + second
@@ -223,6 +265,10 @@ def _subsets(keys: list[_Key]) -> Iterator[tuple[_Key, ...]]:
         yield from combinations(keys, size)
 
 
+def _add_events(keys: Sequence[_Key]) -> list[Event]:
+    return [("add", author, "pills") for author, _number in keys]
+
+
 def _deliveries(keys: Sequence[_Key], receiver: str) -> list[Event]:
     return [("delta", author, receiver, number) for author, number in keys]
 
@@ -230,11 +276,16 @@ def _deliveries(keys: Sequence[_Key], receiver: str) -> list[Event]:
 # The verdict
 
 
-def _failure(answer: _Answer, schedule: Sequence[Event], result: Result) -> Report:
+def _failure(
+    answer: _Answer,
+    schedule: Sequence[Event],
+    examine: _Examine,
+    result: Result,
+) -> Report:
     """Report a run that has failed, in as few steps as possible."""
     schedule = result.origin.schedule or schedule  # up to the error, if there is one
     if not result.timed_out:
-        schedule, result = _shortened(answer, schedule, result)
+        schedule, result = _shortened(answer, schedule, examine, result)
 
     steps = [sentence(event) for event in schedule]
     report = Report(steps=steps, printed=_printed(answer.design, schedule))
@@ -253,6 +304,7 @@ def _failure(answer: _Answer, schedule: Sequence[Event], result: Result) -> Repo
 def _shortened(
     answer: _Answer,
     schedule: Sequence[Event],
+    examine: _Examine,
     result: Result,
 ) -> tuple[Sequence[Event], Result]:
     """Leave out steps as long as a design still fails. Return the steps that are left, and their result."""
@@ -261,7 +313,7 @@ def _shortened(
     def still_fails(steps: list[Event]) -> bool:
         if blind(_trace(DeltaFixed, steps)):  # a note is removed that is not listed
             return False
-        result = answer.run(steps, _broken_requirement)
+        result = answer.run(steps, examine)
         if result.timed_out or not (result.failed or result.value):
             return False
         failures.append((steps, result))

@@ -72,6 +72,21 @@ class NamesAllItsDots(ExtraDots):
         return {(str(sorted(removed)), 1)}
 
 
+class MarksFarAheadUnderAnotherName(ExtraDots):
+    def extra(self, element, removed):
+        return {(f"{author}-removed", counter + 1000) for author, counter in removed}
+
+
+class SkipsOwnDots(ExtraDots):
+    """Takes the first of its own numbers that is far ahead of the removed dots, and that it has not used."""
+
+    def extra(self, element, removed):
+        number = max(counter for _author, counter in removed) + 1000
+        while self.claims(self.me, number):
+            number += 1
+        return {(self.me, number)}
+
+
 # Wrong
 
 
@@ -209,6 +224,33 @@ class CountsALargeRemoveTwiceAtHome(NumberedRemoves):
         return change
 
 
+# Wrong, but only after many adds
+
+
+class MarksFarAhead(ExtraDots):
+    def extra(self, element, removed):
+        return {(author, counter + 1000) for author, counter in removed}
+
+
+class MarksMultiples(ExtraDots):
+    def extra(self, element, removed):
+        return {(author, counter * 100) for author, counter in removed}
+
+
+class MarksOthersDotsFarAhead(ExtraDots):
+    def extra(self, element, removed):
+        own = {dot for dot in removed if dot[0] == self.me}
+        return marks(own) | {(author, counter + 50) for author, counter in removed - own}
+
+
+class MarksOwnDotsFarAhead(ExtraDots):
+    """Unlike SkipsOwnDots, it does not look whether an add has that number."""
+
+    def extra(self, element, removed):
+        own = {dot for dot in removed if dot[0] == self.me}
+        return marks(removed - own) | {(author, counter + 50) for author, counter in own}
+
+
 RIGHT = [
     NumberedRemoves,
     SecondCounter,
@@ -219,6 +261,8 @@ RIGHT = [
     MarksEachDotWithItsName,
     MarksTheLastDotWithItsName,
     NamesAllItsDots,
+    MarksFarAheadUnderAnotherName,
+    SkipsOwnDots,
 ]
 WRONG = [
     MarksTheNote,
@@ -244,6 +288,7 @@ WRONG = [
     SendsOnlyTwoDots,
     CountsALargeRemoveTwiceAtHome,
 ]
+WRONG_IN_LONG_RUNS = [MarksFarAhead, MarksMultiples, MarksOthersDotsFarAhead, MarksOwnDotsFarAhead]
 
 
 # The brute-force test
@@ -259,6 +304,21 @@ def meets_the_requirements(design):
     if not _all_continuations_are_right(start, 3, ["pills", "food"]):
         return False
     return _all_continuations_are_right(start, 4, ["pills"])
+
+
+def loses_a_note_in_a_long_run(design):
+    """Let Ana add pills and then many other notes. She, or Ben who has only the pills, then removes the pills."""
+    notes = [f"note {number}" for number in range(1010)]
+    for name in "ana", "ben":
+        replicas = {"ana": design("ana"), "ben": design("ben")}
+        ana = replicas["ana"]
+        replicas["ben"].merge(ana.add("pills"))
+        for note in notes:
+            ana.add(note)
+        ana.merge(replicas[name].rem("pills"))
+        if ana.view() != sorted(notes):
+            return True
+    return False
 
 
 def _all_continuations_are_right(run, updates, notes):

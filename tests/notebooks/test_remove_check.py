@@ -45,7 +45,7 @@ def test_a_right_design_passes(design):
 
 @pytest.mark.slow
 @pytest.mark.everyday
-@pytest.mark.parametrize("design", removes.WRONG)
+@pytest.mark.parametrize("design", [*removes.WRONG, *removes.WRONG_IN_LONG_RUNS])
 def test_a_wrong_design_fails_in_few_steps_that_remove_only_listed_notes(design):
     assert not Exercise("remove", design).solved
     trace = replayed(design)
@@ -60,6 +60,21 @@ def test_the_brute_force_test_agrees(design):
     assert removes.meets_the_requirements(design) == (design in removes.RIGHT)
 
 
+@pytest.mark.slow
+@pytest.mark.parametrize("design", [*removes.RIGHT, *removes.WRONG_IN_LONG_RUNS])
+def test_a_long_run_agrees(design):
+    assert removes.loses_a_note_in_a_long_run(design) == (design in removes.WRONG_IN_LONG_RUNS)
+
+
+@pytest.mark.parametrize("distance", [5, 10, 100, 1000, 10**12, 1e6])
+def test_a_mark_under_the_name_of_another_replica_is_rejected_however_far_ahead_it_is(distance):
+    class MarksAhead(removes.ExtraDots):
+        def extra(self, element, removed):
+            return {(author, counter + distance) for author, counter in removed}
+
+    assert says(verdict(MarksAhead), f"✗ … another replica … {1 + distance}")
+
+
 @pytest.mark.parametrize(
     ("design", "requirement"),
     [
@@ -67,6 +82,7 @@ def test_the_brute_force_test_agrees(design):
         (removes.CountsTwiceAtHome, "same deltas … equal contexts"),
         (removes.RepeatsEarlierRemoves, "lists … DeltaFixed"),
         (removes.CountsInANewField, "new fields … removes"),
+        (removes.MarksOwnDotsFarAhead, "another note … 51"),
     ],
 )
 def test_the_verdict_names_the_requirement(design, requirement):
