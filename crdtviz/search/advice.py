@@ -238,8 +238,9 @@ def right_elsewhere(trace: Trace) -> str:
         return f"Without the wrong clock, this would be right ({' and '.join(clocks)})."
     for name in other_semantics(trace):
         if passes(Subject(find(name), trace.version, "shows"), trace.case):
-            remedy = f"test {trace.version.__name__} as that data type to see whether all else is"
-            return Message(f"In {name}, this would be right: {remedy}.", "other-type")
+            fact = f"This result would be right for the data type {name}."
+            remedy = f"If {trace.version.__name__} is meant to behave that way, test it as that data type."
+            return Message(f"{fact} {remedy}", "other-type")
     return ""
 
 

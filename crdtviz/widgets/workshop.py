@@ -338,7 +338,7 @@ class Workshop:
                 elements,
                 seconds=seconds,
                 progress=progress,
-                omit_advice=["intended", "fewer-events", "package"],
+                omit_advice=["intended", "fewer-events", "package", "other-type"],
             )
             self.tally = judge.tally
             found = judge.verdict()

@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from crdtviz import FAMILIES, Trace, timeline
+from crdtviz import FAMILIES, Trace, Workshop, hunt, timeline
 from crdtviz.models import GcFixed, covers
 from crdtviz.runs.verdicts import verdict
 from crdtviz.search.random_runs import random_schedules
@@ -241,6 +241,13 @@ def test_03_one_vector_keeps_a_replaced_value():
     assert world["noah"].vector == world["pia"].vector
     assert world["noah"].view() == ["Beach", "Park", "Pool"]
     assert world["pia"].view() == ["Beach", "Pool"]
+
+
+def test_03_the_test_of_the_repair_suggests_no_other_data_type_but_a_hunt_does():
+    workshop = Workshop("mv_register", designs.OneVector, ["mia", "noah"], ["Park", "Beach"])
+    assert not workshop.solved
+    assert "mv_register:once" not in str(workshop.report)
+    assert "mv_register:once" in hunt("mv_register", designs.OneVector).note
 
 
 # 04 Causal context
