@@ -102,6 +102,15 @@ def test_03_the_write_goes_sideways():
         assert (graph.nodes[start]["row"] == graph.nodes[end]["row"]) == (direction == "sideways")
 
 
+def test_03_the_phone_of_a_writer_lists_the_siblings_in_the_order_in_which_the_broken_rule_reads_them():
+    for player in Player(ask="which-titles-for-mia"), player_of(LESSONS[2]):
+        k, (_, writer, _) = next((k, event) for k, event in enumerate(player.schedule) if "Garden" in event)
+        stored = [title for title, _vector in player.traces[0].worlds[k][writer].siblings]
+        listed = [title for title, _marks in player.phone(0, k, writer, None, None)["rows"]]
+        assert len(stored) == 2
+        assert listed == stored
+
+
 def test_03_two_broken_states_in_one_box_can_behave_differently():
     schedule = "write mia Park; write noah Beach; mia -> noah; noah -> mia"
     names = ["mia", "noah", "pia"]

@@ -46,7 +46,7 @@ def test_02_different_elements_hide_the_bug_of_the_attempt():
 
 
 def test_03_without_siblings_only_the_attempt_is_wrong():
-    traces = what_if("03", 1, 3, 2, 4, 5, 6)
+    traces = what_if("03", 2, 3, 1, 4, 5, 6)
     assert ends(traces, "noah") == [["Garden"], ["Beach", "Garden"], ["Garden"]] and at_fault(traces) == ["attempt"]
 
 
