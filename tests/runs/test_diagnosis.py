@@ -317,7 +317,7 @@ def test_a_reset_says_that_the_replica_takes_a_new_name(family, schedule):
 def test_a_purge_that_drops_one_of_two_tombstones_names_both():
     schedule = "add a x; add a y; rem a x; a -> b; ack b a; rem a y; purge a"
     _, caption = last_words(Trace(GC, "fixed", schedule))
-    assert says(caption, "goes down … for x … tombstone of y … stay")
+    assert says(caption, "goes down … of x … tombstone of y … stay")
 
 
 def test_a_reset_says_that_earlier_acknowledgements_no_longer_count():

@@ -222,7 +222,7 @@ def right_screens(graph: StateGraph, k: int, diagnosis: Diagnosis) -> str:
         return ""
     trace = graph.trace
     if graph.exact and not trace.violations[k] and (purged := _purged_elements(trace, k)):
-        return f"Step {k} rightly goes down: no acknowledgement is missing for {items(purged)}."
+        return f"Step {k} rightly goes down: every current member has acknowledged the removal of {items(purged)}."
     if diagnosis.converged and (graph.exact or have_same_updates(trace, k)):
         agreement = "have converged" if graph.exact else "have received the same updates"
         return f"The screens are right, and the replicas {agreement}."
