@@ -230,6 +230,7 @@ def test_01_a_hybrid_logical_clock_keeps_the_add_that_a_slow_clock_loses():
     ana.merge(ben)
     ana.add("milk", hybrid_timestamp(ana, 17))
     assert ana.view() == ["milk"]
+    assert ana.removes == {"milk": (20, 0)}
     assert ana.adds == {"milk": (20, 1)}
 
 
