@@ -10,12 +10,11 @@ from .column import Fault, Link, Track
 from .drawing import Drawing
 from .model import Move
 from .shapes import LEADING, Rect, Shape, Text, extent, moved, shortened, text_width, wrap
-from .space import NEAR, Space, along, beside, digits
+from .space import NEXT_TO_BOX, Space, along, beside, digits, is_nearest_box
 
 WIDTHS = 140, 78, 54  # words wrap at a smaller one if that brings them nearer to what they describe
 EVIDENCE_WIDTHS = 240, 90  # the same for the lines below them
 _NOTE_GAP = 4  # above each note of the evidence
-NEXT_TO_BOX = *NEAR, 16  # the last distance is just above its tokens
 Form = list[Shape]  # one way to write a label, with its top left corner at (0, 0)
 FormByStep = dict[int, Form]
 
@@ -71,21 +70,23 @@ def directions_by_step(drawing: Drawing, fault: Fault, steps: list[int], space: 
     place = drawing.right_place(steps[0])
     if place is None or not fault.missed:
         return {}
-    anchors = beside(drawing.positions.frames[place])
-    wrong = drawing.frame(fault.missed.end)
-    height = 3 * LEADING
-    above = Rect(wrong.x, wrong.y - height, wrong.width, height, "")
+    box = drawing.positions.frames[place]
+    frames = map(drawing.frame, drawing.column.visible(steps[-1]))
+    others = [frame for frame in frames if frame != box]
     texts = {k: drawing.column.directions(fault, k) for k in steps}
     choices = []
     for width in WIDTHS:
         choices.append({text: centred_lines(text, width) for text in texts.values()})
     areas = [extent(chain(*lines.values())) for lines in choices]
-    with space.avoiding(above):  # there, the words would seem to mean the wrong state
-        if not any(space.free_spots(areas, anchors, NEXT_TO_BOX)):
-            return {}
-        choice, dx, dy = space.claim(areas, anchors)
-    chosen = choices[choice]
-    return {k: moved(chosen[texts[k]], dx, dy) for k in steps}
+    for choice, spot in space.spots_at(box, areas):
+        area = areas[choice]
+        dx, dy = spot.x - area.x, spot.y - area.y
+        lines = choices[choice]
+        labels = {text: moved(lines[text], dx, dy) for text in lines}
+        if all(is_nearest_box(box, extent(label), others) for label in labels.values()):
+            space.take(area, spot)
+            return {k: labels[texts[k]] for k in steps}
+    return {}
 
 
 def _add_to_shared_arrow(drawing: Drawing, move: Move) -> None:

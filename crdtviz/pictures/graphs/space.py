@@ -1,13 +1,12 @@
 """Find a free spot for a label, as near as possible to what it describes.
 
 One rule holds for the labels of arrows. A label is beside its arrow only if all other arrows are further away. If there
-is no such spot, its number is on the arrow.
+is no such spot, its number is on the arrow. The words at a box follow the same rule, or are left out.
 """
 
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
-from contextlib import contextmanager
 from itertools import chain, count, pairwise, product
 from math import dist, fsum, hypot, inf
 from typing import NamedTuple
@@ -17,15 +16,15 @@ from .shapes import HEAD, LEADING, Arrow, Point, Rect, Shape, Text, extent, move
 CLEARANCE = 2
 TEXT_GAP, TOKEN_GAP = 16, 7  # on both sides; any nearer, a step number would be read as part of a label
 NEAR = 3, 6, 10  # the distances at which a label plainly belongs to something
+NEXT_TO_BOX = *NEAR, 16  # the last distance is just above its tokens
 _FURTHER = *NEAR, *range(16, 100, 16)  # those for a label that must not be left out
-_LEAD = 3  # how much further away than its own arrow all others have to be
+_LEAD = 3  # how much further away than its own arrow or box all others have to be
 _APART = 40  # an arrow this far from the number of a label with words is not mistaken for the label's own
 DIGITS = 10  # the height of a number, which has nothing below the line
 Points = Sequence[Point]
 _Segment = tuple[Point, Point]  # a straight part of an arrow
 Forms = Sequence[list[Shape]]  # the ways to write a label
 Spot = tuple[int, Rect]  # the number of a form, and a place for it
-Shift = tuple[int, float, float]  # the number of a form, and how far it has to move
 
 
 class Obstacle(NamedTuple):
@@ -67,14 +66,6 @@ class Space:
         self.bounds = bounds
         self.obstacles = [obstacle for shape in shapes for obstacle in obstacles(shape)]
 
-    @contextmanager
-    def avoiding(self, area: Rect) -> Iterator[None]:
-        """Keep the labels of a `with` block out of an area."""
-        (obstacle,) = obstacles(area)
-        self.obstacles.append(obstacle)
-        yield
-        self.obstacles.remove(obstacle)
-
     def place_near(
         self,
         forms: Forms,
@@ -89,7 +80,7 @@ class Space:
         areas = [*map(extent, forms)]
         for choice, spot in self.good_spots(areas, anchors or along(line), distances):
             if self._is_nearest(line, spot) and self._has_clear_number(line, spot):
-                dx, dy = self._take(areas[choice], spot)
+                dx, dy = self.take(areas[choice], spot)
                 return moved(forms[choice], dx, dy)
         return []
 
@@ -103,7 +94,7 @@ class Space:
         choice, spot = next(spots)
         while spot.bottom > self.bounds.bottom or not self._has_clear_number(line, spot):
             choice, spot = next(spots)
-        dx, dy = self._take(areas[choice], spot)
+        dx, dy = self.take(areas[choice], spot)
         return moved(forms[choice], dx, dy)
 
     def _distant_spots(
@@ -127,7 +118,7 @@ class Space:
         if near := self.place_near([[area]], line):
             return extent(near)
         if spot := self._spot_on(line, area):
-            self._take(area, spot)
+            self.take(area, spot)
             return spot
         self.bounds.too_short.append(line)
         distant = self.place([[area]], line, along(line))
@@ -169,13 +160,13 @@ class Space:
             if other.left < right and left < other.right and other.top < bottom and top < other.bottom:
                 yield other
 
-    def claim(self, areas: Sequence[Rect], anchors: Points) -> Shift:
-        """Take the best spot for one of some areas near some points, even if it is next to an arrow."""
-        choice, spot = next(self._all_spots(areas, anchors))
-        dx, dy = self._take(areas[choice], spot)
-        return choice, dx, dy
+    def spots_at(self, box: Rect, areas: Sequence[Rect]) -> Iterator[Spot]:
+        """Yield the free spots above, beside and below a box, the best first. They may be next to an arrow."""
+        anchors = _middles(box)
+        yield from self.good_spots(areas, anchors, NEAR)
+        yield from self.free_spots(areas, anchors, NEXT_TO_BOX)
 
-    def _take(self, area: Rect, spot: Rect) -> Point:
+    def take(self, area: Rect, spot: Rect) -> Point:
         """Keep later labels away from a spot, and return how far an area has to move to get there."""
         self.obstacles += obstacles(spot)
         self.bounds.left = min(self.bounds.left, spot.x)
@@ -283,6 +274,19 @@ def _touches(spot: Rect, solid: Iterable[Obstacle]) -> bool:
     return False
 
 
+def is_nearest_box(own: Rect, label: Rect, others: Iterable[Rect]) -> bool:
+    """Return whether a label is nearer to its own box than to all others."""
+    reach = _between(label, own) + _LEAD
+    return all(_between(label, other) >= reach for other in others)
+
+
+def _between(one: Rect, other: Rect) -> float:
+    """Return how far two rectangles are from each other."""
+    dx = max(one.x - other.right, 0, other.x - one.right)
+    dy = max(one.y - other.bottom, 0, other.y - one.bottom)
+    return hypot(dx, dy)
+
+
 def _ambiguity(spot: Rect, own: list[_Segment], others: list[_Segment]) -> float:
     """Return how easily a spot on an arrow could be mistaken for one on another arrow, or 0 if none is near."""
     centre = spot.x + spot.width / 2, spot.y + spot.height / 2
@@ -366,8 +370,13 @@ def sides(frame: Rect) -> list[Point]:
     return [(frame.right, middle), (frame.x, middle), below]
 
 
+def _middles(frame: Rect) -> list[Point]:
+    """Return the middle of each edge of a box, beginning with the upper one."""
+    top = frame.x + frame.width / 2, frame.y
+    return [top, *sides(frame)]
+
+
 def beside(frame: Rect) -> list[Point]:
     """Return points on the edges of a box: the middle of each, and then its corners."""
-    top = frame.x + frame.width / 2, frame.y
     corners = product((frame.right, frame.x), (frame.y, frame.bottom))
-    return [top, *sides(frame), *corners]
+    return [*_middles(frame), *corners]

@@ -1,6 +1,7 @@
 """A merge graph has each step that is blamed, and shows clearly in which box a step should have ended."""
 
 import re
+from math import hypot
 
 import pytest
 
@@ -10,7 +11,7 @@ from crdtviz.pictures.graphs.shapes import Rect, Text, extent
 from crdtviz.runs.diagnosis import diagnose
 from crdtviz.runs.verdicts import verdict
 from tests import says
-from tests.cases import everyday_except
+from tests.cases import everyday_except, slow_except
 from tests.notebooks.lessons import WITH_VERSIONS
 from tests.notebooks.pictures import player_of
 from tests.pictures.graphs.examples import OWN_CLASSES, PlainSet, compared, random_drawings
@@ -72,7 +73,6 @@ def test_the_box_that_a_purge_should_not_have_left_is_outlined():
     for k in range(8, 13):
         (box,) = green_boxes(drawing, k)
         assert (box.x, box.y) == (before.x, before.y)
-        assert "should" in texts(drawing, k)
 
 
 @pytest.mark.parametrize("family", everyday_except(FAMILIES, "mv_register"))
@@ -88,6 +88,62 @@ def test_every_should_label_is_at_the_only_outlined_box(family):
             assert area(box).padded(17).overlaps(area(extent(lines))), (drawing.graph.trace.schedule, step)
         checked += len(labels)
     assert checked
+
+
+def distance(one, other):
+    across = max(one.x - other.right, other.x - one.right, 0)
+    down = max(one.y - other.bottom, other.y - one.bottom, 0)
+    return hypot(across, down)
+
+
+def check_should_labels(drawing):
+    """Check that each is nearer to its box than to any other. Return for each outlined box whether it has a label."""
+    has_label = {}
+    for k in drawing.steps:
+        for box in green_boxes(drawing, k):
+            lines = styled(drawing.picture(k), Text, "right")
+            has_label[drawing.captions[k].step] = bool(lines)
+            for frame in map(drawing.frame, drawing.column.visible(k)):
+                if lines and frame[:4] != box[:4]:
+                    assert distance(extent(lines), frame) > distance(extent(lines), box), drawing.graph.trace.schedule
+    return list(has_label.values())
+
+
+@pytest.mark.slow
+@pytest.mark.everyday
+def test_in_random_stories_most_should_labels_find_room_and_no_other_box_is_as_near():
+    has_label = []
+    for family in FAMILIES:
+        for drawing in random_drawings(family):
+            has_label += check_should_labels(drawing)
+    assert sum(has_label) > 0.85 * len(has_label)
+
+
+@pytest.mark.parametrize("path", slow_except(WITH_VERSIONS, WITH_VERSIONS[0]), ids=lambda path: path.stem)
+def test_the_comparison_of_a_lesson_has_all_its_should_labels(path):
+    broken, attempt, _ = compared(player_of(path).traces).drawings
+    has_label = check_should_labels(broken) + check_should_labels(attempt)
+    assert has_label
+    assert all(has_label)
+
+
+def test_a_should_label_is_not_at_a_corner_of_its_box_and_right_below_a_wrong_one():
+    class JoinsLists:
+        def __init__(self, me, members):
+            self.values = []
+
+        def write(self, value):
+            self.values = [value]
+
+        def merge(self, source):
+            self.values = self.values + source.values
+
+        def view(self):
+            return self.values
+
+    player = Player("mv_register", "write a x; a -> b; a -> b; b -> a", versions=[JoinsLists])
+    (drawing,) = compared(player.traces).drawings
+    assert check_should_labels(drawing)
 
 
 @pytest.mark.slow
