@@ -176,8 +176,8 @@ def divergence(trace: Trace, k: int, names: Sequence[str]) -> str:
     return f"{series(names)} received the same updates, but {shows}."
 
 
-def unexplained_divergence(trace: Trace, k: int, faults: bool = True) -> str:
-    """Return that sentence for a picture that would name the cause of a wrong screen, but knows none; or else ""."""
+def unexplained_divergence(trace: Trace, k: int, faults: bool) -> str:
+    """Say which replicas have diverged after k events. Return "" if none have, a cause is known, or `faults` is off."""
     diagnosis = diagnose(trace, k, faults)
     has_cause = diagnosis.faults or diagnosis.blames_view
     if not faults or diagnosis.status != "bad" or has_cause:

@@ -1,7 +1,7 @@
 """Check an answer to problem 2(a) of lesson 04: change `rem` so that equal contexts mean equal lists.
 
 The lesson states the requirements. They are tested on problem 1, then on small cases, and then on random runs.
-A dot with a high number does harm only after many adds, so such dots are examined without running these adds.
+A dot with a high number causes a loss only after many adds, so the check also looks at the dots that a remove claims.
 """
 
 from __future__ import annotations
@@ -146,7 +146,7 @@ def _broken_requirement(trace: Trace) -> list[str]:
 
 
 def _cancelled_add(trace: Trace) -> list[str]:
-    """Return a requirement and evidence if a remove claims one of its replica's dots, even where an add has used it."""
+    """Look for a remove that would cancel one of its replica's other adds. Return the requirement and the evidence."""
     for step, (kind, name, note, *_) in enumerate(trace.schedule, 1):
         if kind != "rem":
             continue
@@ -161,11 +161,11 @@ def _cancelled_add(trace: Trace) -> list[str]:
 
 def _cancels_add(replica: Any, note: str, number: int) -> bool:
     """Return whether a replica would also remove another note, if it had first added that one with this number."""
-    busy = deepcopy(replica)
-    busy.vector[busy.me] = number - 1
-    busy.add("another note")
-    busy.rem(note)
-    return "another note" not in busy.view()
+    copy = deepcopy(replica)
+    copy.vector[copy.me] = number - 1
+    copy.add("another note")
+    copy.rem(note)
+    return "another note" not in copy.view()
 
 
 def _replica_after(trace: Trace, step: int) -> Any:
@@ -220,7 +220,7 @@ def _single_removes(adds: list[_Key]) -> Iterator[list[Event]]:
 
 
 def _double_removes(answer: _Answer, adds: list[_Key]) -> Iterator[list[Event]]:
-    """Yield those schedules in which two replicas remove it, and the class makes a mistake."""
+    """Yield the schedules that go wrong when two replicas remove a note after these adds of it."""
     start = _add_events(adds)
     for one, other in combinations(_WRITERS, 2):
         for first, second in product(_removes(one, adds), _removes(other, adds)):

@@ -1,7 +1,7 @@
 """Find a free spot for a label, as near as possible to what it describes.
 
 One rule holds for the labels of arrows. A label is beside its arrow only if all other arrows are further away. If there
-is no such spot, its number is on the arrow. The words at a box follow the same rule, or are left out.
+is no such spot, its number is on the arrow. Likewise, "should be here" is left out unless its own box is the nearest.
 """
 
 from __future__ import annotations
@@ -108,7 +108,8 @@ class Space:
         for choice, spot in self.free_spots(areas, anchors, _FURTHER):
             if self._is_nearest(line, spot):
                 yield choice, spot
-        yield from self._all_spots(areas, anchors)
+        distances = chain(NEAR, count(NEAR[-1] + 6, 8))
+        yield from self.free_spots(areas, anchors, distances)
 
     def number_spot(self, area: Rect, line: Points) -> Rect:
         """Take a spot for a number: beside the line of its arrow or else, with the style "ground", on it.
@@ -172,12 +173,6 @@ class Space:
         self.bounds.left = min(self.bounds.left, spot.x)
         self.bounds.right = max(self.bounds.right, spot.right)
         return spot.x - area.x, spot.y - area.y
-
-    def _all_spots(self, areas: Sequence[Rect], anchors: Points) -> Iterator[Spot]:
-        """Yield the good spots that are NEAR, and then the free ones at ever greater distances."""
-        yield from self.good_spots(areas, anchors, NEAR)
-        distances = chain(NEAR, count(NEAR[-1] + 6, 8))
-        yield from self.free_spots(areas, anchors, distances)
 
     def good_spots(
         self,
@@ -363,17 +358,12 @@ def point_at(points: Points, distance: float) -> Point:
     return round(x), round(y)
 
 
-def sides(frame: Rect) -> list[Point]:
-    """Return the middle of the right, the left and the lower side of a rectangle."""
-    middle = frame.y + frame.height / 2
-    below = frame.x + frame.width / 2, frame.bottom
-    return [(frame.right, middle), (frame.x, middle), below]
-
-
 def _middles(frame: Rect) -> list[Point]:
-    """Return the middle of each edge of a box, beginning with the upper one."""
-    top = frame.x + frame.width / 2, frame.y
-    return [top, *sides(frame)]
+    """Return the middle of the upper, the right, the left and the lower side of a rectangle."""
+    x = frame.x + frame.width / 2
+    y = frame.y + frame.height / 2
+    above, below = (x, frame.y), (x, frame.bottom)
+    return [above, (frame.right, y), (frame.x, y), below]
 
 
 def beside(frame: Rect) -> list[Point]:
