@@ -86,17 +86,26 @@ def check_names(
     if merging and changes and all(told[at][2] in merging and told[at][1] not in merging for at in changes):
         items = {told[at][2] for at in changes}
         if (at := _first_step_that_gets(items, events, uses, after=changes[0])) is not None:
-            what = f"{short(events[at][1])} was read as the replica that sends, but it is also an item"
-            remedy = with_delta_step('to merge a state, write an arrow, as in "ana -> ben"', grammar)
-            raise located(where(at), f"{what}; {remedy}")
-        kind, item, replica = told[changes[0]][:3]
-        remedy = f"the replica comes first, as in {kind} {short(replica)} {short(item)}"
-        raise located(where(changes[0]), f"{short(replica)} takes part in merges, so it cannot be an item; {remedy}")
+            sender = events[at][1]
+            change = next(place for place in changes if told[place][2] == sender)
+            what = f"{short(sender)} was read as the replica that sends, but it is an item in {where(change)}"
+            swap = f"if it is a replica, put it first there, as in {_swapped(told[change])}"
+            merge = with_delta_step('otherwise, to merge a state, write an arrow, as in "ana -> ben"', grammar)
+            raise located(where(at), f"{what}; {swap}; {merge}")
+        first = told[changes[0]]
+        what = f"{short(first[2])} takes part in merges, so it cannot be an item"
+        raise located(where(changes[0]), f"{what}; the replica comes first, as in {_swapped(first)}")
     if pair := doubtful({name: len(uses[name]) for name in uses}, idle):
         what = f"{short(pair[0])} and {short(pair[1])} may be the same replica"
         remedy = "use one spelling, or list all replicas yourself, as in --replicas a,b (in Python, replicas=)"
         later = max(uses[name][0] for name in pair)
         raise located(where(later), f"{what}; {remedy}")
+
+
+def _swapped(change: Sequence[str]) -> str:
+    """Return a change such as `add milk ana` with its two names the other way round."""
+    kind, item, replica = change[:3]
+    return f"{kind} {short(replica)} {short(item)}"
 
 
 def _first_step_that_gets(

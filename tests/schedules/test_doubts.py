@@ -322,6 +322,19 @@ def test_an_add_with_its_item_first_is_still_blamed(steps):
     assert says(refusal(f"add pills ana\n{steps}", "causal_context"), 'line 1 … add "ana" "pills"')
 
 
+@pytest.mark.parametrize(
+    ("family", "steps", "said"),
+    [
+        ("or_set", "add milk ana\nben gets ana", 'line 2 … line 1 … add "ana" "milk" … ana -> ben'),
+        ("causal_context", "add milk ana\nben gets ana", 'line 2 … line 1 … add "ana" "milk" … delta ana ben 1'),
+        ("mv_register", "write draft ana\nben gets ana", 'line 2 … line 1 … write "ana" "draft"'),
+        ("or_set", "add tea cleo\nadd milk ana\nben gets ana\nben gets cleo", 'line 3 … line 2 … add "ana" "milk"'),
+    ],
+)
+def test_if_the_names_of_a_change_may_be_swapped_the_message_gives_both_readings(family, steps, said):
+    assert says(refusal(steps, family), said)
+
+
 def test_a_step_before_any_add_is_not_taken_to_get_an_item():
     assert says(refusal("ben gets ana\nadd pills ana", "causal_context"), 'line 2 … add "ana" "pills"')
 
