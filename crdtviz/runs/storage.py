@@ -12,6 +12,7 @@ from typing import Any
 
 from ..base.copies import stored_size
 from ..base.guard import Case, guarded
+from ..base.limits import TooLong
 from ..base.surroundings import Use, stopped_clock, uses
 from ..base.tracebacks import describe
 from ..schedules.events import Event
@@ -174,7 +175,12 @@ def endless_growth(trace: Run, repetition: Callable[[int], Sequence[Event]]) -> 
     done = 0
     start = size = size_after(range(0))
     for checkpoint in CHECKPOINTS:
-        result = guarded(size_after, range(done, checkpoint))
+        try:
+            result = guarded(size_after, range(done, checkpoint))
+        except TooLong as interrupt:
+            if done:
+                vars(interrupt)["_growth"] = f"what {name} stores was still growing after {done:,} repetitions"
+            raise
         if result.failed:
             return f"the class stops within {checkpoint:,} repetitions ({describe(result.error)})"
         if result.value - size < checkpoint - done:
@@ -183,6 +189,11 @@ def endless_growth(trace: Run, repetition: Callable[[int], Sequence[Event]]) -> 
         if done * len(repetition(0)) >= MOST_EVENTS or size - start > MOST_BYTES:
             break
     return f"what {name} stores is still growing after {done:,} repetitions"
+
+
+def growth_before(interrupt: BaseException | None) -> str:
+    """Return what `endless_growth` had seen when a time limit interrupted it, or ""."""
+    return getattr(interrupt, "_growth", "")
 
 
 STORAGE_LAWS = {

@@ -12,6 +12,7 @@ from ..base.messages import Message, combined
 from ..base.tracebacks import describe, loop_line, users_line
 from ..base.words import amount
 from ..runs.run import Run
+from ..runs.storage import growth_before
 from ..schedules.events import Event
 from ..types import Family
 from .found import EndlessLoop, Found
@@ -90,6 +91,9 @@ def within_limits(
             return stuck._replace(law="isolated", note=note)
     if unbounded and tally.done:
         return known()
+    if growth := growth_before(result.error):
+        what = f"The search reached its time limit while it repeated some steps, and {growth}"
+        return known(error=f"{what}: look for data that each repetition adds.")
     return known(error=Message(SLOW, "slow"))
 
 

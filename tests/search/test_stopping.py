@@ -216,6 +216,44 @@ def test_shared_data_is_not_blamed_if_it_leads_to_no_loop(small_search):
     assert found.schedule is None and "slow" in found.error
 
 
+class TestTimeLimitInRepeatedMerges:
+    """More time helps a slow class, but hardly one that gets slower because its state grows."""
+
+    @pytest.fixture
+    def search(self, small_search, forever):
+        """Search a class that keeps `each` entries for every merge. After so many `merges`, it uses up the time."""
+
+        def run(each, merges):
+            pauses = [forever]
+
+            class Logs(FAMILY.fixed):
+                log = ()
+                merges = 0
+
+                def merge(self, source):
+                    super().merge(source)
+                    self.log += (self.merges,) * each
+                    self.merges += 1
+                    if self.merges == merges and pauses:
+                        pauses.pop()()
+
+            found = seek("or_set", Logs, elements=["x"], seconds=0.2)
+            assert not pauses
+            assert found.outcome is Outcome.UNFINISHED and says(found.error, "Not finished … repeated merges")
+            return found.error
+
+        return run
+
+    def test_a_state_that_was_still_growing_is_reported_with_the_repetitions(self, search):
+        error = search(each=1, merges=100)
+        assert says(error, "growing … 64 repetitions")
+        assert "more seconds" not in error
+
+    def test_a_class_that_is_only_slow_is_given_more_time(self, search):
+        error = search(each=0, merges=6)
+        assert "more seconds" in error and "growing" not in error
+
+
 @pytest.mark.parametrize(
     ("seconds", "end"),
     [("0 0 99", False), ("0 99 0", True), ("0.2 0.15", True)],
