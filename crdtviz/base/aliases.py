@@ -1,4 +1,4 @@
-"""Former names that keep working without `compat`, which the core does not load."""
+"""Let functions accept the former names of their arguments. Other former names are in `compat`."""
 
 from __future__ import annotations
 

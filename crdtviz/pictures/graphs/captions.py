@@ -1,4 +1,4 @@
-"""The words of a merge graph: labels of arrows, the step at fault, and descriptions for screen readers."""
+"""Choose the words of a merge graph: labels of arrows, the step at fault, and descriptions for screen readers."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The words in a merge graph: at the current arrow, at the faulty one, and at the state that a replica missed."""
+"""Place words in a merge graph: at the current arrow, at the faulty one, and at the state that a replica missed."""
 
 from __future__ import annotations
 
