@@ -1,23 +1,29 @@
 """Helpers and arguments that earlier releases had for marks, data types and widgets."""
 
+import time
 from dataclasses import replace
 from threading import Event
 
 import ipywidgets
 import pytest
 
-from crdtviz import FAMILIES, BreakIt, Playground, Trace, Walkthrough
+from crdtviz import FAMILIES, BreakIt, Playground, ScheduleError, Trace, Walkthrough, hunt
 from crdtviz.compat import wrappers
+from crdtviz.homework.feedback import for_homework
 from crdtviz.homework.marking import kept, mark, page_names, submissions, write_table
 from crdtviz.hunt import fails
 from crdtviz.pictures import figures
 from crdtviz.pictures.player.rules import source_lines
 from crdtviz.pictures.player.screens import storage
 from crdtviz.pictures.timeline_states import VersionStates
+from crdtviz.records import fixtures, solve
+from crdtviz.records.arguments import as_state, check_member
 from crdtviz.search import class_data
+from crdtviz.search.advice import clock_use
 from crdtviz.stage import Stage
 from crdtviz.widgets import panel, walkthrough
 from tests.homework.mocks import HERE
+from tests.search.faulty import TiesToTheRemove
 
 
 @pytest.mark.slow
@@ -78,3 +84,69 @@ def test_the_helpers_that_version_0_9_had_are_still_there():
     assert "counter" in "".join(source_lines(rule=FAMILIES["or_set"].fixed.tag))
     states = VersionStates(Trace("or_set", "fixed", "add ana milk"))
     assert "milk" in states.box(1, "ana").stored_text
+
+
+def test_as_state_turns_an_answer_into_a_state_and_leaves_anything_else():
+    state, other = fixtures("causal_context")[0].args
+    answer = solve("causal_context", "fixed", state, other)
+    joined = as_state(answer)
+    assert joined == {"dots": answer["dots"], "vv": dict(answer["vv"]), "cloud": answer["cloud"]}
+    assert solve("causal_context", "fixed", joined, other) == answer
+    for given in (state, ["milk"], answer | {"vv": 3}):
+        assert as_state(given) is given
+
+
+def test_check_member_rejects_only_a_name_that_is_no_member():
+    check_member("ana", ("ana", "ben"), "acks")
+    with pytest.raises(ScheduleError, match="acks.*cleo"):
+        check_member("cleo", ("ana", "ben"), "acks")
+
+
+class TwoPhase:
+    """A set to which a removed element cannot be added again."""
+
+    def __init__(self, me, members):
+        self.added, self.removed = set(), set()
+
+    def add(self, element):
+        self.added.add(element)
+
+    def rem(self, element):
+        self.removed.add(element)
+
+    def merge(self, source):
+        self.added |= source.added
+        self.removed |= source.removed
+
+    def view(self):
+        return self.added - self.removed
+
+
+class NeverRemoves(TwoPhase):
+    def rem(self, element):
+        pass
+
+
+class ReadsTheClock(TwoPhase):
+    def add(self, element):
+        self.last_added = time.time()
+
+
+@pytest.mark.parametrize(
+    ("family", "version", "dropped", "left"),
+    [
+        ("or_set", TwoPhase, "agrees", ""),
+        ("or_set", NeverRemoves, "package", "nothing changes"),
+        ("lww_element_set", TiesToTheRemove, "remove-wins", ""),
+    ],
+)
+def test_for_homework_drops_the_advice_for_engineers(family, version, dropped, left):
+    note = hunt(family, version).note
+    assert dropped in note
+    assert dropped not in for_homework(note) and left in for_homework(note)
+
+
+def test_for_homework_keeps_the_advice_on_a_clock_but_suggests_no_other_data_type():
+    note = clock_use(FAMILIES["or_set"], ReadsTheClock, [("add", "a", "x")], ["a"])
+    assert "data type" in note
+    assert "data type" not in for_homework(note) and "clock" in for_homework(note)

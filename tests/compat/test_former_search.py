@@ -2,12 +2,13 @@
 
 import pytest
 
-from crdtviz import FAMILIES, Found, ScheduleError, Trace
+from crdtviz import FAMILIES, Found, ScheduleError, Trace, hunt
 from crdtviz.hunt import fails, roam, stories, varied
 from crdtviz.laws import knowledge
 from crdtviz.regression import name_of_type
 from crdtviz.runs import play
 from crdtviz.schedules.events import grammar
+from crdtviz.search.hunt import seek_longer
 from crdtviz.search.random_runs import random_schedules
 
 REGISTER = FAMILIES["mv_register"]
@@ -29,6 +30,23 @@ def test_roam_returns_the_shortest_of_its_finds_or_none(monkeypatch):
     assert roam("or_set", "fixed") is None
     with pytest.raises(ScheduleError, match='"repaired"'):
         roam("or_set", "repaired")
+
+
+def test_seek_longer_finds_what_a_short_hunt_has_missed():
+    found = hunt(REGISTER, "broken", max_events=2)
+    assert found.schedule is None
+    lengths = []
+    found = seek_longer(
+        REGISTER,
+        REGISTER.version("broken"),
+        found,
+        ["p", "q"],
+        ["x", "y"],
+        60,
+        lambda length, *_: lengths.append(length),
+    )
+    assert found.replicas == ("p", "q") and Trace(REGISTER, "broken", *found.case).fails()
+    assert max(lengths) > 2
 
 
 def test_stories_are_the_random_schedules():
