@@ -7,6 +7,7 @@ import pytest
 
 from crdtviz import Outcome, Trace, hunt, seek, verify
 from crdtviz.cli.entry import main
+from crdtviz.runs.network import Network
 from tests import says
 from tests.search.corpus import example
 
@@ -98,10 +99,23 @@ def test_a_verdict_says_that_the_short_schedules_have_no_late_states(family, sma
     assert says(hunt(family, "fixed", max_events=None, seconds=0.2).note, "without late states … every such schedule")
 
 
+@pytest.fixture
+def slow_events(monkeypatch):
+    """Let each event take 2 ms on the clock of time limits, and nothing else take any time, on any machine."""
+    play, elapsed = Network.play, 0
+
+    def play_slowly(*arguments, **options):
+        nonlocal elapsed
+        elapsed += 0.002
+        return play(*arguments, **options)
+
+    monkeypatch.setattr(Network, "play", play_slowly)
+    monkeypatch.setattr("crdtviz.base.limits.clock", lambda: elapsed)
+
+
 @pytest.mark.slow
 @pytest.mark.parametrize("family", ["counter", "lww_map"])
-def test_a_check_that_runs_out_of_time_is_not_finished_and_names_its_flag(family, capsys, small_search, monkeypatch):
-    monkeypatch.setattr("crdtviz.base.limits.clock", lambda: 20 * time.process_time())  # a slow machine
+def test_a_check_that_runs_out_of_time_is_not_finished_and_names_its_flag(family, capsys, small_search, slow_events):
     assert main(["check", family, "fixed", "--seconds", "1"]) == 1
     said = capsys.readouterr().out
     assert says(said, "not finished … 1 second … --seconds") and "✗" not in said
