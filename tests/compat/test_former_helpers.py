@@ -23,6 +23,7 @@ from crdtviz.search.advice import clock_use
 from crdtviz.stage import Stage
 from crdtviz.widgets import panel, walkthrough
 from tests.homework.mocks import HERE
+from tests.homework.submissions.two_phase import MySet as TwoPhase
 from tests.search.faulty import TiesToTheRemove
 
 
@@ -96,30 +97,10 @@ def test_as_state_turns_an_answer_into_a_state_and_leaves_anything_else():
         assert as_state(given) is given
 
 
-def test_check_member_rejects_only_a_name_that_is_no_member():
+def test_check_member_rejects_only_a_name_that_is_not_a_member():
     check_member("ana", ("ana", "ben"), "acks")
     with pytest.raises(ScheduleError, match="acks.*cleo"):
         check_member("cleo", ("ana", "ben"), "acks")
-
-
-class TwoPhase:
-    """A set to which a removed element cannot be added again."""
-
-    def __init__(self, me, members):
-        self.added, self.removed = set(), set()
-
-    def add(self, element):
-        self.added.add(element)
-
-    def rem(self, element):
-        self.removed.add(element)
-
-    def merge(self, source):
-        self.added |= source.added
-        self.removed |= source.removed
-
-    def view(self):
-        return self.added - self.removed
 
 
 class NeverRemoves(TwoPhase):
@@ -132,18 +113,16 @@ class ReadsTheClock(TwoPhase):
         self.last_added = time.time()
 
 
-@pytest.mark.parametrize(
-    ("family", "version", "dropped", "left"),
-    [
-        ("or_set", TwoPhase, "agrees", ""),
-        ("or_set", NeverRemoves, "package", "nothing changes"),
-        ("lww_element_set", TiesToTheRemove, "remove-wins", ""),
-    ],
-)
-def test_for_homework_drops_the_advice_for_engineers(family, version, dropped, left):
+@pytest.mark.parametrize(("family", "version"), [("or_set", TwoPhase), ("lww_element_set", TiesToTheRemove)])
+def test_for_homework_drops_the_advice_to_test_other_semantics(family, version):
     note = hunt(family, version).note
-    assert dropped in note
-    assert dropped not in for_homework(note) and left in for_homework(note)
+    assert note and not for_homework(note)
+
+
+def test_for_homework_keeps_the_note_on_a_method_without_effect_but_mentions_no_package():
+    note = hunt("or_set", NeverRemoves).note
+    assert "package" in note
+    assert "package" not in for_homework(note) and "nothing changes" in for_homework(note)
 
 
 def test_for_homework_keeps_the_advice_on_a_clock_but_suggests_no_other_data_type():
