@@ -177,7 +177,7 @@ def endless_growth(trace: Run, repetition: Callable[[int], Sequence[Event]]) -> 
     for checkpoint in CHECKPOINTS:
         try:
             result = guarded(size_after, range(done, checkpoint))
-        except TooLong as interrupt:
+        except TooLong as interrupt:  # from the time limit of the search, which then calls `growth_before`
             if done:
                 vars(interrupt)["_growth"] = f"what {name} stores was still growing after {done:,} repetitions"
             raise

@@ -101,7 +101,7 @@ def test_a_verdict_says_that_the_short_schedules_have_no_late_states(family, sma
 
 @pytest.fixture
 def slow_events(monkeypatch):
-    """Let each event take 2 ms on the clock of time limits, and nothing else take any time, on any machine."""
+    """Let time limits count 2 ms for each event and nothing else, so that the machine's speed does not matter."""
     play, elapsed = Network.play, 0
 
     def play_slowly(*arguments, **options):

@@ -217,11 +217,11 @@ def test_shared_data_is_not_blamed_if_it_leads_to_no_loop(small_search):
 
 
 class TestTimeLimitInRepeatedMerges:
-    """More time helps a slow class, but hardly one that gets slower because its state grows."""
+    """More time helps a slow class. It rarely helps one that gets slower because its state grows."""
 
     @pytest.fixture
     def search(self, small_search, forever):
-        """Search a class that keeps `each` entries for every merge. After so many `merges`, it uses up the time."""
+        """Search a class that logs `each` entries per merge, and reaches the time limit in merge number `merges`."""
 
         def run(each, merges):
             pauses = [forever]
