@@ -21,7 +21,8 @@ from tests.browser.visitors import BOX, NOWHERE, key_presses
 
 DRIVER = Path("/usr/bin/WebKitWebDriver")
 XVFB = Path("/usr/bin/Xvfb")
-PROXY = {"proxyType": "manual", "httpProxy": NOWHERE, "sslProxy": NOWHERE, "noProxy": ["127.0.0.1"]}
+# Set in the environment, because WebDriver's setting `noProxy` sometimes crashes WebKitGTK 2.50 as it starts.
+PROXY = {"http_proxy": f"http://{NOWHERE}", "https_proxy": f"http://{NOWHERE}", "no_proxy": "127.0.0.1"}
 LEAST_CONTRAST = 100  # between a text and its background, of 255 levels of grey
 # In Safari, a click focuses these controls only if they have a tabindex. Otherwise, the focus goes to the nearest
 # element around them that has one. WebKitGTK lacks this rule, so this script applies it to the next click.
@@ -44,7 +45,7 @@ class WebKit:
     def __init__(self, home: Path):
         with ExitStack() as started:
             self._start_driver(home, started)
-            session = self._ask("POST", "/session", {"capabilities": {"alwaysMatch": {"proxy": PROXY}}})
+            session = self._ask("POST", "/session", {"capabilities": {}})
             self._address += f"/session/{session['sessionId']}"
             started.callback(self._ask, "DELETE", "")
             self._resize(1366, 768)
@@ -57,7 +58,7 @@ class WebKit:
         display = screen.stdout.readline().strip()
 
         home.mkdir(exist_ok=True)
-        environment = os.environ | {"DISPLAY": f":{display}", "GDK_BACKEND": "x11", "HOME": str(home)}
+        environment = os.environ | PROXY | {"DISPLAY": f":{display}", "GDK_BACKEND": "x11", "HOME": str(home)}
         port = free_port()
         driver = started.enter_context(subprocess.Popen([DRIVER, f"--port={port}"], env=environment))
         started.callback(driver.terminate)
