@@ -7,6 +7,7 @@ import inspect
 import json
 import re
 import threading
+import time
 from contextlib import closing
 from pathlib import Path
 from zipfile import ZipFile
@@ -169,6 +170,64 @@ def test_a_learner_solves_an_exercise_in_webkit(window, address):
     learner.tap("▶", f"{EXERCISE} button")
     learner.see("✓ Solved")
     learner.wait("!document.getElementById('lesson-now').checkVisibility()", seconds=30)  # no empty message is left
+
+
+@pytest.fixture
+def slow_site(site):
+    """The address of a lesson whose files arrive slowly, and an event that publishes another service worker."""
+    updated = threading.Event()
+
+    class Slow(Quiet):
+        def do_GET(self) -> None:
+            if updated.is_set() and "service-worker.js" in self.path:
+                self.send_response(200)
+                self.send_header("Content-Type", "text/javascript")
+                self.end_headers()
+                self.wfile.write((site / "live/service-worker.js").read_bytes() + b"\n// another version")
+            else:
+                super().do_GET()
+
+        def copyfile(self, source, connection) -> None:
+            if self.path.endswith(".json.packed"):
+                connection.write(source.read(20))
+                time.sleep(1)
+            super().copyfile(source, connection)
+
+    with python_server(site, Slow) as server:
+        yield f"{server}live/notebooks/index.html?path=01_lww_element_set.ipynb", updated
+
+
+@pytest.mark.parametrize("window", ["chromium", everyday("webkit")], indirect=True)
+def test_a_lesson_opens_over_a_slow_network_at_the_first_visit_and_after_an_update(window, slow_site):
+    lesson, updated = slow_site
+    learner = Visitor(window)
+    window.goto(lesson)
+    learner.see("Reset lesson")
+
+    learner.tap("All lessons")
+    learner.see("one list, two phones")
+    updated.set()
+    window.goto(lesson)
+    learner.see("Reset lesson")
+
+
+# Looks for another service worker. The variable that it sets is lost if the page is loaded again.
+UPDATE = """(() => {
+  navigator.serviceWorker.addEventListener("controllerchange", () => setTimeout(() => (window.replaced = true), 2000));
+  navigator.serviceWorker.ready.then(registration => registration.update());
+})()"""
+
+
+@pytest.mark.parametrize("window", ["chromium"], indirect=True)
+def test_an_update_of_the_site_does_not_reload_an_open_lesson(window, slow_site):
+    lesson, updated = slow_site
+    learner = Visitor(window)
+    for _ in ("first visit", "later visit"):
+        window.goto(lesson)
+        learner.see("Reset lesson")
+    updated.set()
+    window.run(UPDATE)
+    learner.wait("window.replaced")
 
 
 # Replaces the code of the cell with an id, and presses its ▶.

@@ -104,7 +104,7 @@ def add_our_part(folder: Path) -> None:
     for path in OURS.iterdir():
         if path.suffix == ".css":
             (folder / path.name).write_text(read_sheet(path), encoding="utf-8")
-        elif path.name not in ("failures.js", "unpack.js"):
+        elif path.name not in ("failures.js", "first.js", "unpack.js"):
             shutil.copy(path, folder)
     worker = folder / "service-worker.js"
     worker.write_text((OURS / "unpack.js").read_text() + worker.read_text())
@@ -119,7 +119,7 @@ def add_our_part(folder: Path) -> None:
         '<div id="jupyterlite-loading-indicator"': f'{NOTICE}{failures}<div id="jupyterlite-loading-indicator"',
         "Loading JupyterLite...": "",
         'rel="preload"': 'rel="later"',
-        "await import(": "await import('../first.js'); await import(",
+        "await import(": f"{(OURS / 'first.js').read_text()}await import(",
     }
     page = folder / "notebooks" / "index.html"
     text = page.read_text()
