@@ -602,6 +602,17 @@ def test_what_is_written_while_a_slow_device_saves_is_saved_too(chromium, withou
 
 
 @pytest.mark.everyday
+def test_a_lesson_never_upgrades_its_database(chromium, without_python):
+    """An upgrade closes the database. If JupyterLite reads at that moment, it waits forever."""
+    with closing(Chromium(chromium)) as window:
+        learner = Visitor(window)
+        window.goto(f"{without_python}live/notebooks/index.html?path=01_lww_element_set.ipynb")
+        learner.tap("Reset lesson")
+        learner.see("My copy 1")
+        assert [database["version"] for database in window.run("indexedDB.databases()")] == [1]
+
+
+@pytest.mark.everyday
 def test_every_link_leads_somewhere(site):
     for page in site.glob("*.html"):
         for link in re.findall(r'href="([^"#?]+)', page.read_text(encoding="utf-8")):

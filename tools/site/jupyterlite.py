@@ -104,7 +104,7 @@ def add_our_part(folder: Path) -> None:
     for path in OURS.iterdir():
         if path.suffix == ".css":
             (folder / path.name).write_text(read_sheet(path), encoding="utf-8")
-        elif path.name not in ("failures.js", "first.js", "unpack.js"):
+        elif path.name not in ("failures.js", "first.js", "storage.js", "unpack.js"):
             shutil.copy(path, folder)
     worker = folder / "service-worker.js"
     worker.write_text((OURS / "unpack.js").read_text() + worker.read_text())
@@ -114,8 +114,9 @@ def add_our_part(folder: Path) -> None:
         shutil.copy(folder / "notebooks" / "favicon.ico", folder / "static" / "favicons" / name)
     head = '<link rel="icon" href="favicon.ico"><link rel="stylesheet" href="../live.css">'
     failures = f"<script>{(OURS / 'failures.js').read_text()}</script>"
+    storage = f"<script>{(OURS / 'storage.js').read_text()}</script>"
     changes = {
-        "</head>": f'{head}<script type="module" src="../live.js"></script></head>',
+        "</head>": f'{head}{storage}<script type="module" src="../live.js"></script></head>',
         '<div id="jupyterlite-loading-indicator"': f'{NOTICE}{failures}<div id="jupyterlite-loading-indicator"',
         "Loading JupyterLite...": "",
         'rel="preload"': 'rel="later"',
