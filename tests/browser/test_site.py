@@ -613,6 +613,12 @@ def test_a_lesson_never_upgrades_its_database(chromium, without_python):
 
 
 @pytest.mark.everyday
+def test_a_cached_page_of_an_earlier_release_finds_the_files_that_it_loads(site):
+    for name in ("first.js", "live.js", "live.css"):
+        assert (site / "live" / name).is_file(), name
+
+
+@pytest.mark.everyday
 def test_every_link_leads_somewhere(site):
     for page in site.glob("*.html"):
         for link in re.findall(r'href="([^"#?]+)', page.read_text(encoding="utf-8")):
