@@ -7,6 +7,8 @@ from pathlib import Path
 from tests import REPOSITORY
 
 READY = "window.jupyterapp?.shell.currentWidget?.sessionContext?.kernelDisplayStatus == 'idle'"
+# Text cells are rendered after the outputs, and then move them down.
+RENDERED = "document.querySelector('.jp-MarkdownCell h1') != null"
 EXERCISE = ".jp-Cell:has([data-jupyter-id='Your-turn']) ~ .jp-CodeCell"
 
 

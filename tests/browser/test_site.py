@@ -19,7 +19,7 @@ from crdtviz import Trace, timeline
 from tests import says
 from tests.browser.conftest import require
 from tests.browser.servers import NGINX, Quiet, plain_nginx, python_server
-from tests.browser.site import EXERCISE, READY, build
+from tests.browser.site import EXERCISE, READY, RENDERED, build
 from tests.browser.visitors import Chromium, Visitor
 from tests.browser.walkthrough import FILLS
 from tests.cases import everyday
@@ -112,6 +112,7 @@ def test_a_learner_does_a_lesson(window, served, request):
 
     # the first question, while Python loads
     learner.see("Python is loading")
+    learner.wait(RENDERED)
     learner.tap("nobody", ".jp-Notebook label")
     learner.tap("Show answer", ".jp-Notebook label")
     learner.see("Correct.")
@@ -462,6 +463,7 @@ def test_shift_enter_keeps_an_answer_while_python_is_loading(chromium, without_p
     learner, active = Visitor(window), "jupyterapp.shell.currentWidget.content.activeCellIndex"
     window.goto(f"{without_python}live/notebooks/index.html?path=01_lww_element_set.ipynb")
     learner.see("Reset lesson")
+    learner.wait(RENDERED)
     learner.tap("", ".ask label")
     question = window.run(active)
     window.press("Shift+Enter")
