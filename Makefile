@@ -40,7 +40,7 @@ install it (on Debian and Ubuntu: sudo apt install python3-venv) and run make ag
 endef
 
 .DEFAULT_GOAL := help
-.PHONY: help lab test test-all eslint nbval fuzz site handouts slides worksheets links notebooks pictures bench mutants check lock record clean stale
+.PHONY: help lab test test-all eslint nbval fuzz site handouts slides worksheets links notebooks pictures bench mutants check lock clean stale
 
 # `make lab -- --no-browser` works too: make treats words after `--` as goals, and words with a `=` as
 # variables. Both are passed on, and these goals do nothing.
@@ -119,9 +119,6 @@ lock: ## Renew the versions in binder/constraints.txt; ARGS='--upgrade-package i
 	@[ -e $(VENV)/bin/uv ] || $(MAKE) --no-print-directory $(TESTS)
 	@$(BIN) -m uv pip compile pyproject.toml --all-extras --universal --python-version 3.11 --quiet \
 		--no-annotate --custom-compile-command 'make lock' --output-file $(CONSTRAINTS) $(or $(strip $(ARGS_ALL)),--upgrade)
-
-record: $(TESTS) ## For a release: add its names, lessons and solutions to tests/earlier
-	@$(BIN) -m tests.earlier.record
 
 clean: ## Remove the environment and all caches
 	rm -rf $(VENV) build dist test-results .pytest_cache .ruff_cache .mypy_cache .hypothesis notebooks/.ipynb_checkpoints

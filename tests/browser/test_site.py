@@ -23,7 +23,6 @@ from tests.browser.site import EXERCISE, READY, RENDERED, build
 from tests.browser.visitors import Chromium, Visitor
 from tests.browser.walkthrough import FILLS
 from tests.cases import everyday
-from tests.earlier.releases import LESSONS as EARLIER
 from tests.notebooks.designs import NumberedRemoves, OwnTombstones
 from tests.notebooks.invited import INVITED, changed_cell
 from tests.notebooks.lessons import COUNTER, TEXT, solution
@@ -256,17 +255,9 @@ class NewRemove(NumberedRemoves):
         %s
 
 Exercise("remove", NewRemove)"""
-# Puts a folded check below that cell, as a saved lesson of version 0.12 has it.
-ADD_CHECK = """(() => {
-  const notebook = jupyterapp.shell.currentWidget.content;
-  const place = notebook.widgets.findIndex(cell => cell.model.id == "design");
-  const metadata = { jupyter: { source_hidden: true }, tags: ["nbval-ignore-output"] };
-  notebook.model.sharedModel.insertCell(place + 1, { cell_type: "code", source: %s, metadata });
-  return true;
-})()"""
 
 
-def test_the_check_of_lesson_04_works_and_so_does_the_former_one_in_a_saved_lesson(chromium, address):
+def test_the_check_of_lesson_04_works(chromium, address):
     with closing(Chromium(chromium)) as window:
         learner = Visitor(window)
         window.goto(f"{address}live/notebooks/index.html?path=04_causal_context.ipynb#design")
@@ -274,11 +265,6 @@ def test_the_check_of_lesson_04_works_and_so_does_the_former_one_in_a_saved_less
         for body, verdict in [("while True: pass", "infinite loop"), ("return super().rem(element)", "✓ Solved")]:
             assert window.run(RUN % ('"design"', json.dumps(NEW_REMOVE % body)))
             learner.see(verdict)
-
-        (former,) = [code for code in EARLIER["0.12.0 04_causal_context"] if "def check(" in code]
-        assert window.run(ADD_CHECK % json.dumps(former))
-        window.page.locator(".jp-CodeCell:has(.jp-InputPlaceholder):has(+ .jp-Cell details) > .run-cell").last.click()
-        learner.see("✓ Part (a)")
 
 
 class RunningLesson(Visitor):

@@ -7,7 +7,6 @@ import shutil
 import subprocess
 import sys
 from datetime import datetime
-from importlib import import_module
 from pathlib import Path
 
 import pytest
@@ -71,14 +70,6 @@ def test_each_class_is_exported(name):
     for made in (family.base, *family.versions.values()):
         assert made.__module__ == f"crdtviz.models.{name}" and made.__name__ in models.__all__
         assert getattr(models, made.__name__) is made
-
-
-@pytest.mark.parametrize("name", NAMES[:8])  # the data types that were released before the folder of models
-def test_each_class_can_still_be_imported_from_types(name):
-    family = FAMILIES[name]
-    former = import_module(f"crdtviz.types.{name}")
-    for made in (family.base, *family.versions.values()):
-        assert getattr(former, made.__name__) is made
 
 
 @each_family

@@ -32,11 +32,6 @@ def make(*arguments: str, folder: Path = REPOSITORY) -> str:
     return done.stdout
 
 
-def has_a_file(module):
-    path = REPOSITORY.joinpath(*module.split("."))
-    return path.with_suffix(".py").exists() or (path / "__init__.py").exists()
-
-
 def git(folder, *arguments):
     author = "-c", "user.name=Ana", "-c", "user.email=ana@example.edu", "-c", "commit.gpgsign=false"
     subprocess.run(["git", *author, *arguments], cwd=folder, check=True, capture_output=True)

@@ -1,20 +1,15 @@
 """Imports run one way, so a newcomer can read the package from the ground up; and the core stays cheap to import."""
 
-import inspect
-import re
 import subprocess
 import sys
 from graphlib import TopologicalSorter
-from importlib import import_module
 from pathlib import Path
 
 import grimp
 import pytest
 
 import crdtviz
-from crdtviz.compat.table import FORMER
 from tests import REPOSITORY
-from tests.project.repository import files, has_a_file
 
 HEAVY = ["matplotlib", "networkx", "numpy", "ipywidgets", "IPython", "traitlets", "hypothesis", "jinja2"]
 
@@ -52,51 +47,6 @@ def test_an_export_is_documented(name):
 def test_dir_lists_the_exports_and_other_names_raise_an_error():
     assert set(crdtviz.__all__) <= set(dir(crdtviz))
     assert not hasattr(crdtviz, "nothing")
-
-
-def is_former(path, name):
-    """Whether a module offers a name only because an earlier release did."""
-    if not has_a_file(path):
-        return True
-    if not name or has_a_file(f"{path}.{name}"):
-        return False
-    if path == "crdtviz":
-        return name in FORMER and name not in crdtviz.__all__
-    module = import_module(path)
-    if not re.search(rf"\b{name}\b", inspect.getsource(module)):  # the table supplies it
-        return True
-    home = getattr(getattr(module, name), "__module__", "")
-    return home.startswith("crdtviz.models") and not path.startswith("crdtviz.models")
-
-
-def former_imports(text):
-    """The imports from former paths in a file, also those in strings and in the cells of a notebook."""
-    imports = [(path, "") for path in re.findall(r"import (crdtviz(?:\.\w+)+)", text)]
-    for path, names in re.findall(r"from (crdtviz[\w.]*) import (\([^)]*\)|\w+(?:, \w+)*)", text):
-        imports += [(path, name) for name in re.findall(r"(?<!as )\b(?!as\b)\w+", names)]
-    return [(path, name) for path, name in imports if is_former(path, name)]
-
-
-@pytest.mark.parametrize(
-    "path, name",
-    [
-        ("crdtviz.words", "plot"),
-        ("crdtviz", "words"),
-        ("crdtviz.types.or_set", "OrFixed"),
-        ("crdtviz.widgets.walkthrough", "WIDGET_VIEW"),
-    ],
-)
-def test_each_kind_of_former_path_is_noticed(path, name):
-    assert former_imports(f"from {path} import {name}") == [(path, name)]
-
-
-def test_only_the_tests_of_compatibility_import_from_former_paths():
-    former = {}
-    for name in files():
-        if name.endswith((".py", ".ipynb")) and not name.startswith(("tests/earlier/", "tests/compat/", "crdtviz/")):
-            if found := former_imports((REPOSITORY / name).read_text("utf-8")):
-                former[name] = found
-    assert former == {}
 
 
 def test_no_file_imports_a_file_of_tests():

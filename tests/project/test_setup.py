@@ -122,7 +122,7 @@ def test_one_version_number():
 def test_help_lists_every_target():
     listed = re.findall(r"^  make ([\w-]+) +\S", make("help"), re.MULTILINE)
     pages = "site handouts slides worksheets links notebooks pictures"
-    assert listed == f"help lab test test-all eslint nbval fuzz {pages} bench mutants check lock record clean".split()
+    assert listed == f"help lab test test-all eslint nbval fuzz {pages} bench mutants check lock clean".split()
     assert make() == make("help")
 
 

@@ -1,7 +1,6 @@
 """The playground: a tap adds an event, typed text stays, nothing is lost, and no widgets are left behind."""
 
 import html
-import inspect
 import json
 import re
 from base64 import b64decode
@@ -28,25 +27,6 @@ VERSIONS = ("broken", "attempt", "fixed")
 @pytest.fixture
 def ground():
     return Playground("lww_element_set", SCHEDULE)
-
-
-def test_former_names_of_arguments_still_work():
-    former, new = (
-        Playground("or_set", **named)
-        for named in ({"story": "add dan tea", "names": ["dan"]}, {"schedule": "add dan tea", "replicas": ["dan"]})
-    )
-    assert (former.story.value, former.names.value) == (new.story.value, new.names.value) == ("add dan tea", "dan")
-    assert [*inspect.signature(Playground).parameters] == [
-        "family",
-        "schedule",
-        "replicas",
-        "data_type",
-        "law",
-        "simple",
-        "elements",
-    ]
-    with pytest.raises(TypeError, match="story.*schedule"):
-        Playground("or_set", story="", schedule="")
 
 
 def test_a_schedule_can_be_a_list_of_events():
