@@ -15,7 +15,7 @@ import pytest
 from hypothesis import HealthCheck, example, given, settings
 from hypothesis import strategies as st
 
-from crdtviz import FAMILIES, ScheduleError, run, solve
+from crdtviz import FAMILIES, ScheduleError, Trace, solve
 from crdtviz.pictures.player import Player
 from crdtviz.records.cases import RECORDS, fixtures
 from crdtviz.schedules.reading import named_replicas, read_schedule
@@ -86,7 +86,7 @@ def test_every_sentence_is_read_or_gets_one_line(family, header, sentences):
 
 @given(st.sampled_from([*FAMILIES]) | ODD, st.sampled_from(["broken", "fixed"]) | ODD, st.lists(ODD, max_size=5))
 def test_whatever_is_asked_ends_in_an_answer_or_in_one_line(family, version, arguments):
-    for call in (solve, run) if len(arguments) == 2 else (solve,):
+    for call in (solve, Trace) if len(arguments) == 2 else (solve,):
         try:
             call(family, version, *arguments)
         except ScheduleError as error:

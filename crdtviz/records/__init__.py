@@ -7,11 +7,3 @@ small teaching models, not a production library.
 `cases` reads the records and answers them, `arguments` checks a case of your own, and `bug_reports` reads reports.json.
 `failed_tests` puts a case and its answers into words, and `table` shows them for several versions.
 """
-
-from .bug_reports import reports
-from .cases import answers, fixtures, solve
-
-__all__ = ["answers", "fixtures", "reports", "solve"]
-# For earlier programs that use `import *`. compat/table.py supplies these names.
-__all__ += ["Fixture", "GITHUB", "LATE", "RECORDS", "Report", "SOLVES", "Trace", "answer", "check_arguments"]
-__all__ += ["describe", "find", "links", "pick", "project", "purged", "read", "union", "views"]

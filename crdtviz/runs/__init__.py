@@ -9,12 +9,3 @@ finds replicas that store the same. `calls` records how a run called its rule, a
 that arrive in a step. `wording` writes a screen as text, and `arrows` a merge as `ana -> ben`. `prints` collects what a
 user's code prints.
 """
-
-from .trace import Trace
-
-__all__ = ["Trace"]
-# For earlier programs that use `import *`. compat/table.py supplies these names.
-__all__ += ["COLOURS", "Event", "Family", "Freezer", "LAWS", "NO_RETURN", "REPLICA_ROLES", "Replica", "ScheduleError"]
-__all__ += ["World", "blame", "call_parts", "copied", "find", "following", "gone", "keyed", "new_colour", "next_delta"]
-__all__ += ["outside", "pick", "play", "read_schedule", "refusal", "sentence", "stamped", "views", "with_clocks"]
-__all__ += ["wrong_clock"]

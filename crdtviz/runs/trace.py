@@ -13,7 +13,6 @@ from typing import Any, Self
 from ..base.errors import check_seconds, located, pick
 from ..base.guard import in_time
 from ..base.words import amount, series
-from ..compat.traces import FormerTrace
 from ..schedules.events import Event, event_place, with_common
 from ..schedules.reading import read_schedule, replicas_or_named
 from ..schedules.writing import worded
@@ -28,7 +27,7 @@ from .run import step_number
 from .storage import STORAGE_LAWS
 
 
-class Trace(FormerTrace, ExplainedRun):
+class Trace(ExplainedRun):
     """The run of one version: the state of every replica after 0, 1, … events.
 
     family: a data type, such as "or_set".

@@ -19,8 +19,7 @@ from .diagnosis import (
     wrongly_diverged,
 )
 from .trace import Trace
-from .wording import contrast
-from .wording import items as items
+from .wording import contrast, items
 
 CORRECT = "Correct for this data type:"  # in front of a remark
 

@@ -14,10 +14,3 @@ from .reading import read_schedule
 from .writing import show_schedule
 
 __all__ = ["Event", "ScheduleError", "grammar", "read_schedule", "show_schedule"]
-# For earlier programs that use `import *`. compat/table.py supplies these names.
-__all__ += ["COUNT_ROLES", "EVENTS", "Grammar", "LARGEST", "LETTERS", "NAMES", "PEOPLE", "Parsed", "REPLICA_ROLES"]
-__all__ += ["SAYS", "STEPS", "ScheduleWarning", "TEXT", "as_list", "bounded", "check_event", "check_integer"]
-__all__ += ["check_list", "check_name", "check_names", "check_picture", "check_replicas", "doubtful", "event_place"]
-__all__ += ["example", "is_json", "listed", "named_replicas", "parse", "parse_text", "pick", "plot", "quoted"]
-__all__ += ["sentence", "series", "short", "show_event", "split_words", "steps", "with_common", "with_counts"]
-__all__ += ["without_comment"]

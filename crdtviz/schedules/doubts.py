@@ -14,9 +14,10 @@ from typing import Any, NamedTuple
 
 from ..base.words import short
 from .events import REPLICA_ROLES, Grammar, event_place, keyed, replica_arguments, with_delta_step
-from .forms import WHOSE, Trust
+from .forms import Trust
 from .spelling import folded
 from .tables import KNOWN_COLUMNS
+from .writing import WHOSE
 
 # Pronouns, negations and auxiliary verbs. Unlike nouns, they are few, so they can be listed.
 VAGUE = WHOSE | {

@@ -21,12 +21,12 @@ from .amounts import is_insert, single_steps
 from .cells import literal_insert
 from .doubts import Doubt, Step, doubts, names_after_reset
 from .events import COUNT_ROLES, EVENTS, Grammar, event_place, keyed, with_common
-from .forms import LINKS, SYNONYMS, WHOSE
+from .forms import SYNONYMS
 from .phrases import OUR_CLOCK, Reader, between_semicolons
 from .refusals import check_separated, not_understood, refuse
 from .tables import ITEM, SEPARATORS, columns, empty_cell, header, labelled
 from .tokens import IN_FRONT, INVISIBLE, plain_text, undecorated
-from .writing import SAYS
+from .writing import LINKS, SAYS, WHOSE
 
 TEXT = 500_000  # most characters in the text of a schedule
 # In our own format, only quotes hold such characters together. Outside them, nobody means them as part of a name.

@@ -16,9 +16,7 @@ from typing import NamedTuple
 from .amounts import COUNTING, NUMBER, is_delete
 from .events import COUNT_ROLES, REPLICA_ROLES, keyed
 from .tokens import Token, joined
-from .writing import LINKS as LINKS
-from .writing import SAYS
-from .writing import WHOSE as WHOSE
+from .writing import LINKS, SAYS, WHOSE
 
 VERBS = {
     "SEND": "send push upload",

@@ -17,7 +17,6 @@ from .doubts import VAGUE, Step
 from .events import COUNT_ROLES, EVENTS, REPLICA_ROLES, AmbiguousMerge, Grammar, keyed, with_common
 from .forms import (
     AT_ONCE,
-    LINKS,
     NO_DIRECTION,
     NO_NAMES,
     SYNONYMS,
@@ -32,6 +31,7 @@ from .forms import (
 )
 from .samples import sample_event
 from .tokens import ARROWS, CALL, Token, as_sentence, joined, tokens_of, undecorated
+from .writing import LINKS
 
 BEFORE_A_TIME = [words.split() for words in ("at time", "at t =", "at", "time", "@", "t =", "ts =", "time =")]
 OUR_CLOCK = re.compile(r" \(its clock says \d+\)")

@@ -6,7 +6,6 @@ from collections.abc import Collection, Mapping, Sequence
 from functools import partial
 from typing import Any
 
-from ..base.aliases import formerly
 from ..base.callbacks import with_four_arguments
 from ..base.errors import ScheduleError, check_integer, check_seconds, pick
 from ..base.guard import Outcome
@@ -31,7 +30,6 @@ from .user_classes import check_class
 SHORTEST = "The shortest counterexample breaks it"  # … after 3 steps:
 
 
-@formerly(names="replicas", most="max_events", tell="progress")
 def hunt(
     family: str | Family,
     version: Version,

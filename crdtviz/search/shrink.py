@@ -6,7 +6,6 @@ from collections.abc import Callable, Collection, Iterator, Sequence
 from itertools import count
 from typing import Any
 
-from ..base.aliases import formerly
 from ..base.errors import ScheduleError, check_seconds, pick
 from ..base.guard import goes_wrong
 from ..runs.laws import LAWS
@@ -45,7 +44,6 @@ def endless(names: Sequence[str]) -> Iterator[str]:
     yield from (f"{name}{again}" for again in count(2) for name in names)
 
 
-@formerly(names="replicas")
 def shrink(
     family: str | Family,
     versions: Version | Sequence[Version],

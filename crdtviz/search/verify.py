@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Collection, Sequence
 
-from ..base.aliases import formerly
 from ..base.errors import ScheduleError
 from ..types import Family
 from ..types.family import Version
@@ -13,7 +12,6 @@ from .found import Found, for_users
 from .judge import Judge
 
 
-@formerly(names="replicas")
 def seek(
     family: str | Family,
     version: Version,

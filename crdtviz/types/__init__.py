@@ -6,8 +6,6 @@ compares its views; `text_judge` judges those of a text, which has more than one
 say how pictures show it. `operations` wraps an operation-based class, so that it can be run like the others.
 `subclasses` decides how much of a user's class is ours, and what follows from that.
 
-An import of the form `OrSet as OrSet` is there because earlier releases offered that name in that module.
-
 To add an event to a data type, add it to `grammar(…)`, to the class and to tests/meaning.py. A new method can change
 the verdict on a student's subclass that has one with the same name; see `subclasses`. To word an event differently, add
 it to the type's `signs` (timelines), to SAYS in schedules/writing.py (sentences) and to TAPS in widgets/phones.py

@@ -4,7 +4,6 @@ from collections.abc import Iterator
 
 from ..base.messages import Fact
 from ..models.counter import Counter, CounterAttempt, CounterBroken, CounterFixed
-from ..models.counter import keep_higher as keep_higher
 from ..models.variants import GrowOnly
 from ..schedules.events import Event, grammar
 from .family import Family

@@ -10,9 +10,9 @@ from ..schedules.events import Event
 from .replica import World
 
 
-@dataclass(frozen=True, eq=False)
+@dataclass(frozen=True, eq=False, kw_only=True)
 class Looks:
-    """How a data type is drawn. These are optional arguments of `Family`.
+    """How a data type is drawn. These are optional keyword arguments of `Family`.
 
     beside: returns what a picture shows in addition to the view of a replica.
     picture: returns what a replica stores, as rows of boxes, given (the replicas after 0, 1, … events, its name). A row
@@ -39,7 +39,7 @@ class Looks:
     telling: bool = False
     private: tuple[str, ...] = ("me", "members")
     number: str = ""
-    stores: Callable[[Any], Iterable[str]] | None = field(default=None, kw_only=True)
-    omissions: Callable[[Any, Any], Iterable[str]] | None = field(default=None, kw_only=True)
-    unordered: tuple[str, ...] = field(default=(), kw_only=True)
-    signs: Mapping[str, tuple[str, str]] = field(default_factory=dict, kw_only=True)
+    stores: Callable[[Any], Iterable[str]] | None = None
+    omissions: Callable[[Any, Any], Iterable[str]] | None = None
+    unordered: tuple[str, ...] = ()
+    signs: Mapping[str, tuple[str, str]] = field(default_factory=dict)

@@ -4,8 +4,7 @@ from collections.abc import Iterator
 from typing import Any
 
 from ..base.messages import Fact
-from ..models.lww_map import NOTHING, MapAttempt, MapBroken, MapFixed
-from ..models.lww_map import LwwMap as LwwMap
+from ..models.lww_map import NOTHING, LwwMap, MapAttempt, MapBroken, MapFixed
 from ..models.variants import MapLargerName, MapLargerValue
 from ..schedules.events import grammar
 from .displays import key_and_value

@@ -7,7 +7,6 @@ from typing import Any
 
 from ..base.messages import Fact
 from ..base.words import shown
-from ..models.text import Delete as Delete
 from ..models.text import Insert, Text, TextAttempt, TextBroken, TextFixed
 from ..schedules.events import Event, grammar
 from .family import Family, previous

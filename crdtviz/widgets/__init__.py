@@ -34,12 +34,3 @@ The front end, in `templates/` here and in `pictures/player/`, relies on these f
 - Safari gives a clicked button, radio button or checkbox the focus only if it has a `tabindex`.
 - nbval compares all HTML that `tests/notebooks/nbval.cfg` does not mask, so it must be the same in every run.
 """
-
-from .break_it import BreakIt
-from .panel import Panel, close, paragraphs
-from .source import Program, program
-from .workshop import Workshop
-
-__all__ = ["BreakIt", "Panel", "Program", "Workshop", "close", "paragraphs", "program"]
-# For earlier programs that use `import *`. compat/table.py supplies these names.
-__all__ += ["folded"]

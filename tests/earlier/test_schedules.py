@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from crdtviz.cli import main
+from crdtviz.cli.entry import main
 
 SCHEDULES = Path(__file__).with_name("schedules")
 WITH_RESULTS = [

@@ -154,7 +154,7 @@ def test_07_an_or_set_must_send_tags_instead_of_the_command():
     commands, tags = (Trace("or_set", version, concurrent, ["nora", "omar"]) for version in (SendsCommands, SendsTags))
     assert commands.views(6) == [["lake"], []]
     assert tags.views(6) == [["lake"], ["lake"]]
-    assert not hunt("or_set", SendsTags, most=4).schedule
+    assert not hunt("or_set", SendsTags, max_events=4).schedule
 
 
 def test_07_her_test_passes_because_each_door_has_its_own_entry():

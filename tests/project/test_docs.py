@@ -90,7 +90,7 @@ def test_every_public_name_has_an_example_in_the_docs_or_in_a_lesson():
     for file in EVERY:
         cells = nbformat.read(file, as_version=4).cells
         code += "".join(f"\n{cell.source}" for cell in cells if cell.cell_type == "code")
-    exempt = {"run", "Found", "Family", "Replica"}  # a former name, and types that users do not call
+    exempt = {"Found", "Family", "Replica"}  # types that users do not call
     missing = [name for name in {*crdtviz.__all__} - exempt if not re.search(rf"\b{name}\b", code)]
     assert missing == []
 

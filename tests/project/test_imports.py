@@ -34,6 +34,11 @@ def test_the_core_loads_no_picture_and_no_widget():
     assert (done.stdout, done.stderr) == ("[]\n", "")
 
 
+def test_the_package_installs_no_import_hook():
+    code = "import sys; before = [*sys.meta_path]; import crdtviz; assert sys.meta_path == before"
+    subprocess.run([sys.executable, "-c", code], check=True, timeout=60)
+
+
 @pytest.mark.parametrize("name", crdtviz.__all__)
 def test_an_export_is_documented(name):
     held = getattr(crdtviz, name)

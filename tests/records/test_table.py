@@ -87,7 +87,7 @@ def test_a_family_with_other_results_or_events_has_no_cases(family):
 def test_the_command_prints_the_same_table(capsys):
     assert main(["check", "mv_register", "--variant", "2"]) == 0
     assert capsys.readouterr().out == f"{Cases('mv_register', variant=2)}\n"
-    assert main(["check", "or_set", "crdtviz.types.or_set:OrBroken", "--table"]) == 1
+    assert main(["check", "or_set", "crdtviz.models:OrBroken", "--table"]) == 1
     assert says(capsys.readouterr().out, "fixed … OrBroken … 8 of 8 … 6 of 8")
 
 

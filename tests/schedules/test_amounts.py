@@ -152,5 +152,5 @@ def test_texts_that_differ_only_in_spaces_do_not_look_the_same():
 
 def test_a_set_without_tombstones_has_nothing_to_purge(tmp_path, capsys):
     (tmp_path / "steps.txt").write_text("a adds x\na purges\na removes x\na -> b\nb purges", encoding="utf-8")
-    assert main(["run", "tombstone_gc", "crdtviz.types.tombstone_gc:PlainSet", str(tmp_path / "steps.txt")]) == 0
+    assert main(["run", "tombstone_gc", "crdtviz.models.variants:PlainSet", str(tmp_path / "steps.txt")]) == 0
     assert "5. b tries to purge" in capsys.readouterr().out

@@ -263,7 +263,7 @@ def test_a_number_is_a_time_without_a_warning_where_the_event_needs_one(text):
 
 def test_deleted_data_comes_back_as_the_manual_says(tmp_path, capsys):
     (tmp_path / "plain.txt").write_text("a adds x\na -> b\nb removes x\na -> b", encoding="utf-8")
-    assert main(["run", "tombstone_gc", "crdtviz.types.tombstone_gc:PlainSet", str(tmp_path / "plain.txt")]) == 0
+    assert main(["run", "tombstone_gc", "crdtviz.models.variants:PlainSet", str(tmp_path / "plain.txt")]) == 0
     assert says(capsys.readouterr().out, "4. … b shows x … Should be")
     purged = "a adds x\na -> b\nb removes x\nb purges\na -> b"
     assert Trace("tombstone_gc", "broken", purged, ["a", "b"]).view(5, "b") == ["x"]

@@ -47,7 +47,7 @@ def test_schedules_with_generated_names_read_back(family):
 
 def test_the_playground_opens_a_schedule_whose_replicas_are_pronouns():
     schedule = [("add", "her", "the"), ("merge", "her", "me")]
-    assert Playground("or_set", schedule, ["her", "me"]).told() == (schedule, ("her", "me"))
+    assert Playground("or_set", schedule, ["her", "me"]).draft.read() == (schedule, ("her", "me"))
 
 
 @pytest.mark.parametrize("name", ["oat milk", "todo: milk", 'the "best" one', "a, b", "milk (2)", "хлеб и соль"])

@@ -197,7 +197,7 @@ def test_other_promises():
 
 
 def test_a_class_is_found_by_its_name():
-    assert load("crdtviz.types.or_set:OrFixed") is OR
+    assert load("crdtviz.models:OrFixed") is OR
 
 
 class Package:

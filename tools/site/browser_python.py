@@ -89,7 +89,7 @@ def add_python(folder: Path, work: Path) -> None:
     known = lock["packages"]
     for entry in known.values():  # numpy and others: loaded from Pyodide's own address, by a cell that imports them
         entry["file_name"] = f"https://cdn.jsdelivr.net/pyodide/v{PYODIDE_VERSION}/full/{entry['file_name']}"
-    known["matplotlib"]["imports"] += ["crdtviz.figures", "crdtviz.pictures.figures"]  # only a cell's imports count
+    known["matplotlib"]["imports"] += ["crdtviz.pictures.figures"]  # only a cell's imports count
     known["networkx"]["depends"] = []  # it needs other libraries only for some functions
     pinned = {normal(one.name): one.version for one in distributions(path=[str(TOOLS)])}
     for name, needs in ADDED.items():

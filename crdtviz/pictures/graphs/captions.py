@@ -7,7 +7,8 @@ from typing import NamedTuple
 from ...base.words import capitalized, series
 from ...runs.diagnosis import WRONG_VIEW, Diagnosis, diagnose, have_same_updates
 from ...runs.trace import Trace
-from ...runs.verdicts import CORRECT, corrections, items, steps_that, unexplained_divergence, wrong_views
+from ...runs.verdicts import CORRECT, corrections, steps_that, unexplained_divergence, wrong_views
+from ...runs.wording import items
 from ...schedules.writing import predicate, sentence
 from ...types.notation import Tombstone
 from ...types.operations import sends_operations

@@ -57,9 +57,6 @@ def why_not_drawn(graphs: Sequence[StateGraph]) -> str:
     return f"The merge graph is too large to read ({size}): shorten the schedule, for example with shrink."
 
 
-too_large = why_not_drawn  # its former name
-
-
 class Drawing:
     """The picture of a column. It first says what room it needs. After `draw`, it has for each step:
 

@@ -11,7 +11,6 @@ from math import ceil
 from textwrap import dedent
 from typing import Any, NamedTuple
 
-from ...base.aliases import formerly
 from ...base.words import abridged, series, shown, unindented
 from ...models.common import fields_of
 from ...runs.calls import RecordedTrace
@@ -243,7 +242,6 @@ def _at_most(most: int, lines: list[Line]) -> list[Line]:
     return [*lines[: most - 1], rest]
 
 
-@formerly(rule="method")
 @lru_cache(maxsize=20)
 def source_lines(method: Any, *, always_named: bool = False) -> list[str]:
     """Return the source of a method without its docstring, or [].

@@ -3,25 +3,15 @@
 `invariant` checks and explains a purge, `drawing` has the pictures, and `schedules` says when a purge is safe.
 """
 
-from ...models.common import joined as joined
 from ...models.tombstone_gc import GcAttempt, GcBroken, GcFixed
-from ...models.tombstone_gc import TombstoneGc as TombstoneGc
 from ...models.variants import NeverPurges
-from ...models.variants import PlainSet as PlainSet
 from ...schedules.events import grammar
 from ..family import Family
 from ..notation import Notation, Tombstone
 from ..purging import Purging
-from .drawing import acknowledgements as acknowledgements
 from .drawing import confirmations, evidence, rows, stores
-from .drawing import decisive_tombstone as decisive_tombstone
-from .invariant import asked_and_acks as asked_and_acks
 from .invariant import outdated_acks, purge_results, purges_known
-from .invariant import unconfirmed as unconfirmed
-from .invariant import why_kept as why_kept
-from .schedules import NO_FORMER_MEMBER as NO_FORMER_MEMBER
-from .schedules import NO_OLD_STATE, broken_assumption, confirmed_removals, first_tombstone
-from .schedules import overtaken as overtaken
+from .schedules import NO_OLD_STATE, broken_assumption, confirmed_removals, first_tombstone, overtaken
 
 
 def rejoin(world, me, before):

@@ -12,11 +12,9 @@ from typing import Any
 import ipywidgets as w
 from markupsafe import Markup
 
-from ...base.aliases import formerly
 from ...base.errors import ScheduleError, check_name
 from ...base.guard import Case, Outcome, guarded
 from ...base.words import isolate, steps
-from ...compat.playgrounds import FormerPlayground
 from ...pictures.arguments import STEPS, check_picture
 from ...pictures.player import Player
 from ...runs.arrows import own_or_typed, with_arrows
@@ -61,7 +59,6 @@ def things(family: Family) -> Sequence[str]:
     return THINGS if any(keyed(roles) for roles in family.events.values()) else ITEMS
 
 
-@formerly(names="replicas")
 def in_line(replicas: Sequence[str]) -> str:
     """Write the names of replicas as in the field "Who takes part"."""
     return ", ".join(map(quoted, replicas))
@@ -87,7 +84,7 @@ def without_find(found: Found) -> str:
     return Markup("<details><summary>What was tried, and what is assumed</summary>{}</details>").format(str(found))
 
 
-class Playground(FormerPlayground, Form):
+class Playground(Form):
     """A widget to build a schedule by tapping phones, or to paste one, and see how each version handles it.
 
     family: the name of a data type, such as "or_set"; or a class of your own, which is shown next to the fixed version.
@@ -112,7 +109,6 @@ class Playground(FormerPlayground, Form):
     ScheduleError for an unknown data type, and for a class that fits no data type or fails on the simplest schedule.
     """
 
-    @formerly(story="schedule", names="replicas")
     def __init__(
         self,
         family: str | Callable = "lww_element_set",
