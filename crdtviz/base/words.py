@@ -111,14 +111,10 @@ def printable(line: str) -> str:
     )
 
 
-def shown(held: Any, number: str = "") -> str:
-    """Return stored data as short text, always in the same order: tables as `milk: 1`, tags and dots in brackets.
-
-    number: what the numbers in a table are; with "time", the text is `milk: time 1`.
-    """
+def shown(held: Any) -> str:
+    """Return stored data as short text, always in the same order: tables as `milk: 1`, tags and dots in brackets."""
     if isinstance(held, dict):
-        unit = f"{number} " if number else ""
-        entries = [f"{visible(key)}: {unit}{shown(item)}" for key, item in held.items()]
+        entries = [f"{visible(key)}: {shown(item)}" for key, item in held.items()]
         return "{" + ", ".join(sorted(entries)) + "}" if entries else "nothing"
     if isinstance(held, tuple):
         return "(" + ", ".join(map(shown, held)) + ")"

@@ -13,7 +13,7 @@ from threading import Event
 from typing import Any
 
 from ..base.words import amount
-from .downloads import REPLACED, Submission, single
+from .downloads import REPLACED, Submission
 from .exam import SECONDS, Test, not_marked, total
 from .files import CODE, Files
 from .process import mark_file
@@ -26,7 +26,7 @@ Result = dict[str, Any]
 
 
 def mark(
-    submission: Submission | Path,
+    submission: Submission,
     family: str,
     wanted: str,
     tests: Sequence[Test],
@@ -38,8 +38,6 @@ def mark(
 
     It also has the `file` that was marked, the `upload` with that file in it, and the files that are `unused`.
     """
-    if isinstance(submission, Path):
-        submission = single(submission)
     with TemporaryDirectory(prefix="crdtviz", ignore_cleanup_errors=True) as scratch:
         folder = Path(scratch).resolve()
         files = Files(submission.uploads, folder / "files")  # a copy, because students' code may write there

@@ -13,10 +13,10 @@ from ..base.errors import ScheduleError
 from ..base.words import amount, series
 from .archives import is_archive, with_real_names
 from .choices import mark
-from .downloads import NO_STUDENT, Download, Submission, why_no_submission
+from .downloads import NO_STUDENT, Download, Submission
 from .exam import SECONDS, exam, shares, total
 from .feedback import write_page
-from .files import CODE_ENDING, contents
+from .files import CODE_ENDING
 from .namesakes import with_namesakes
 from .results import EarlierRun, Row, page_names, some, write_table, write_unused
 
@@ -136,13 +136,3 @@ def _student(row: Row, rows: Sequence[Row]) -> str:
     if row["name"] and row["id"] and is_shared:
         return f"{row['name']} ({row['id']})"
     return str(row["name"] or row["id"])
-
-
-def submissions(folder: Path) -> list[Path]:
-    """Return the programs, folders and archives in a folder, or a single file. `Download` also knows whose they are."""
-    if folder.is_file():
-        return [folder]
-    found = [path for path in contents(folder) if not why_no_submission(path)] if folder.is_dir() else []
-    if not found:
-        raise ScheduleError(f"{folder} has no submissions: put .py files, notebooks, folders or archives there")
-    return found

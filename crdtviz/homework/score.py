@@ -129,12 +129,12 @@ def _try_random_schedules(
     return passes, "A schedule that reached its time limit counts as failed."
 
 
-def growth(family: Family, version: type, *, seconds: float = inf) -> str | None:
+def growth(family: Family, version: type) -> str | None:
     """Return how much a replica grows while two of them add and remove the same element again and again, if it does.
 
     Counters may get longer, so a little growth is none. A program that stops is measured until then.
     """
-    sizes, _ = _sizes(family, version, seconds)
+    sizes, _ = _sizes(family, version, inf)
     return _growth_in(sizes)
 
 

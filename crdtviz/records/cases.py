@@ -119,11 +119,6 @@ def as_answer(result: Result) -> Any:
     return describe(result.error) if result.failed else result.value
 
 
-def answer(family: str | Family, version: Version, case: Fixture) -> Any:
-    """Return the answer of a version to a case, or a text that says why there is none."""
-    return as_answer(run_case(family, version, case))
-
-
 def run_cases(
     family: str | Family,
     version: Version,
@@ -155,18 +150,14 @@ def _takes_states(family: Family, version: type) -> bool:
     return hasattr(version, family.rule) or caller_of_rule in overridden(version, family.base)
 
 
-def answers(
-    family: str | Family,
-    version: Version,
-    variant: int | None = None,
-) -> list[dict[str, Any]]:
+def answers(family: str | Family, version: Version) -> list[dict[str, Any]]:
     """Return the results of a version on the published cases, as dictionaries: check, actual, expected, passed.
 
-    With `variant` (1 to 5), only the cases of that variant. The list is empty if no case applies: the cases of
-    causal_context and tombstone_gc need a subclass of the family's base class, and a family with another promise, such
-    as `lww_element_set:remove-wins`, has no cases. Raises ScheduleError for an unknown name.
+    The list is empty if no case applies: the cases of causal_context and tombstone_gc need a subclass of the family's
+    base class, and a family with another promise, such as `lww_element_set:remove-wins`, has no cases. Raises
+    ScheduleError for an unknown name.
     """
-    return [observation(case, result) for case, result in run_cases(family, version, variant)]
+    return [observation(case, result) for case, result in run_cases(family, version)]
 
 
 def observation(case: Fixture, result: Result) -> dict[str, Any]:

@@ -23,7 +23,7 @@ from .doubts import Doubt, Step, doubts, names_after_reset
 from .events import COUNT_ROLES, EVENTS, Grammar, event_place, keyed, with_common
 from .forms import SYNONYMS
 from .phrases import OUR_CLOCK, Reader, between_semicolons
-from .refusals import check_separated, not_understood, refuse
+from .refusals import check_separated, not_understood
 from .tables import ITEM, SEPARATORS, columns, empty_cell, header, labelled
 from .tokens import IN_FRONT, INVISIBLE, plain_text, undecorated
 from .writing import LINKS, SAYS, WHOSE
@@ -93,13 +93,6 @@ def decoded(data: bytes) -> str:
                 return data.decode("cp1252")
         at = f"byte {error.start + 1} is 0x{data[error.start]:02x}"
         raise ScheduleError(f"not UTF-8 text ({at}); save it as UTF-8") from None
-
-
-def parse(text: str, grammar: Grammar) -> Parsed:
-    """Parse the text of a schedule. Raises ScheduleError if it cannot be read at all."""
-    parsed = parse_with_doubts(text, grammar).parsed
-    refuse(unreadable(parsed.events))
-    return parsed
 
 
 def unreadable(events: Any) -> list[ScheduleError]:

@@ -29,7 +29,6 @@ from .forms import (
     forms_of,
     stems,
 )
-from .samples import sample_event
 from .tokens import ARROWS, CALL, Token, as_sentence, joined, tokens_of, undecorated
 from .writing import LINKS
 
@@ -50,12 +49,6 @@ LONGEST = 500  # most tokens in a sentence; a name such as x=1 has several
 POSITION = re.compile(r"\d{1,8}")  # a longer number is a time
 NEXT_TO_AN_ARROW = Form("merge", ("source",), ("{0}!",))
 MERGE_CALL = re.compile(rf"\s*(?:{'|'.join(SYNONYMS['merge'].split())})\s*\(", re.IGNORECASE)
-
-
-def example(grammar: Grammar) -> str:
-    """Return a line with the first event of a grammar: `add phone milk`."""
-    kind, roles = next(iter(grammar.items()))
-    return " ".join(map(str, sample_event(kind, roles, {})))
 
 
 class Reader:
@@ -161,10 +154,6 @@ class Reader:
         for step in self.steps(line):
             events += single_steps(step.event, self.grammar, len(events), step.amount)
         return events
-
-    def told(self, rest: str) -> list[list]:
-        """Return the events of a single sentence, such as `tablet merges phone's copy`."""
-        return [step.event for step in self.sentence(tokens_of(rest), "")]
 
     def steps(self, line: str) -> list[Step]:
         """Return the events of a line as `events` does, each with what is known about how it was written."""

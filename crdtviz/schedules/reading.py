@@ -127,7 +127,7 @@ def as_reading(schedule: Any, grammar: Grammar) -> Reading:
         return schedule
     if hasattr(schedule, "schedule"):  # such as the result of a hunt
         raise ScheduleError(f"a {type(schedule).__name__} is not a schedule; pass its attribute .schedule")
-    return Reading(schedule if isinstance(schedule, Parsed) else Parsed(schedule), [])
+    return Reading(Parsed(schedule), [])
 
 
 def parse_text(text: str, grammar: Grammar) -> Any:
@@ -154,7 +154,7 @@ def named_replicas(schedule: Any, grammar: Grammar) -> list[str]:
         if role == "source" and name not in uses:
             idle.add(name)
         uses.setdefault(name, []).append(number)
-    if isinstance(schedule, (str, Parsed, Reading)) and len(uses) <= NAMES:
+    if isinstance(schedule, (str, Reading)) and len(uses) <= NAMES:
         check_names(events, uses, idle, lines, grammar=grammar)
     for doubt in doubts:
         if doubt.replica:

@@ -26,7 +26,6 @@ class Looks:
     telling: whether what the fixed version stores would give the rule away to a learner.
     private: the attributes that a merge never copies. Replicas that differ only in these have equal states.
     unordered: the attributes that are lists whose order means nothing. They are sorted before states are compared.
-    number: what the numbers in the tables of a replica are, for example "time". Only `Player.stored` uses it.
     stores: yields short lines for the box of a replica in a merge graph. By default, its attributes, except `private`.
         If it is a `Notation`, boxes have compact rows of fields instead; see `notation.py`.
     signs: how a timeline labels its own kinds of events, as (sign, text). `{2}` is the argument after the replica.
@@ -38,7 +37,6 @@ class Looks:
     open: bool = True
     telling: bool = False
     private: tuple[str, ...] = ("me", "members")
-    number: str = ""
     stores: Callable[[Any], Iterable[str]] | None = None
     omissions: Callable[[Any, Any], Iterable[str]] | None = None
     unordered: tuple[str, ...] = ()

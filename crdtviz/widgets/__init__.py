@@ -2,8 +2,8 @@
 
 These files belong to the core:
 `walkthrough` puts controls above the comparison of the three versions. `examples` has the schedules that it offers,
-`typed_steps` reads and writes the text in its `steps_field`, and `next_steps` fills its menu. `panel` is the base class
-of all widgets, and `own_code` runs a user's rule or class for them.
+`typed_steps` reads and writes the text of its steps, and `next_steps` fills its menu. `panel` is the base class of
+all widgets, and `own_code` runs a user's rule or class for them.
 
 The others are extras:
 `workshop` tests a learner's rule, and `hints` chooses a hint from `hints.toml`. `exercises` checks smaller answers,

@@ -34,9 +34,9 @@ WIRES: Any = PAGES.get_template("wires.html").module  # its macros
 ROWS = {"merge": "merges", "purge": "rare"}  # where the button of an event is, if `row_of` has no other rule for it
 
 
-def untimed(event: Event, family: Family, without: tuple[str, ...] = ("timestamp",)) -> Event:
+def untimed(event: Event, family: Family) -> Event:
     """Return an event without its timestamp, which depends on when the button is tapped."""
-    return family.without(event, *without)
+    return family.without(event, "timestamp")
 
 
 def key_of(event: Event, family: Family) -> Event:

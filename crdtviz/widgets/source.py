@@ -16,40 +16,24 @@ from ..base.words import short, unindented
 class Program(str):
     """Python source, which a notebook shows with syntax highlighting."""
 
-    whole = ""  # the class that it is a part of, as Markdown, to unfold below
-
     def _repr_markdown_(self) -> str:
-        code = f"```python\n{self}\n```"
-        rest = f"\n\n<details><summary>The whole class</summary>\n\n{self.whole}\n\n</details>"
-        return code + rest if self.whole else code
+        return f"```python\n{self}\n```"
 
 
-def program(
-    *parts: Any,
-    only: Sequence[str] = (),
-    whole: type | None = None,
-    imports: Sequence[Any] = (),
-) -> Program:
+def program(*parts: Any, imports: Sequence[Any] = ()) -> Program:
     """Return the source code of classes and functions, for a notebook to show.
 
     parts: the classes and functions.
-    only: the methods to show in full, by name; of the others, only the signature is shown. By default, all of them.
-    whole: a class whose source can be unfolded below, for example the one that a method belongs to.
     imports: classes and functions that the parts need. The source begins with a line that imports each.
 
-    For example, `program(MvRegister, only=["write"])` or `program(MvRegister.write, whole=MvRegister)`.
+    For example, `program(MvRegister)` or `program(MvRegister.write)`.
     """
     gap = "\n\n\n" if isinstance(parts[0], type) else "\n\n"
     sources = [unindented(_source(part)).rstrip() for part in parts]
-    if only:
-        sources = [folded(source, only) for source in sources]
     if imports:
         lines = [f"from {needed.__module__} import {needed.__name__}" for needed in imports]
         sources.insert(0, "\n".join(lines))
-    source = Program(gap.join(sources))
-    if whole:
-        source.whole = program(whole)._repr_markdown_()
-    return source
+    return Program(gap.join(sources))
 
 
 def _source(part: Any) -> str:
@@ -89,15 +73,3 @@ def _definitions(name: str) -> Iterator[tuple[str, ast.ClassDef]]:
             for node in ast.walk(tree):
                 if isinstance(node, ast.ClassDef) and node.name == name:
                     yield cell, node
-
-
-def folded(source: str, only: Sequence[str]) -> str:
-    """Return the source of a class with `...` as the body of every method that is not in `only`."""
-    lines = source.splitlines()
-    for part in reversed(ast.parse(source).body[0].body):  # type: ignore[attr-defined]
-        if isinstance(part, ast.FunctionDef) and part.name not in only:
-            indent = " " * part.col_offset
-            returns = f" -> {ast.unparse(part.returns)}" if part.returns else ""
-            signature = f"{indent}def {part.name}({ast.unparse(part.args)}){returns}: ..."
-            lines[part.lineno - 1 : part.end_lineno] = [signature]
-    return "\n".join(lines)

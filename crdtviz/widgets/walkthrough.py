@@ -32,7 +32,6 @@ from .examples import Example, example, further_example, published_examples
 from .next_steps import next_steps
 from .own_code import kept_counterexample, run_versions
 from .panel import STYLE, TEMPLATES, Panel, paragraphs
-from .steps_field import StepsField
 from .typed_steps import read_steps, shifted, split_steps, write_steps
 
 FIRST, EDITED = "The lesson's example", "Your own steps"  # in the list of examples
@@ -140,7 +139,7 @@ class Walkthrough(Panel):
         """Create the controls, and return their rows."""
         self.example = w.Dropdown(options=list(self._examples), description="Example")
         self.example.observe(partial(self._perform, self._load), "value")
-        self.steps = StepsField(self._chosen.steps)
+        self.steps = w.Textarea(self._chosen.steps, description="Steps", rows=2, continuous_update=False)
         self.steps.observe(partial(self._perform, self._edit), "value")
         self.then = w.Dropdown(options=self._menu(), description="Then").add_class("crdtviz-then")
         self.then.observe(partial(self._perform, self._use_menu), "value")

@@ -195,16 +195,6 @@ class Workshop:
         return str(self.report.reason)
 
     @property
-    def tried(self) -> str:
-        """What the search has tried, if it found no counterexample."""
-        return str(self.report.more.get(TRIED, ""))
-
-    @property
-    def consequence(self) -> str:
-        """The folded note on which law the counterexample violates, or "" if there is none."""
-        return str(self.report.more.get(CONSEQUENCE, ""))
-
-    @property
     def name(self) -> str:
         """The name under which hints and marks know the data type."""
         return name_in_records(self.family) or find(self.family).title

@@ -9,8 +9,9 @@ from unicodedata import normalize
 import pytest
 
 from crdtviz import ScheduleError
-from crdtviz.homework.downloads import Download
-from crdtviz.homework.marking import mark, mark_folder
+from crdtviz.homework.choices import mark
+from crdtviz.homework.downloads import Download, single
+from crdtviz.homework.marking import mark_folder
 from crdtviz.homework.results import page_names
 from tests import says
 from tests.cases import slow, slow_except
@@ -296,7 +297,7 @@ def test_a_download_that_cannot_be_read_changes_nothing(content, said, tmp_path)
 
 @pytest.fixture
 def result_of(samples):
-    return lambda folder: mark(folder, "or_set", "MySet", samples("or_set"), Event(), seconds=BRIEF)
+    return lambda folder: mark(single(folder), "or_set", "MySet", samples("or_set"), Event(), seconds=BRIEF)
 
 
 @pytest.mark.slow

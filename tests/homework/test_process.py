@@ -5,8 +5,9 @@ from threading import Event
 
 import pytest
 
+from crdtviz.homework.choices import mark
+from crdtviz.homework.downloads import single
 from crdtviz.homework.exam import total
-from crdtviz.homework.marking import mark
 from tests.homework.mocks import BRIEF, HERE
 
 
@@ -22,11 +23,11 @@ def macos(monkeypatch):
 
 @pytest.mark.slow
 def test_a_submission_is_marked_although_its_group_cannot_be_signalled(macos, samples):
-    result = mark(HERE / "right_tags.py", "or_set", "MySet", samples("or_set"), Event(), seconds=BRIEF)
+    result = mark(single(HERE / "right_tags.py"), "or_set", "MySet", samples("or_set"), Event(), seconds=BRIEF)
     assert total(result) == 100
 
 
 def test_a_process_that_does_not_end_is_stopped_although_its_group_cannot_be_signalled(macos, monkeypatch, samples):
     monkeypatch.setattr("crdtviz.homework.process.SECONDS", 0)
-    result = mark(HERE / "endless_rem.py", "or_set", "MySet", samples("or_set"), Event())
+    result = mark(single(HERE / "endless_rem.py"), "or_set", "MySet", samples("or_set"), Event())
     assert result["unmarked"]

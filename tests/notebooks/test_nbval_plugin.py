@@ -41,7 +41,6 @@ CELLS = {
     "stripped print": new_code_cell("print('Test passed.')"),
     "stripped but counted": new_code_cell("1 + 1", execution_count=1),
     "program": changed_program("program(OrSet)", program(OrSet), "def merge"),
-    "whole class": changed_program("program(OrSet.add, whole=OrSet)", program(OrSet.add, whole=OrSet), "def merge"),
     "string": stored(f"poem = {POEM!r}\npoem", {"text/plain": repr(POEM.replace("line 77", "former"))}),
 }
 
@@ -78,7 +77,7 @@ def test_without_a_path_the_lessons_and_the_exercises_are_replayed_and_nothing_e
     assert {REPOSITORY / file for file in files} == {*EVERY, RESULTS} and listed.returncode == 0
 
 
-@pytest.mark.parametrize("name", ["program", "whole class", "string"])
+@pytest.mark.parametrize("name", ["program", "string"])
 def test_a_changed_text_is_compared_line_by_line(reports, name):
     (removed,) = re.findall(r"^-(?!--).*", reports[name], re.MULTILINE)
     assert "former" in removed

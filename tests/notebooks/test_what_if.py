@@ -5,7 +5,7 @@ import re
 import pytest
 
 from crdtviz import Trace
-from crdtviz.records.cases import RECORDS, answer, fixtures
+from crdtviz.records.cases import RECORDS, fixtures, run_case
 from tests.cases import slow_except
 from tests.notebooks.cells import Sources
 from tests.notebooks.lessons import LESSONS, WITH_VERSIONS, prose
@@ -115,7 +115,7 @@ def test_the_attempt_fails_the_published_case_that_the_answer_names(path):
     family = path.stem[3:]
     (name,) = re.findall(r"\*(.+?)\*", Sources(path)["record"])
     (case,) = [case for case in fixtures(family) if case.case == name and case.variant == 1]
-    assert answer(family, "attempt", case) != case.expected
+    assert run_case(family, "attempt", case).value != case.expected
 
 
 @pytest.mark.parametrize("path", LESSONS[:3], ids=lambda path: path.stem)

@@ -210,13 +210,11 @@ def test_another_word_for_fields_gets_the_right_one():
         timeline(Trace("or_set", "fixed", "add a x"), states="field")
 
 
-def test_a_phone_has_the_same_rows_and_stored_keeps_its_results():
+def test_a_phone_has_the_same_rows():
     player = Player("or_set", "add a x; add a y; rem a x", versions=OwnTombstones)
     (trace,) = player.traces
     live = [text for text, _, _ in dict(storage(trace, 3)[0])["live"]]
     assert live == ["(x, (a, 1))", "gone", "(y, (a, 2))"]
-    expected = [("count", "2", True), ("live", "(x, (a, 1)), (y, (a, 2))", True), ("buried", "nothing", False)]
-    assert player.stored(trace, 2, "a") == expected
 
 
 @pytest.mark.parametrize("markup", ["<img src=x>", "$x^{$", "&amp;"])

@@ -5,7 +5,7 @@ import json
 import pytest
 
 from crdtviz import FAMILIES, ScheduleError, read_schedule, show_schedule
-from crdtviz.schedules.formats import is_json, parse
+from crdtviz.schedules.formats import is_json, parse_with_doubts
 from crdtviz.schedules.phrases import Reader
 from tests import says
 from tests.schedules.messages import read
@@ -244,14 +244,9 @@ def test_a_time_in_json_may_be_0():
 
 def test_json_keeps_its_clocks_and_a_parsed_text_can_be_checked_later():
     text = " " + json.dumps({"schedule": [["add", "a", "x"]], "clocks": {"a": -5}})
-    parsed = parse(text, OR_SET)
-    assert is_json(text) and not is_json("add a x") and parsed.clocks == {"a": -5}
-    assert read_schedule(parsed, ["a"], OR_SET)[0] == [("add", "a", "x")]
-
-
-def test_a_reader_gives_the_events_of_a_line_or_a_sentence():
-    reader = Reader(OR_SET)
-    assert reader.events("1. ana adds tea") == reader.told("ana adds tea") == [["add", "ana", "tea"]]
+    reading = parse_with_doubts(text, OR_SET)
+    assert is_json(text) and not is_json("add a x") and reading.parsed.clocks == {"a": -5}
+    assert read_schedule(reading, ["a"], OR_SET)[0] == [("add", "a", "x")]
 
 
 @pytest.mark.parametrize(

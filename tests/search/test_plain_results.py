@@ -14,7 +14,7 @@ def crashes(self, replica, element, counter):
 
 def workshop(rule):
     result = Workshop("or_set", rule)
-    names = "solved reason said page words hints tried consequence score"
+    names = "solved reason said page words hints score"
     return {name: getattr(result, name) for name in names.split()}
 
 

@@ -8,6 +8,7 @@ import pytest
 from crdtviz import FAMILIES, BreakIt, Player, Playground, ScheduleError, Trace, Workshop, hunt, load, marks, seek
 from crdtviz.cli.entry import main
 from crdtviz.homework.score import growth
+from crdtviz.pictures.player.screens import storage
 from crdtviz.types import find
 from tests import says
 from tests.cases import slow
@@ -177,7 +178,7 @@ def test_a_data_type_with_more_events_is_tested_with_updates_and_merges(family):
 @pytest.mark.slow
 def test_pictures_and_widgets_show_the_class_itself():
     player = Player("counter", "increment a\nmerge a b", ["a", "b"], [Sum, "fixed"], graph=True)
-    assert "Sum" in player.html() and player.stored(player.traces[0], 2, "b") == [("total", "1", True)]
+    assert "Sum" in player.html() and [field for field, _ in storage(player.traces[0], 2)[1]] == ["total"]
     assert "SendsItsTotal" in Workshop("counter", SendsItsTotal).page
     assert Playground(SendsItsTotal).kind.value == "counter"
     game = BreakIt("counter", SendsItsTotal, ["a", "b"])

@@ -7,6 +7,7 @@ import pytest
 from crdtviz import FAMILIES, BreakIt, Player, Playground, ScheduleError, Trace, Workshop, hunt, read_schedule, seek
 from crdtviz.models import Text, TextFixed
 from crdtviz.schedules import grammar
+from crdtviz.widgets.report import CONSEQUENCE
 from tests import says
 from tests.cases import slow_except
 from tests.meaning import first_wrong_text
@@ -259,7 +260,7 @@ def test_a_space_is_visible_in_a_verdict():
 def test_a_learner_is_told_where_place_stopped_and_sees_no_fixed_text():
     workshop = Workshop("text", SkipsOne.place)
     assert says(workshop.words[-1], "before … child of")
-    assert says(workshop.consequence, "both orders … earlier step")
+    assert says(workshop.report.more[CONSEQUENCE], "both orders … earlier step")
     assert "should show" not in workshop.reason, "either order can be right"
     assert ">fixed<" not in workshop.page
 

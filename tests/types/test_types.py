@@ -149,7 +149,7 @@ def test_tables_are_joined_and_shown_in_one_order():
     assert list(joined(one, other).items()) == [("a", 1), ("b", 2), ("c", 1), ("d", 2), ("e", 1)]
     assert shown(one) == shown({name: 1 for name in sorted(names)}) == "{a: 1, b: 1, c: 1, d: 1, e: 1}"
     assert shown({("d", 1), ("b", 2), ("a", 3), ("c", 4)}) == "(a, 3), (b, 2), (c, 4), (d, 1)"
-    assert shown({"milk": 1}, "time") == "{milk: time 1}" and shown(set()) == shown({}) == "nothing"
+    assert shown(set()) == shown({}) == "nothing"
 
 
 def test_no_address_is_ever_shown():

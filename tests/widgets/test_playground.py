@@ -289,11 +289,6 @@ def test_the_data_type_of_a_class_follows_from_its_methods():
         Playground(either)
 
 
-def test_another_law_belongs_to_a_hunt():
-    with pytest.raises(ScheduleError, match="hunt.*law='agrees'"):
-        Playground(Forgetful, "or_set", law="agrees")
-
-
 @pytest.mark.parametrize(
     ("method", "advice"), [("increment", "counter … decrement"), ("insert", "text … delete"), ("set", "lww_map … rem")]
 )

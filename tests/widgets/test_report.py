@@ -13,6 +13,7 @@ from crdtviz.records.failed_tests import MOST
 from crdtviz.runs.merge_laws import violated_law
 from crdtviz.runs.wording import contrast
 from crdtviz.widgets import stories
+from crdtviz.widgets.report import CONSEQUENCE
 from tests import says
 from tests.cases import everyday, slow
 from tests.widgets.answers import PEOPLE, Operations, both_ways, loops, raises, right
@@ -123,8 +124,9 @@ def test_tests_are_not_said_to_miss_a_mistake_if_none_was_found():
 @pytest.mark.parametrize(("family", "rule"), [(LWW, both_ways), ("counter", Maximum)])
 def test_the_evidence_for_a_law_is_folded_if_a_cause_is_named(family, rule):
     workshop = judged(family, rule)
-    assert workshop.consequence and not workshop.report.notes
-    assert Markup(page(workshop)).unescape().count(workshop.consequence) == 1
+    consequence = str(workshop.report.more[CONSEQUENCE])
+    assert consequence and not workshop.report.notes
+    assert Markup(page(workshop)).unescape().count(consequence) == 1
 
 
 def test_an_error_does_not_blame_self_for_a_name_that_source_lacks():
@@ -283,9 +285,3 @@ def test_harmless_spellings_of_a_vector_are_accepted(answer):
 def test_a_wrong_answer_to_a_small_exercise_gets_the_card(name, answer):
     exercise = Exercise(name, answer)
     assert card(exercise).startswith("✗ Not yet") and page(exercise).count("<b>") == 1
-
-
-def test_the_folded_texts_are_still_attributes_of_a_workshop():
-    passed, failed = judged(LWW, right), judged("mv_register", lambda self: {})
-    assert passed.tried and passed.tried in passed.said[-1] and not passed.consequence
-    assert failed.consequence and failed.consequence in failed.said and not failed.tried

@@ -4,6 +4,7 @@ import pytest
 
 from crdtviz import Player, Trace, Workshop
 from crdtviz.models import CounterFixed, DeltaAttempt, MvFixed, joined
+from crdtviz.widgets.report import CONSEQUENCE
 from tests import says
 
 
@@ -140,7 +141,8 @@ def test_a_rule_with_right_screens_and_other_data_gets_a_remark(no_search):
 
 
 def test_a_purge_is_not_blamed_for_storing_less():
-    assert not Workshop("tombstone_gc", lambda self, devices, reporters, departed: devices and reporters).consequence
+    workshop = Workshop("tombstone_gc", lambda self, devices, reporters, departed: devices and reporters)
+    assert not workshop.report.more.get(CONSEQUENCE)
 
 
 def test_a_repeated_remark_begins_with_the_step_that_it_is_about():

@@ -1,12 +1,11 @@
 """Unusual but valid input to the widgets and pictures, and input that only looks valid."""
 
-import ast
 from html import unescape
 
 import pytest
 from matplotlib.figure import Figure
 
-from crdtviz import BreakIt, Exercise, Player, Playground, Quiz, ScheduleError, Trace, program
+from crdtviz import BreakIt, Exercise, Player, Playground, Quiz, ScheduleError, Trace
 from crdtviz.pictures.arguments import STEPS
 from crdtviz.pictures.player.graph import draw_merge_graph
 from tests import says
@@ -59,29 +58,6 @@ def test_options_without_replies_are_refused(options):
 def test_an_item_that_looks_like_a_tombstone_arrives_as_an_item(family, item):
     player = Player(family, [("add", "a", item), ("merge", "a", "b")], ["a", "b"], "fixed")
     assert player.step(2)["worlds"][0]["load"]["came"] == [f"+ {item}"]
-
-
-class Long:
-    def first(
-        self,
-        one: int,
-        other: str = "a: b",
-    ) -> int:
-        return one
-
-    @staticmethod
-    def second(one):  # a remark
-        return one
-
-    def third(self):
-        return 3
-
-
-@pytest.mark.parametrize("shown", ["first", "third"])
-def test_a_folded_method_keeps_its_whole_signature(shown):
-    methods = ast.parse(program(Long, only=[shown])).body[0].body
-    assert [len(method.args.args) for method in methods] == [3, 1, 1]
-    assert [method.name for method in methods if isinstance(method.body[0], ast.Return)] == [shown]
 
 
 def test_results_of_numpy_are_judged():

@@ -240,13 +240,7 @@ def test_a_cell_that_runs_again_closes_what_it_showed(monkeypatch):
 
 def test_program_returns_the_source():
     assert "def merge(self, source):" in program(FAMILIES["lww_element_set"].fixed)
-
-
-def test_a_method_is_shown_with_its_class_to_unfold():
-    family = FAMILIES["causal_context"]
-    shown = program(family.fixed.merge, whole=family.base)
-    assert shown.startswith("def merge(self, source):") and "class DeltaSet" not in shown
-    assert shown._repr_markdown_().count("<details>") == 1 and "class DeltaSet" in shown._repr_markdown_()
+    assert program(FAMILIES["causal_context"].fixed.merge).startswith("def merge(self, source):")
 
 
 def test_the_game_with_the_fixed_version_says_what_to_tap_until_the_phones_converge():

@@ -26,7 +26,7 @@ from .graph import graph_view
 from .pages import PAGES, CellOutput, render
 from .quiz import question
 from .rules import Rules
-from .screens import attributes, screen, storage, transfer
+from .screens import screen, storage, transfer
 from .signs import sign_meanings, sign_of, timeline_widths
 
 EXPLAINS = ("nothing", "convergence", "faults", "storage")
@@ -289,11 +289,6 @@ class Player(CellOutput):
             "left": gone(trace.worlds[k][name]),
             "letter": self.letters[version][k][name] if self.letters else "",
         }
-
-    def stored(self, trace: Trace, k: int, name: str) -> list[tuple[str, str, bool]]:
-        """Return the attributes of a replica after k events, as (name, value as text, whether event k changed it)."""
-        k = step_number(k, self.schedule)
-        return list(attributes(trace, k, name))
 
     def verdict(self, trace: Trace, k: int) -> Verdict:
         """Return how a version did after k events, with as much explanation as this player gives."""

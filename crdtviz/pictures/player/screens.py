@@ -7,12 +7,10 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
 from ...base.words import amount, shown, visible
-from ...models.common import fields_of
 from ...runs.diagnosis import must_only_agree
 from ...runs.trace import Trace
 from ...schedules.events import Event
 from ...types.notation import Tombstone
-from ...types.operations import without_log
 from ..fields import GONE, Row, Table
 from ..messages import removals
 from ..replicas import field_history
@@ -195,13 +193,3 @@ def _row_as_boxes(row: Row) -> Iterator[tuple[str, str, str]]:
     yield row.text, state, ""
     if row.mark == "removed":
         yield GONE, "none", ""
-
-
-def attributes(trace: Trace, k: int, name: str) -> Iterator[tuple[str, str, bool]]:
-    """Yield the result of `Player.stored`, on whose wording programs may rely. No picture uses it."""
-    worlds = trace.worlds[k], trace.worlds[max(k - 1, 0)]
-    held = (fields_of(without_log(world[name])) for world in worlds)
-    now, before = ({label: shown(part, trace.family.number) for label, part in parts.items()} for parts in held)
-    for label, text in now.items():
-        if label not in ("me", "members"):
-            yield label, text, text != before.get(label)

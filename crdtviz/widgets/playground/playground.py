@@ -94,7 +94,6 @@ class Playground(Form):
     data_type: the name of the data type that your class implements. It is needed only if the methods of the class fit
         several, or if you give a function that stands for the rule. `Playground(MySet, "or_set")` works as well,
         in either order.
-    law: only "shows": a playground compares every screen with the fixed version. `hunt` checks other properties.
     simple: True shows only the phones, *Undo*, *Start again* and the comparison of the versions, as in the lessons.
         There is no box in which to correct the schedule, so an invalid one raises ScheduleError.
     elements: the new items that the phones offer, one after the other. By default, those of a shopping list.
@@ -115,13 +114,10 @@ class Playground(Form):
         schedule: str | Sequence[Event] | Callable = "",
         replicas: Sequence[str] | None = None,
         data_type: str = "",
-        law: str = "shows",
         *,
         simple: bool = False,
         elements: Sequence[str] = (),
     ):
-        if law != "shows":
-            raise ScheduleError(f"a playground compares with the fixed version; for that law, use hunt(…, law={law!r})")
         if callable(schedule):
             if callable(family):
                 raise ScheduleError("a playground shows one class or rule of your own; compare several in a Player")
