@@ -523,15 +523,6 @@ def test_only_the_links_to_do_count_as_exercises_also_below_a_banner(chromium, w
     window.close()
 
 
-def test_a_link_to_the_counter_of_lesson_06_leads_to_lesson_07(chromium, without_python):
-    window = Chromium(chromium)
-    window.goto(f"{without_python}live/notebooks/index.html?path=06_playground.ipynb#counter")
-    top = "document.querySelector('[data-jupyter-id=Build-a-counter]')?.getBoundingClientRect().top"
-    Visitor(window).wait(f"Math.abs({top}) < innerHeight")
-    assert window.run("location.search") == "?path=07_counter.ipynb"
-    window.close()
-
-
 ALL_DRAWN = """document.fonts.status == "loaded" && jupyterapp.shell.currentWidget.content.widgets.every(cell => {
   const drawn = [...cell.node.querySelectorAll(".jp-RenderedMarkdown, .jp-OutputArea-output")];
   return drawn.length >= (cell.model.outputs?.length ?? 1) && drawn.every(part => part.hasChildNodes());
@@ -598,12 +589,6 @@ def test_a_lesson_never_upgrades_its_database(chromium, without_python):
         learner.tap("Reset lesson")
         learner.see("My copy 1")
         assert [database["version"] for database in window.run("indexedDB.databases()")] == [1]
-
-
-@pytest.mark.everyday
-def test_a_cached_page_of_an_earlier_release_finds_the_files_that_it_loads(site):
-    for name in ("first.js", "live.js", "live.css"):
-        assert (site / "live" / name).is_file(), name
 
 
 @pytest.mark.everyday

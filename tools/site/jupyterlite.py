@@ -104,7 +104,7 @@ def add_our_part(folder: Path) -> None:
     for path in OURS.iterdir():
         if path.suffix == ".css":
             (folder / path.name).write_text(read_sheet(path), encoding="utf-8")
-        elif path.name not in ("failures.js", "storage.js", "unpack.js"):
+        elif path.name not in ("failures.js", "first.js", "storage.js", "unpack.js"):
             shutil.copy(path, folder)
     worker = folder / "service-worker.js"
     worker.write_text((OURS / "unpack.js").read_text() + worker.read_text())

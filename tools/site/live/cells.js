@@ -1,14 +1,10 @@
 // The cells: a ▶ for each, and links that lead to the right place.
-import { HERE, LESSON, app, bar, context, notebook, open, pause, session, until } from "./lesson.js";
+import { HERE, app, bar, context, notebook, open, pause, session, until } from "./lesson.js";
 
 const buttons = new Map(); // by cell
 
-// Whether a cell needs its button even if its code is folded. The check in a saved lesson 04 of version 0.12 has no
-// stored result, and a walkthrough has no "What if" after a stopped run.
-function hasToBeRun(cell) {
-  const isCheck = cell.model.getMetadata("tags")?.includes("nbval-ignore-output");
-  return isCheck || cell.model.sharedModel.getSource().includes("Walkthrough(");
-}
+// Whether a cell needs its button even if its code is folded. A walkthrough has no "What if" after a stopped run.
+const hasToBeRun = cell => cell.model.sharedModel.getSource().includes("Walkthrough(");
 
 function addButtons() {
   for (const cell of notebook.widgets) {
@@ -91,9 +87,6 @@ addEventListener("visibilitychange", () => {
   localStorage.setItem(PLACE, first.model.id);
 });
 
-// A link to an exercise that has moved leads to its new lesson, unless the learner's saved one still has it.
-const MOVED = { "06_playground.ipynb#counter": "07_counter.ipynb#counter" };
-
 // `#cell-12` in the address, from a lesson's page, runs this cell, and shows it with the text above.
 // `#Glossary` shows the cell with that heading, but not after a reload: the reader may have moved on.
 const asksFor = named(location.hash.slice(1));
@@ -105,8 +98,6 @@ if (asksFor > 0) {
   run(notebook.widgets[asksFor]);
 } else if (heading > 0 && !reloaded) {
   show(heading);
-} else if (MOVED[LESSON + location.hash]) {
-  location.replace(`?path=${MOVED[LESSON + location.hash]}`);
 } else if (location.hash != "#reset" && named(localStorage.getItem(PLACE)) > 0) {
   show(named(localStorage.getItem(PLACE)));
 }

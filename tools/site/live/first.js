@@ -2,8 +2,7 @@
 // loads the same files uncompressed.
 //
 // If that worker is replaced, WebKit cancels its downloads, and the lesson never opens. This script is written into the
-// page itself, so that it cannot be one of those downloads. The site also has it as a file, because a browser may still
-// have a page from before 0.14.0, which imports it.
+// page itself, so that it cannot be one of those downloads.
 
 const { serviceWorker } = navigator;
 if (serviceWorker?.controller) {
