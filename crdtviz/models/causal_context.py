@@ -40,8 +40,6 @@ class DeltaSet(Printable):
     def add(self, element):
         """Add an element with a new dot, and return the delta."""
         counter = self.vector.get(self.me, 0) + 1
-        if type(self) is DeltaSet and self.claims(self.me, counter):
-            raise TypeError("a plain DeltaSet would reuse a dot; make a replica from a version, such as DeltaFixed")
         change = Delta(self.me)
         change.dots = {(element, self.me, counter)}
         change.cloud = {(self.me, counter)}
@@ -80,9 +78,6 @@ class DeltaSet(Printable):
         # This replica has now seen what either side had seen.
         self.vector = joined(self.vector, source.vector)
         self.cloud = self.cloud | source.cloud
-
-        if type(self) is DeltaSet:  # it has no `absorbs`, so it only collects changes, like a Delta
-            return
 
         # Compaction: the vector advances, and the dots that it covers leave the cloud.
         for replica, counter in sorted(self.cloud):

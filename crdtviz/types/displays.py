@@ -123,8 +123,6 @@ class Value:
 
     def read(self, view: Any) -> list:
         """Return a view as a list of one item, and an empty text as []. Raises TypeError if it has another type."""
-        if self.kind is int and isinstance(view, list) and len(view) == 1:
-            view = view[0]  # as in earlier lessons
         if self.kind is int and is_integer(view):
             return [int(view)]
         is_flag = isinstance(view, bool)  # for Python, that is an int too

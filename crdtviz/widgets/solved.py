@@ -18,7 +18,6 @@ EXERCISES = {  # -> how the heading of its part in a lesson begins
     "or_set": "Write-a-set",
     "mv_register": "Write-a-register",
 }
-FORMER_HEADINGS = {"converge": "Now-you"}  # in lessons that people have saved
 MARK = Markup(
     "<style>:is(.jp-Notebook,main):has(.crdtviz-solved-{name}) a[href*='#{heading}']:not([class*=nchor])::after"
     "{{content:' ✓';color:#12a150;font-weight:700}}</style><i class=crdtviz-solved-{name} hidden></i>"
@@ -30,7 +29,6 @@ def solved(exercise: str, now: bool = True) -> Markup:
     """Return the mark for one of the EXERCISES if it is solved `now` or was before, or else ""."""
     if now:
         done.add(exercise)
-    if exercise not in done:
+    if exercise not in done or exercise not in EXERCISES:  # a data type of your own has no heading there
         return Markup("")
-    headings = [table[exercise] for table in (EXERCISES, FORMER_HEADINGS) if exercise in table]
-    return Markup("").join(MARK.format(name=exercise, heading=heading) for heading in headings)
+    return MARK.format(name=exercise, heading=EXERCISES[exercise])

@@ -34,9 +34,9 @@ for name, model in inspect.getmembers(models, inspect.isclass):
     print(name, sorted(vars(model)))
     for _, method in inspect.getmembers(model, inspect.isfunction):
         print(inspect.getsource(method))
-plain = models.DeltaSet("ana")
-plain.merge(models.DeltaFixed("ben").add("x"))
-print(plain.add("y"), plain)
+ana = models.DeltaFixed("ana")
+ana.merge(models.DeltaFixed("ben").add("x"))
+print(ana.add("y"), ana)
 """
 
 
@@ -133,9 +133,8 @@ def test_joined_deltas_have_the_same_effect_as_one_after_the_other():
     assert vars(at_once) == vars(one_by_one) and at_once.view() == ["y"]
 
 
-@pytest.mark.parametrize("empty", [Delta, DeltaSet], ids=["as today", "as in earlier lessons"])
-def test_deltas_can_be_collected_in_an_empty_one(empty):
-    ana, ben, batch = DeltaFixed("ana"), DeltaFixed("ben"), empty("ana")
+def test_deltas_can_be_collected_in_an_empty_one():
+    ana, ben, batch = DeltaFixed("ana"), DeltaFixed("ben"), Delta("ana")
     batch.merge(ana.add("x"))
     batch.merge(ana.add("y"))
     ben.merge(batch)
@@ -147,19 +146,6 @@ def test_a_delta_cannot_add():
     with pytest.raises(TypeError, match="DeltaFixed"):
         delta.add("y")
     assert delta.view() == ["x"]
-
-
-@pytest.mark.parametrize(("removed", "left"), [("x", []), ("nothing", ["x"])])
-def test_a_plain_delta_set_adds_once_and_refuses_to_reuse_its_dot(removed, left):
-    plain, ben = DeltaSet("ana"), DeltaFixed("ben")
-    plain.merge(ben.add("z"))
-    plain.merge(ben.rem("z"))
-    ben.merge(plain.add("x"))
-    assert plain.view() == ben.view() == ["x"]
-    plain.rem(removed)
-    with pytest.raises(TypeError, match="DeltaFixed"):
-        plain.add("y")
-    assert plain.view() == left
 
 
 def test_a_subclass_of_the_delta_set_needs_its_rule_or_a_merge_of_its_own():

@@ -80,7 +80,6 @@ def outcomes(family, schedule, who, replicas):
         ("what-cleo-has", "milk and eggs", [["milk"], ["eggs"], ["eggs", "milk"]]),
         ("who-sees-milk", "nobody", [[], []]),
         ("which-stops", "only park", [["park"], ["lake"]]),
-        ("which-titles", "both", [["Park"], ["Beach", "Park"]]),
         ("which-titles-for-mia", "only Garden", [["Garden"], ["Garden"]]),
         ("where-are-the-pills", "on both phones", [["food", "pills"], ["food", "pills"]]),
         ("a-good-day", "only food", [["food"], []]),
@@ -334,13 +333,13 @@ def test_03_where_the_cake_goes():
     assert places == [["Garden", "Park"], ["Beach", "Garden", "Park"], ["Garden"]]
 
 
-@pytest.mark.parametrize("name", ["order-of-two", "order-of-three"])
-def test_03_which_write_happens_before_the_other(name):
+def test_03_which_write_happens_before_the_other():
+    asked = questions()["order-of-two"]
     vectors = {}
-    for write, entries in re.findall(r"(\w) has \{(.*?)\}", questions()[name]["question"]):
+    for write, entries in re.findall(r"(\w) has \{(.*?)\}", asked["question"]):
         vectors[write] = {who: int(count) for who, count in re.findall(r"(\w+): (\d+)", entries)}
     earlier = [one for one, other in permutations(vectors) if covers(vectors[other], vectors[one])]
-    assert Quiz.right(questions()[name]) == (earlier or ["neither"])
+    assert Quiz.right(asked) == (earlier or ["neither"])
 
 
 def test_03_a_vector_covers_exactly_the_writes_that_had_reached_its_writer():
@@ -386,19 +385,9 @@ def test_03_with_one_entry_for_a_server_the_second_client_replaces_the_write_of_
 # 04
 
 
-@pytest.mark.parametrize("name", ["seen-1-2-3", "seen-1-2-4", "seen-only-2"])
-def test_04_how_far_a_phone_may_say_that_it_has_seen(name):
-    there = [number for number, box in enumerate(questions()[name]["boxes"]) if box == "yes"]
-    ben = DeltaFixed("ben")
-    ben.merge(DeltaFixed("ana", cloud=[("ana", number) for number in there]))
-    (right,) = [option for option, reply in questions()[name]["options"] if reply.startswith("Correct.")]
-    assert ben.vector.get("ana", 0) == int(right)
-
-
 def test_04_a_dot_beyond_a_gap_waits_in_the_cloud():
     ben = Trace("causal_context", "fixed", asked("where-are-the-pills"), ["ana", "ben"]).worlds[3]["ben"]
-    (right,) = Quiz.right(questions()["context-after-food"])
-    assert ben.vector == {} and ben.cloud == {("ana", 2)} and says(right, "empty vector … cloud … (ana, 2)")
+    assert ben.vector == {} and ben.cloud == {("ana", 2)}
 
 
 @pytest.mark.parametrize(
@@ -472,7 +461,7 @@ def test_04_a_delta_has_its_dots_in_the_cloud():
 
 
 def test_04_the_attempt_gives_both_notes_one_dot_and_drops_them():
-    world = Player(ask="what-ana-sees-next-morning").traces[0].worlds[2]
+    world = Trace("causal_context", "attempt", "add ana pills; add ana food").worlds[2]
     assert world["ana", 1].cloud == world["ana", 2].cloud == {("ana", 1)}
     assert Quiz.right(questions()["dot-of-food"]) == ["(ana, 1)"]
     assert world["ana"].view() == [] and world["ana"].vector == {}

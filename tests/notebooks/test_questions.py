@@ -47,7 +47,7 @@ def test_some_programs_are_right():
 def test_each_question_is_asked_once():
     code = "\n".join(source for path in EVERY for source in sources(path))
     asked = [name for call in re.findall(r"(?:ask=|Quiz\().*", code) for name in re.findall(r'"([\w-]+)"', call)]
-    current = [name for name, question in questions().items() if "replaced_by" not in question]
+    current = [name for name in questions() if name != "how-long-in-memory"]  # a walkthrough has it as an example
     rule = "the lessons ask each question of questions.toml once, in the order of that file"
     assert [name for name in asked if name in questions()] == current, rule
 

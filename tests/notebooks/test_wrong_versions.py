@@ -5,7 +5,7 @@ import re
 import pytest
 
 from crdtviz import Cases, Trace
-from crdtviz.models import DeltaAttempt, DeltaFixed, DeltaSet
+from crdtviz.models import Delta, DeltaAttempt, DeltaFixed
 from crdtviz.pictures.graphs.captions import captions, step_caption
 from crdtviz.pictures.graphs.model import StateGraph
 from crdtviz.pictures.player.screens import transfer
@@ -42,7 +42,7 @@ def test_04_numbering_from_vector_and_cloud_avoids_the_loss_but_not_the_growth()
         def add(self, element):
             numbers = [number for name, number in self.cloud if name == self.me]
             dot = self.me, max([self.vector.get(self.me, 0), *numbers]) + 1
-            return self.delta(DeltaSet(self.me, dots=[(element, *dot)], cloud=[dot]))
+            return self.delta(Delta(self.me, dots=[(element, *dot)], cloud=[dot]))
 
     trace = Trace("causal_context", WholeContext, player_of(LESSONS[3]).schedule)
     assert not trace.fails() and len(trace.worlds[-1]["ben"].cloud) == 2

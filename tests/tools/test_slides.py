@@ -86,28 +86,17 @@ def test_each_of_four_classes_has_an_exercise_that_is_not_optional(classes):
 @pytest.mark.parametrize(
     "entry",
     [
-        {"lesson": "01", "scene": "An engineer fixes it"},
-        {"lesson": "02", "test": "An engineer fixes it"},
+        {"lesson": "01", "scene": "An attempted fix"},
+        {"lesson": "02", "test": "An attempted fix"},
         {"lesson": "00", "scene": ""},
-        {"after": "who-sees-milk-next-week"},
-        {"vote": "who-sees-milk-next-week", "ask": {"both": "Does any line take away Ben's own remove?"}},
-        {"vote": "who-can-get-in"},
+        {"after": "who-sees-flour"},
+        {"vote": "who-has-tom-in-spring"},
         {"remember": "03"},
     ],
 )
-def test_an_entry_of_an_earlier_plan_gets_its_heading_and_text_from_the_lesson(entry):
+def test_an_entry_without_a_title_or_text_gets_them_from_the_lesson(entry):
     shown = build.content(entry)
     assert shown["heading"] and shown["text"].striptags()
-
-
-@pytest.mark.parametrize("name", [name for name, asked in questions().items() if "replaced_by" in asked])
-def test_a_plan_can_still_ask_a_question_that_the_lessons_have_replaced(name):
-    assert build.content({"vote": name})["question"] == questions()[name]["question"]
-    assert build.content({"after": name})["heading"]
-
-
-def test_a_replaced_question_still_runs_the_class_that_it_is_about():
-    assert "without tombstones" in build.content({"vote": "who-can-get-in"})["player"]
 
 
 @pytest.mark.parametrize("name", ["how-many-inside", "what-ana-prints", "slow-clock"])

@@ -3,7 +3,6 @@
 import pytest
 
 from crdtviz import BreakIt, Player, Playground, ScheduleError, ScheduleWarning, Trace, hunt
-from crdtviz.models import CounterFixed
 from tests import says
 
 
@@ -48,14 +47,6 @@ def test_the_cause_is_the_update_and_not_the_merge(version, schedule, step, caus
 def test_a_view_must_be_an_int(shown):
     with pytest.raises(ScheduleError, match="must return an int"):
         hunt("counter", type("Odd", (Maximum,), {"view": lambda self: shown}))
-
-
-def test_the_view_of_earlier_lessons_is_accepted():
-    class Listed(CounterFixed):
-        def view(self):
-            return [super().view()]
-
-    assert hunt("counter", Listed).schedule is None
 
 
 def test_a_phone_shows_one_number_and_a_merge_counts_its_updates():

@@ -302,10 +302,6 @@ def test_an_export_has_one_short_sentence_in_place_of_a_game():
     assert says(text, "running notebook") and "children" not in text
 
 
-def test_a_mark_fits_the_heading_in_present_and_in_saved_lessons():
-    assert "#Try-it" in solved("converge") and "#Now-you" in solved("converge")
-
-
 def test_a_wrong_tag_is_explained_before_the_merge_law_that_it_breaks():
     result = Workshop("or_set", lambda self, replica, element, counter: (replica, len(self.live)), *PEOPLE)
     page = result._repr_mimebundle_()["text/html"]

@@ -27,7 +27,7 @@ from crdtviz.widgets.panel import WIDGET_VIEW
 
 from .course import ROOT
 
-FURTHER = ("Going further", "Further on")  # the heading that ends the main path, and its former wording
+FURTHER = "Going further"  # the heading that ends the main path
 WHY = "Why the fix works"  # the heading of the section that explains a lesson
 EXERCISES = "nbval-ignore-output"  # the tag of cells in which learners write or play
 ANCHOR = re.compile(r'<div id="[^"]*"></div>\n\n')  # before a heading that other lessons have too
@@ -210,6 +210,6 @@ def lesson(name: str) -> Lesson:
                 part = rest
             if part.strip():
                 sections[-1].pieces.append(Piece("text", part.strip()))
-    main = list(takewhile(lambda section: section.heading not in FURTHER, sections))
+    main = list(takewhile(lambda section: section.heading != FURTHER, sections))
     optional = [piece for section in sections[len(main) :] for piece in section.pieces]
-    return Lesson(name, title, main, Section(FURTHER[0], optional))
+    return Lesson(name, title, main, Section(FURTHER, optional))

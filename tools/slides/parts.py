@@ -14,7 +14,6 @@ from ..shared.lessons import Lesson, Piece, lesson, run
 from ..shared.links import LESSONS
 
 CODE = re.compile(r"```python\n.*?```", re.DOTALL)
-RENAMED = {"An engineer fixes it": "An attempted fix"}  # headings in plans that teachers have edited
 
 
 class Part(NamedTuple):
@@ -60,27 +59,12 @@ def is_text(piece: Piece) -> bool:
 def asked_in(name: str) -> Part:
     """Return the place of a question in the lessons."""
     pick(name, questions(), "question")
-    if successor := questions()[name].get("replaced_by"):
-        return in_place_of(asked_in(successor), name)
     for found in map(lesson, LESSONS):
         for heading, pieces in [*found.sections, found.further]:
             for place, piece in enumerate(pieces):
                 if piece.text == name:
                     return Part(found, heading, pieces, place)
     raise ScheduleError(f"the question {name} is in no lesson: ask it in one, or choose another")
-
-
-def in_place_of(part: Part, name: str) -> Part:
-    """Return a place with another question about the same program, without the story that led to the first."""
-    asked = questions()[name]
-    if "schedule" in asked:
-        code = asked.get("cell", f"from crdtviz import Player\nPlayer(ask={name!r})")
-        question = Piece("question", name, code)
-    else:
-        question = Piece("quiz", name, f"from crdtviz import Quiz\nQuiz({name!r})")
-    story = asked.get("story", "")
-    pieces = [Piece("text", f"{part.program()}\n\n{story}"), question, *part.pieces[part.place + 1 :]]
-    return part._replace(pieces=pieces, place=1)
 
 
 def named(number: str) -> Lesson:
@@ -109,7 +93,7 @@ def in_section(entry: dict[str, Any], kind: str) -> Part:
     """Return the start of a section, or its exercise, test or picture, as this kind of slide needs."""
     found = named(entry.get("lesson", ""))
     sections = optional_sections(found) | dict(found.sections)
-    heading = pick(RENAMED.get(entry[kind], entry[kind]), sections, f"section of lesson {entry['lesson']}")
+    heading = pick(entry[kind], sections, f"section of lesson {entry['lesson']}")
     cell = {"turn": "exercise", "fix": "exercise", "test": "result", "picture": "picture"}.get(kind)
     places = [place for place, piece in enumerate(sections[heading]) if piece.kind == cell]
     if cell and not places:
