@@ -8,6 +8,7 @@ dependencies:
   - pip:
       # Because of this line, repo2docker copies the repository before it installs. The path starts at this folder.
       - -c constraints.txt
+      - beautifulsoup4
       - ipykernel
       - ipywidgets
       - Jinja2

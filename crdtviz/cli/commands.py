@@ -10,13 +10,12 @@ from collections.abc import Callable, Iterator
 from functools import partial
 from itertools import islice
 from pathlib import Path
-from typing import Any
+from typing import Any, BinaryIO
 
 from ..base.errors import ScheduleError, ScheduleWarning, pick
 from ..base.guard import Outcome, Result, guarded
 from ..base.limits import now
 from ..base.words import amount, short
-from ..homework.marking import mark_folder
 from ..homework.score import marks, table
 from ..pictures.graphs.drawing import why_not_drawn
 from ..pictures.graphs.model import StateGraph
@@ -29,7 +28,7 @@ from ..runs.storage import STORAGE_LAWS
 from ..runs.trace import Trace
 from ..schedules.clocks import in_unit_of, times_in, unix_ticks
 from ..schedules.events import Event
-from ..schedules.formats import Reading, parse_with_doubts, read_text
+from ..schedules.formats import TEXT, Reading, parse_with_doubts
 from ..schedules.reading import named_replicas, read_schedule
 from ..schedules.writing import plot, show_event
 from ..search.adapters import write_adapter
@@ -189,8 +188,8 @@ def _in_time(run: Callable[[], Any], schedule: list[Event]) -> Any:
 
 
 def do_run(options: argparse.Namespace) -> tuple[str, int]:
+    schedule, names = read(options)  # first, so that no file next to the user's class replaces what this imports
     version = version_of(options)
-    schedule, names = read(options)
     run = partial(Player, options.family, schedule, names, named(version), clocks=options.clocks)
     player = _in_time(run, schedule)
     if not options.json:
@@ -290,6 +289,8 @@ def do_new(options: argparse.Namespace) -> tuple[str, int]:
 
 
 def do_marks(options: argparse.Namespace) -> tuple[str, int]:
+    from ..homework.marking import mark_folder  # only here, so that `hunt` and `check` need only Jinja2
+
     with progress_bar(options.terminal) as progress:
         jobs = options.jobs or os.cpu_count() or 1
         what = options.family, options.folder, options.out, options.wanted
@@ -298,8 +299,8 @@ def do_marks(options: argparse.Namespace) -> tuple[str, int]:
 
 def do_draw(options: argparse.Namespace) -> tuple[str, int]:
     libraries = [folder for folder in sys.path if folder != os.getcwd()]
+    schedule, names = read(options)  # first, as in `do_run`
     versions = [version_of(options)] if options.version else list(find(options.family).versions)
-    schedule, names = read(options)
     traces = []
     for version in versions:
         run = partial(Trace, options.family, version, schedule, names, options.clocks)
@@ -345,10 +346,24 @@ def text_of(file: str) -> str:
     """Return the text of a file, or of standard input for `-`."""
     if file != "-":
         with Path(file).open("rb") as stream:
-            return read_text(stream, file)
+            return _read_text(stream, file)
     if sys.stdin is None:
         raise ScheduleError("there is no standard input; name a file instead of -")
-    return read_text(sys.stdin.buffer, file)
+    return _read_text(sys.stdin.buffer, file)
+
+
+def _read_text(stream: BinaryIO, name: str) -> str:
+    """Read and decode a file, which may be endless. Raises ScheduleError with its name if it is too long or no text."""
+    from ..base.decoding import decoded
+
+    most = 4 * (TEXT + 1)  # a character has up to four bytes, and a byte order mark does not count
+    data = stream.read(most + 1)
+    if len(data) > most:
+        raise ScheduleError(f"the schedule: {short(name)} has too many characters; the limit is {TEXT:,}")
+    text = decoded(data)
+    if "\0" in text:
+        raise ScheduleError(f"{short(name)} cannot be read as text; save it as plain text or CSV, in UTF-8")
+    return text
 
 
 def replicas_of(options: argparse.Namespace, reading: Reading) -> list[str]:

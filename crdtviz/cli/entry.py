@@ -21,12 +21,6 @@ from .lab import join_values, open_lab
 from .options import parser
 from .terminal import complain, drop_output
 
-# The modules that only some commands import, which an installation without dependencies lacks, and what to install.
-PACKAGES = {
-    "jupyterlab": "jupyterlab ipywidgets matplotlib networkx",  # the lessons need the other three
-    "matplotlib": "matplotlib",
-    "yaml": "PyYAML",
-}
 # What is printed for our signs if the encoding lacks them, as that of a pipe or a file does on Windows.
 _STAND_INS = {
     "✓": "+",  # one character for each mark, so that the columns of a table stay in place
@@ -97,9 +91,7 @@ def main(arguments: list[str] | None = None) -> int:
             complain(problem)
         return 2
     except ModuleNotFoundError as error:
-        if error.name not in PACKAGES:
-            raise
-        return complain(f"this command needs {error.name}, which is missing; run `pip install {PACKAGES[error.name]}`")
+        return complain(f"{error}; to get all that the commands need, install crdtviz without --no-deps")
     except OSError as error:
         if error.filename is None:
             drop_output()  # the output itself failed, for example on a full disk

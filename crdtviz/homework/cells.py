@@ -17,7 +17,7 @@ OTHER_LANGUAGE = re.compile(r"\s*%%(bash|sh|script|html|javascript|js|latex|mark
 _PARSING = Lock()
 
 
-def sources(notebook: str | bytes, *, code: bool) -> dict[int, str]:
+def sources(notebook: str, *, code: bool) -> dict[int, str]:
     """Return what is written in the code cells of a notebook, or in its other cells, by the number of each cell."""
     cells = {}
     for number, cell in enumerate(json.loads(notebook)["cells"], 1):  # nbformat would take longer to load than all else

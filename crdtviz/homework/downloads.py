@@ -15,6 +15,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from tempfile import mkdtemp
 
+from ..base.decoding import decoded
 from ..base.errors import ScheduleError
 from .archives import ARCHIVE, BY_A_TOOL, DEPTH, Allowance, is_archive, unpack, with_real_names
 from .files import CODE_ENDING, Upload, contents, is_clutter, may_hold_solution
@@ -208,7 +209,7 @@ def _imports_one_of(path: Path, neighbours: Sequence[Path]) -> bool:
     """Return whether a Python file imports one of its neighbours, which makes them the work of one student."""
     if path.suffix != ".py" or not path.is_file():
         return False
-    imported = re.findall(r"(?m)^\s*(?:from|import) \.?(\w+)", path.read_text(encoding="latin-1"))
+    imported = re.findall(r"(?m)^\s*(?:from|import) \.?(\w+)", decoded(path.read_bytes()))
     return any(neighbour.stem in imported for neighbour in neighbours)
 
 

@@ -7,7 +7,7 @@ import re
 from pathlib import Path
 from typing import NamedTuple
 
-from ..schedules.formats import decoded
+from ..base.decoding import decoded
 from ..search.user_classes import calls
 from ..types import find
 from .cells import code_cells, sources, syntax_tree
@@ -77,11 +77,11 @@ def _text_in(file: Path) -> str:
     """Return what is never run in a file: the text cells of a notebook, or all of a file that is not a program."""
     if file.suffix == ".py":
         return ""
-    data = file.read_bytes()
+    text = decoded(file.read_bytes())
     if file.suffix != ".ipynb":
-        return data.decode("latin-1")
+        return text
     try:
-        return "\n".join(sources(data, code=False).values())
+        return "\n".join(sources(text, code=False).values())
     except (ValueError, LookupError, TypeError, RecursionError):
         return ""
 
@@ -123,11 +123,10 @@ def _parsed(code: str) -> ast.Module | None:
 
 def _code_in(file: Path) -> list[str]:
     """Return the code of a Python file, or that of each cell of a notebook; or, if it is damaged, what can be read."""
-    data = file.read_bytes()
+    text = decoded(file.read_bytes())
+    if file.suffix != ".ipynb":
+        return [text]
     try:
-        text = decoded(data).removeprefix("\ufeff")
-        if file.suffix != ".ipynb":
-            return [text]
         return list(code_cells(text).values())
     except (ValueError, LookupError, TypeError, RecursionError):
-        return [data.decode("latin-1")]
+        return [text]

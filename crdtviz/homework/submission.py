@@ -13,13 +13,13 @@ from types import ModuleType
 from typing import Any
 
 from ..base import limits, messages
+from ..base.decoding import decoded
 from ..base.errors import ScheduleError
 from ..base.guard import guarded, users_call
 from ..base.tracebacks import describe
 from ..base.words import capitalized, series
 from ..runs.possible import first_schedule
 from ..runs.trace import Trace
-from ..schedules.formats import decoded
 from ..search.advice import other_semantics
 from ..search.loading import package_for
 from ..search.random_runs import until_wrong
@@ -43,7 +43,7 @@ UNEVALUATED = annotations.compiler_flag  # for a second try: annotations may nam
 
 def sources(file: Path) -> Iterator[Path]:
     """Yield a student's file, or each code cell of a notebook as a file, so that messages can name the line."""
-    text = decoded(file.read_bytes()).removeprefix("\ufeff")
+    text = decoded(file.read_bytes())
     if file.suffix != ".ipynb":
         file.write_text(text, encoding="utf-8", newline="")
         yield file
@@ -112,7 +112,7 @@ def run(
                     first = first or cause
                 guard.lacking |= dict.fromkeys(defined_by(statement), cause)
                 definitions.note_failure(ast.unparse(statement), cause)
-    except Exception as error:  # no text, or no notebook
+    except Exception as error:  # no notebook
         return vars(module), describe(error)
     return vars(module), first or failed_import
 

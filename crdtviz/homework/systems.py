@@ -13,6 +13,9 @@ from pathlib import Path
 from typing import NamedTuple
 from unicodedata import normalize
 
+import yaml  # type: ignore[import-untyped]
+
+from ..base.decoding import decoded
 from ..base.errors import ScheduleError
 from .files import may_hold_solution
 
@@ -70,10 +73,8 @@ def gradescope_students(file: Path, place: str) -> dict[str, list[Student]]:
 
     place: what to call the list in a message.
     """
-    import yaml  # type: ignore[import-untyped]  # only here, so that the other commands work without it
-
-    text = file.read_text(encoding="utf-8-sig", errors="replace")
-    text = re.sub(r"(?m)^(\.\.\.|---) *$", "", text)  # some exports have the end of a document between two submissions
+    text = decoded(file.read_bytes())
+    text = re.sub(r"(?m)^(\.\.\.|---) *\r?$", "", text)  # some exports end a document between two submissions
     students = {}
     try:
         # this loader builds no objects, and leaves an id like 0123 as it is

@@ -13,7 +13,7 @@ from ast import literal_eval
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from copy import copy
-from typing import Any, BinaryIO, NamedTuple
+from typing import Any, NamedTuple
 
 from ..base.errors import ScheduleError, bounded, check_integer, located
 from ..base.words import short
@@ -64,35 +64,6 @@ class Reading(NamedTuple):
 def is_json(text: str) -> bool:
     """Return whether a schedule is written in JSON."""
     return text.lstrip()[:1] in ("[", "{")
-
-
-def read_text(stream: BinaryIO, name: str) -> str:
-    """Read and decode a file, which may be endless. Raises ScheduleError with its name if it is too long or no text."""
-    most = 4 * (TEXT + 1)  # a character has up to four bytes, and a byte order mark does not count
-    data = stream.read(most + 1)
-    if len(data) > most:
-        raise ScheduleError(f"the schedule: {short(name)} has too many characters; the limit is {TEXT:,}")
-    try:
-        return decoded(data)
-    except ScheduleError as error:
-        raise ScheduleError(f"{short(name)} is {error}") from None
-
-
-def decoded(data: bytes) -> str:
-    """Decode a file as editors save it: in UTF-8, in UTF-16, or in the Western encoding of Windows.
-
-    Raises ScheduleError for other encodings.
-    """
-    marked = data.startswith((b"\xff\xfe", b"\xfe\xff"))
-    wide = "utf-16" if marked else "utf-16-le" if data[1:2] == b"\0" else "utf-16-be" if data[:1] == b"\0" else ""
-    try:
-        return data.decode(wide or "utf-8")
-    except UnicodeDecodeError as error:
-        if not wide and not re.search(rb"[\x80-\xff]{3}", data):  # only a few letters of a word have accents
-            with suppress(UnicodeDecodeError):
-                return data.decode("cp1252")
-        at = f"byte {error.start + 1} is 0x{data[error.start]:02x}"
-        raise ScheduleError(f"not UTF-8 text ({at}); save it as UTF-8") from None
 
 
 def unreadable(events: Any) -> list[ScheduleError]:

@@ -53,8 +53,7 @@ def read_schedule(
     The project's page docs/schedules.md describes the formats. In more detail:
 
     - Tense never changes the meaning, and text in quotes is always one name. In a set, "insert" and "delete" mean
-      `add` and `rem`. Terminal colours are ignored. The commands also read files in UTF-16 and in the Western encoding
-      of Windows.
+      `add` and `rem`. Terminal colours are ignored.
     - The text that `run` prints can be read if you repeat its `--clocks`. Sentences about what a replica shows are
       skipped. The text may be refused if a name has punctuation, or is a word such as `the` or `copy`.
     - A table or a JSON object can have an `amount`, or a `length` for a delete. A bare number after the replica of an

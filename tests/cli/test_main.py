@@ -291,8 +291,8 @@ def test_whatever_a_class_does_ends_in_one_line(cli, command, body, said):
 @pytest.mark.parametrize(
     ("content", "said"),
     [
-        ("add a Привет 1".encode("cp1251"), "UTF-8 … byte 7 … 0xcf"),
-        (b"\xff\xfea\x00\x00", "UTF-8 … byte 5 … 0x00"),
+        ("add a x 1".encode("utf-16-le"), "list.txt … UTF-8"),
+        (b"PK\x03\x04\x14\x00\x06\x00\x9d\x81", "list.txt … plain text"),  # how a spreadsheet begins
         (b"", "list.txt … event … add a x"),
         (b"{}", "schedule … list"),
         (b"[[]]", "event"),

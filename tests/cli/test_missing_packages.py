@@ -8,7 +8,8 @@ from pathlib import Path
 import pytest
 
 from tests import says
-from tests.cases import everyday
+
+FOR_FILES = "jinja2", "markupsafe", "bs4", "soupsieve", "typing_extensions"  # Jinja2 and Beautiful Soup
 
 
 @pytest.fixture
@@ -17,12 +18,12 @@ def crdtviz(tmp_path):
     library = tmp_path / "library"
     library.mkdir()
     (tmp_path / "steps.txt").write_text("add a milk\na -> b\n", encoding="utf-8")
-    (tmp_path / "export").mkdir()
-    (tmp_path / "export/submission_metadata.yml").write_text("submission_1:\n  :submitters: []\n", encoding="utf-8")
 
     def call(command, packages=("jinja2", "markupsafe")):
         for name in ("crdtviz", *packages):
-            (library / name).symlink_to(Path(find_spec(name).origin).parent)
+            file = Path(find_spec(name).origin)
+            source = file.parent if file.name == "__init__.py" else file
+            (library / source.name).symlink_to(source)
         words = [sys.executable, "-S", "-m", "crdtviz", *command.split()]  # -S leaves out the installed packages
         return subprocess.run(words, cwd=tmp_path, env={"PYTHONPATH": str(library)}, capture_output=True, text=True)
 
@@ -32,19 +33,24 @@ def crdtviz(tmp_path):
 @pytest.mark.parametrize(
     ("command", "package"),
     [
-        ("lab", "jupyterlab ipywidgets"),
-        ("lab --port 8899 mine", "jupyterlab ipywidgets"),
-        ("draw or_set --schedule steps.txt --out a.svg", "matplotlib"),
-        ("draw or_set --schedule steps.txt --out a.pdf --graph", "matplotlib"),
-        everyday("marks or_set export", "PyYAML"),
+        ("lab", "jupyterlab"),
+        ("lab --port 8899 mine", "jupyterlab"),
+        ("run or_set broken steps.txt", "bs4"),
+        ("marks or_set .", "bs4"),
     ],
 )
 def test_a_missing_package_is_named_in_one_line(crdtviz, tmp_path, command, package):
     before = sorted(tmp_path.iterdir())
     done = crdtviz(command)
     (line,) = done.stderr.splitlines()
-    assert done.returncode == 2 and says(line, f"pip install {package}")
+    assert done.returncode == 2 and says(line, f"{package} … install")
     assert sorted(tmp_path.iterdir()) == before
+
+
+def test_a_figure_names_matplotlib(crdtviz):
+    done = crdtviz("draw or_set --schedule steps.txt --out a.svg", FOR_FILES)
+    (line,) = done.stderr.splitlines()
+    assert done.returncode == 2 and says(line, "matplotlib … install")
 
 
 def test_jinja2_itself_is_named(crdtviz):
@@ -53,15 +59,7 @@ def test_jinja2_itself_is_named(crdtviz):
     assert done.returncode == 2 and says(line, "pip install jinja2")
 
 
-@pytest.mark.parametrize(
-    "command",
-    [
-        "lab --help",
-        "hunt or_set broken",
-        "run or_set broken steps.txt",
-        "draw or_set --schedule steps.txt --out a.html --graph",
-    ],
-)
+@pytest.mark.parametrize("command", ["lab --help", "new or_set mine.py", "hunt or_set broken", "check or_set"])
 def test_other_commands_need_only_jinja2(crdtviz, command):
     done = crdtviz(command)
     assert (done.returncode, done.stderr) == (0, "")
@@ -71,7 +69,7 @@ def test_other_commands_need_only_jinja2(crdtviz, command):
 @pytest.mark.everyday
 @pytest.mark.parametrize("more", [[], ["networkx"]])
 def test_a_page_has_its_merge_graph_or_says_that_it_needs_networkx(crdtviz, tmp_path, more):
-    done = crdtviz("draw or_set --schedule steps.txt --out a.html --graph", ["jinja2", "markupsafe", *more])
+    done = crdtviz("draw or_set --schedule steps.txt --out a.html --graph", [*FOR_FILES, *more])
     page = (tmp_path / "a.html").read_text(encoding="utf-8")
     assert done.returncode == 0 and "milk" in page
     assert ("<polyline" in page) == bool(more)

@@ -67,7 +67,7 @@ def test_the_regression_test_for_a_file_in_a_package_can_import_it(folder):
     "options", [["--out", "a.svg"], everyday(["--out", "a.html", "--graph"])], ids=["timeline", "graph"]
 )
 def test_a_file_in_the_current_folder_does_not_replace_a_library(place, options, tmp_path):
-    files = {f"here/{name}.py": b"1 / 0" for name in ("timeit", "networkx", "gzip")}
+    files = {f"here/{name}.py": b"1 / 0" for name in ("timeit", "networkx", "gzip", "logging")}
     lay_out(tmp_path, files | {"hw.py": RIGHT, "here/hw.py": RIGHT})
     done = run(tmp_path / "here", COMMAND, "draw", "or_set", f"{place}:MySet", "--schedule", "-", *options)
     assert (done.returncode, done.stdout, done.stderr) == (0, "", "")

@@ -8,7 +8,6 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from crdtviz import ScheduleError, read_schedule
-from crdtviz.schedules.formats import decoded
 from crdtviz.schedules.phrases import Reader
 from crdtviz.schedules.reading import named_replicas
 from tests import says
@@ -301,11 +300,6 @@ def test_our_own_format_is_read_as_it_stands():
         ("merge", "10:30", "sync:"),
         ("add", "->", "a, b"),
     ]
-
-
-@pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16", "utf-16-le", "utf-16-be", "cp1252"])
-def test_files_are_read_in_the_encodings_of_editors(encoding):
-    assert decoded("add Zoë “crème brûlée”".encode(encoding)).lstrip("\ufeff") == "add Zoë “crème brûlée”"
 
 
 def test_a_long_chain_of_arrows_without_an_end_is_refused():

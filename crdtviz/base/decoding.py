@@ -1,0 +1,12 @@
+"""Turn the bytes of a file into text. Only commands that read files import this, because it needs Beautiful Soup."""
+
+import logging
+
+from bs4 import UnicodeDammit
+
+logging.getLogger("bs4.dammit").setLevel(logging.ERROR)  # it warns about an empty file
+
+
+def decoded(data: bytes) -> str:
+    """Decode a file as editors save it: in UTF-8, in UTF-16 with a byte order mark, or in cp1252 on Windows."""
+    return UnicodeDammit(data, user_encodings=["utf-8", "cp1252"]).unicode_markup or ""
