@@ -10,8 +10,10 @@ dependencies:
       - -c constraints.txt
       - beautifulsoup4
       - ipykernel
+      - ipython
       - ipywidgets
       - Jinja2
+      - jupyter-core
       - jupyter-server
       - jupyterlab
       - MarkupSafe
@@ -23,3 +25,5 @@ dependencies:
       - pip  # postBuild needs a newer one than Binder has
       - pycrdt
       - PyYAML
+      - pyzmq
+      - traitlets

@@ -26,7 +26,6 @@ from tests.project.requirements import DEPENDENCIES, RUNTIME, TEST, conda, distr
 
 PUBLISHED = {"nexus", "xotl"}  # the tests find them, where make has put them
 BROWSER = {"pyodide", "pyodide_js"}  # Python in a browser has them
-JUPYTER = {"IPython", "jupyter_core", "traitlets", "zmq"}  # JupyterLab chooses their versions
 TOP_LEVEL = {
     "notebooks", "crdtviz", "tests", "binder", "tools", "docs", "environment.yml", "pyproject.toml", "Makefile",
     "README.md", "CONTRIBUTING.md", "LICENSE", "CHANGELOG.md", ".ci",
@@ -67,7 +66,7 @@ def test_every_import_is_a_direct_dependency(folder, allowed):
     missing = {
         name: str(path)
         for name, path in imported(folder).items()
-        if name not in sys.stdlib_module_names | {"crdtviz", "tests", "tools"} | PUBLISHED | BROWSER | JUPYTER
+        if name not in sys.stdlib_module_names | {"crdtviz", "tests", "tools"} | PUBLISHED | BROWSER
         and (folder, name) != ("tests", "numpy")  # it comes with matplotlib
         and not known & {distribution(provider) for provider in providers.get(name, [name])}
     }
