@@ -61,8 +61,8 @@ def version_of(options: argparse.Namespace) -> Version:
 
 
 def as_json(answer: Any) -> str:
-    """Return a result as JSON."""
-    return json.dumps(answer, ensure_ascii=False, default=str)
+    """Return a result as JSON. It has only ASCII characters, which no terminal or shell changes."""
+    return json.dumps(answer, default=str)
 
 
 def do_check(options: argparse.Namespace) -> tuple[str, int]:

@@ -7,8 +7,6 @@ for each bad event; 130 after Ctrl+C.
 from __future__ import annotations
 
 import argparse
-import codecs
-import json
 import sys
 
 from ..base.errors import ScheduleError
@@ -21,49 +19,19 @@ from .lab import join_values, open_lab
 from .options import parser
 from .terminal import complain, drop_output
 
-# What is printed for our signs if the encoding lacks them, as that of a pipe or a file does on Windows.
-_STAND_INS = {
-    "✓": "+",  # one character for each mark, so that the columns of a table stay in place
-    "✗": "X",
-    "…": "...",
-    "†": "~",
-    "\u2032": "'",  # prime
-    "\u2212": "-",  # minus
-    "↵": r"\n",
-    "⇥": r"\t",
-    "␣": "_",
-    "\u2068": "",  # these two isolate words that are written from right to left
-    "\u2069": "",
-}
-
-
-def _replace_signs(error: UnicodeError) -> tuple[str, int]:
-    """Handle an encoding error: return stand-ins for our signs, and backslash escapes for other characters."""
-    assert isinstance(error, UnicodeEncodeError)
-    missing = error.object[error.start : error.end]
-    text = missing.translate(str.maketrans(_STAND_INS))
-    return text.encode("ascii", "backslashreplace").decode(), error.end
-
 
 def print_answer(answer: str, options: argparse.Namespace) -> None:
-    """Print the output of a command. JSON and Python stay valid, whatever the encoding of the terminal is."""
-    if getattr(options, "as_test", False) and hasattr(sys.stdout, "reconfigure"):
-        sys.stdout.reconfigure(encoding="utf-8", errors="backslashreplace")  # in which Python reads a file
-    if getattr(options, "json", False):
-        encoding = codecs.lookup(sys.stdout.encoding or "utf-8").name
-        if encoding != "utf-8" or printable(answer) != answer:
-            answer = json.dumps(json.loads(answer))  # in ASCII, with the escapes of JSON instead of those of Python
-    elif not getattr(options, "as_test", False):
+    """Print the output of a command. The spaces in JSON and in Python code stay as they are."""
+    if not getattr(options, "json", False) and not getattr(options, "as_test", False):
         answer = plain_spaces(answer)
     print("\n".join(map(printable, answer.split("\n"))), flush=True)
 
 
 def main(arguments: list[str] | None = None) -> int:
     """Run one command and return its exit status."""
-    codecs.register_error("crdtviz", _replace_signs)
     for stream in (sys.stdout, sys.stderr):
         if hasattr(stream, "reconfigure"):
-            stream.reconfigure(errors="crdtviz")
+            stream.reconfigure(encoding="utf-8", errors="backslashreplace")
     options = argparse.Namespace(tally=Tally())  # a command that searches records there how far it has come
     try:
         words = sys.argv[1:] if arguments is None else [*arguments]

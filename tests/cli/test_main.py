@@ -313,7 +313,7 @@ def test_a_reader_that_leaves_a_full_disk_and_a_terminal_without_the_marks():
     assert process(*command, shell="| true").stderr == b""
     full = process(*command, shell="> /dev/full")
     assert full.returncode == 2 and full.stderr.count(b"\n") == 1 and b"Traceback" not in full.stderr
-    assert process(*command, encoding="ascii").stdout.startswith(b"+ fixed")
+    assert process(*command, encoding="ascii").stdout.startswith("✓ fixed".encode())
 
 
 @pytest.mark.parametrize(
