@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 import lzma
+import os
 import re
-import shutil
 import stat
 import sys
 import tarfile
@@ -15,7 +15,7 @@ from contextlib import suppress
 from dataclasses import dataclass
 from functools import partial
 from pathlib import Path, PurePosixPath
-from typing import Any, Literal, NamedTuple
+from typing import Literal, NamedTuple
 
 from ..base.errors import ScheduleError
 
@@ -27,8 +27,6 @@ BY_A_TOOL = "it is hidden, or was made by a tool"
 ENCRYPTED, UTF_8 = 0x1, 0x800  # flags of a file in a zip archive
 DAMAGE = zipfile.BadZipFile, tarfile.TarError, zlib.error, lzma.LZMAError, EOFError, NotImplementedError, ValueError
 BY_HAND = "unpack it by hand"
-# Windows forbids these characters in names. There, private-use characters stand for them on the disk, as in Cygwin.
-STAND_INS = {ord(character): 0xF000 + ord(character) for character in '"*:<>?|'}
 ON_WINDOWS = sys.platform == "win32"
 
 
@@ -51,12 +49,12 @@ class Allowance:
 
 
 class Member(NamedTuple):
-    """Something in an archive. `open` gives at most `size` bytes."""
+    """Something in an archive. `extract` writes it into a folder, with at most `size` bytes."""
 
     name: str
     kind: Literal["file", "folder", "link"]
     size: int
-    open: Callable[[], Any]
+    extract: Callable[[Path], object]
 
 
 def is_archive(path: Path) -> bool:
@@ -72,13 +70,13 @@ def unpack(archive: Path, to: Path, allowance: Allowance) -> dict[str, str]:
     left_out = {}
     try:
         for member in members(archive):
-            path = PurePosixPath(member.name.replace("\\", "/"))  # some programs on Windows write backslashes
+            path = PurePosixPath(member.name)
             tool_folders = [folder for folder in (path, *path.parents) if folder.name in TOOL_FOLDERS]
             if tool_folders:
                 left_out[str(tool_folders[-1])] = BY_A_TOOL
                 continue
             allowance.take(member.size)
-            if reason := write(member, path, to):
+            if reason := _extract(member, to):
                 left_out[str(path)] = reason
     except ScheduleError:
         raise
@@ -89,33 +87,25 @@ def unpack(archive: Path, to: Path, allowance: Allowance) -> dict[str, str]:
     return left_out
 
 
-def write(member: Member, path: PurePosixPath, to: Path) -> str:
-    """Write a member of an archive to its path in a folder. Return why that was not done, or ""."""
-    target = to / path
-    if path.is_absolute() or ".." in path.parts or not target.is_relative_to(to):  # the last is for "C:" on Windows
+def _extract(member: Member, to: Path) -> str:
+    """Write a member of an archive into a folder. Return why that was not done, or ""."""
+    path = PurePosixPath(member.name)
+    if path.is_absolute() or ".." in path.parts:
         return "its name leads out of the archive"
     if len(path.parts) > LEVELS:
         return f"it is inside more than {LEVELS} folders"
-    if ON_WINDOWS:
-        target = to / str(path).translate(STAND_INS)
+    if os.path.exists(to / path):
+        return "" if member.kind == "folder" else "something else in the archive has the same name"
     try:
-        if member.kind == "folder":
-            target.mkdir(parents=True, exist_ok=True)
-            return ""
-        target.parent.mkdir(parents=True, exist_ok=True)
         if member.kind == "link":
+            (to / path).parent.mkdir(parents=True, exist_ok=True)  # so that its student gets a row
             return "it is a link or a device in an archive"
-        file = target.open("xb")
+        member.extract(to)
     except OSError as error:
+        if error.filename is None:  # the disk is full, for example
+            raise
         return f"its name cannot be used ({error.strerror})"
-    with file, member.open() as content:
-        shutil.copyfileobj(content, file)
     return ""
-
-
-def with_real_names(text: str) -> str:
-    """Return a text in which unpacked files have the names that they had in their archive."""
-    return text.translate({stand_in: real for real, stand_in in STAND_INS.items()})
 
 
 def members(archive: Path) -> Iterator[Member]:
@@ -128,12 +118,14 @@ def members(archive: Path) -> Iterator[Member]:
 def tar_members(archive: Path) -> Iterator[Member]:
     """Yield what is in a tar archive."""
     with tarfile.open(archive) as opened:
+        opened.extraction_filter = getattr(tarfile, "data_filter", None)  # Debian 12 has Python 3.11.2, which lacks it
         for info in opened:
-            content = partial(opened.extractfile, info)
+            info.name = _usable(info.name)
+            extract = partial(opened.extract, info, set_attrs=False)
             if info.isfile():
-                yield Member(info.name, "file", info.size, content)
+                yield Member(info.name, "file", info.size, extract)
             else:
-                yield Member(info.name, "folder" if info.isdir() else "link", 0, content)
+                yield Member(info.name, "folder" if info.isdir() else "link", 0, extract)
 
 
 def zip_members(archive: Path) -> Iterator[Member]:
@@ -145,11 +137,18 @@ def zip_members(archive: Path) -> Iterator[Member]:
             # with the other methods, Python would fill the memory before it notices that a size is untrue
             if info.compress_type not in (zipfile.ZIP_STORED, zipfile.ZIP_DEFLATED):
                 raise ScheduleError(f"it is compressed in an unusual way; {BY_HAND}")
-            name, content = zip_name(info), partial(opened.open, info)
+            info.filename = _usable(zip_name(info))
+            extract = partial(opened.extract, info)
             if stat.S_ISLNK(info.external_attr >> 16):
-                yield Member(name, "link", 0, content)
+                yield Member(info.filename, "link", 0, extract)
             else:
-                yield Member(name, "folder" if name.endswith(("/", "\\")) else "file", info.file_size, content)
+                yield Member(info.filename, "folder" if info.is_dir() else "file", info.file_size, extract)
+
+
+def _usable(name: str) -> str:
+    """Return a name with slashes in place of backslashes, and without the characters that this system forbids."""
+    name = name.replace("\\", "/")
+    return re.sub('["*:<>?|]', "_", name) if ON_WINDOWS else name
 
 
 def zip_name(info: zipfile.ZipInfo) -> str:

@@ -17,7 +17,7 @@ from tempfile import mkdtemp
 
 from ..base.decoding import decoded
 from ..base.errors import ScheduleError
-from .archives import ARCHIVE, BY_A_TOOL, DEPTH, Allowance, is_archive, unpack, with_real_names
+from .archives import ARCHIVE, BY_A_TOOL, DEPTH, Allowance, is_archive, unpack
 from .files import CODE_ENDING, Upload, contents, is_clutter, may_hold_solution
 from .systems import (
     GRADESCOPE_FOLDER,
@@ -48,7 +48,7 @@ def single(path: Path) -> Submission:
 
 
 def _alphabetical(submission: Submission) -> str:
-    return with_real_names(submission.uploads[0].place).casefold()
+    return submission.uploads[0].place.casefold()
 
 
 class Download:

@@ -25,7 +25,6 @@ from ..search.judge import Judge
 from ..search.shrink import shrink
 from ..types import Family, find
 from ..types.playlist import task
-from .archives import with_real_names
 from .exam import ELEMENTS, NAMES, PARTS, SECONDS, Test, total
 
 TEMPLATES = PAGES.overlay(loader=FileSystemLoader(Path(__file__).parent))
@@ -146,4 +145,4 @@ def write_page(to: Path, most: dict[str, int], result: dict[str, Any], **shown: 
     shown["table"] = [(PARTS[part][1], parts[part], most[part]) for part in parts]
     shown["place"] = for_any_shell(f"{file}:{result.get('class')}") if file.endswith(".py") else ""
     page = TEMPLATES.get_template("feedback.html").render(shown)
-    to.write_text(with_real_names(page), encoding="utf-8", errors="backslashreplace")
+    to.write_text(page, encoding="utf-8", errors="backslashreplace")

@@ -11,7 +11,7 @@ from typing import Any
 
 from ..base.errors import ScheduleError
 from ..base.words import amount, series
-from .archives import is_archive, with_real_names
+from .archives import is_archive
 from .choices import mark
 from .downloads import NO_STUDENT, Download, Submission
 from .exam import SECONDS, exam, shares, total
@@ -86,7 +86,7 @@ def mark_folder(
         lines.append(f"Testing was cut short for {some(slow)}: to give it more time, add --seconds {4 * seconds:g}")
     if earlier.places():
         lines.append(f"The earlier marks are in {series(earlier.places())}")
-    return with_real_names("\n".join(lines))
+    return "\n".join(lines)
 
 
 def summary_of_one(row: dict[str, Any], out: Path) -> str:

@@ -10,7 +10,6 @@ from pathlib import Path
 from typing import Any
 
 from ..base.words import printable, series
-from .archives import with_real_names
 from .exam import Test, shares, total
 from .feedback import MADE
 from .systems import MOODLE
@@ -98,7 +97,7 @@ def text(value: str, front: str) -> str:
     In many countries, spreadsheets split lines at semicolons, so a formula after a semicolon gets an apostrophe too.
     Tabs and line breaks are escaped.
     """
-    cell = re.sub(f";{FORMULA}", ";'", printable(with_real_names(value)))
+    cell = re.sub(f";{FORMULA}", ";'", printable(value))
     return front + cell if re.match(FORMULA, cell) else cell
 
 

@@ -48,6 +48,14 @@ def test_names_are_read_also_without_the_flag_for_utf_8(encoding, tmp_path):
     assert unpacked(tmp_path, archive) == ({"Zoë Müller.py"}, {})
 
 
+@pytest.mark.parametrize("pack", [zipped, tarred])
+def test_on_windows_a_forbidden_character_is_replaced_and_overwrites_nothing(pack, tmp_path, monkeypatch):
+    monkeypatch.setattr("crdtviz.homework.archives.ON_WINDOWS", True)
+    names = ["ana?.py", "ana*.py", 'ben/"final" 10:30.py', "C:/cleo.py"]
+    files, left_out = unpacked(tmp_path, pack(dict.fromkeys(names, RIGHT)))
+    assert files == {"ana_.py", "ben/_final_ 10_30.py", "C_/cleo.py"} and [*left_out] == ["ana_.py"]
+
+
 UNUSABLE = {
     "too large": (zipped({"a": bytes(600_000), "b": bytes(600_000)}), "1 MB"),
     "too large a tar": (tarred({"a": bytes(1_000_001)}), "1 MB"),

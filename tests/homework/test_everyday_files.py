@@ -6,11 +6,10 @@ from pathlib import Path
 import pytest
 
 from crdtviz.homework.cells import as_python
-from crdtviz.homework.marking import mark_folder
 from crdtviz.homework.submission import sources
 from tests import says
 from tests.homework.marks import marks_of
-from tests.homework.mocks import BRIEF, RIGHT, WRONG, notebook, zipped
+from tests.homework.mocks import BRIEF, RIGHT, notebook, zipped
 
 INSTALLS = b"try:\n    from builtins import set as Set\nexcept ImportError:\n    %pip install sets\n"
 
@@ -65,26 +64,6 @@ def test_line_ends_are_not_doubled_on_windows(name, tmp_path, monkeypatch):
     (tmp_path / name).write_bytes(code if name == "a.py" else notebook(code))
     (source,) = sources(tmp_path / name)
     assert ast.parse(source.read_text(encoding="utf-8")).body[-1].lineno == 3
-
-
-@pytest.mark.slow
-def test_names_that_windows_forbids_give_the_same_table(tmp_path, monkeypatch, short_exams):
-    real_open = Path.open
-    download = tmp_path / "class.zip"
-    download.write_bytes(zipped({"ana?.py": WRONG, "anab.py": WRONG, 'ben/"final" 10:30.py': b"1 +"}))
-
-    def open_as_on_windows(path, *arguments, **options):
-        assert set(path.name).isdisjoint('"*:<>?|')
-        return real_open(path, *arguments, **options)
-
-    def table(name):
-        mark_folder("or_set", download, tmp_path / name, "MySet", 2, lambda *_: None, seconds=BRIEF)
-        return (tmp_path / name / "marks.csv").read_text(encoding="utf-8")
-
-    on_linux = table("linux")
-    monkeypatch.setattr("crdtviz.homework.archives.ON_WINDOWS", True)
-    monkeypatch.setattr(Path, "open", open_as_on_windows)
-    assert table("windows") == on_linux and "ana?.py" in on_linux
 
 
 @pytest.mark.slow
