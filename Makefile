@@ -13,14 +13,13 @@ CONSTRAINTS := binder/constraints.txt
 
 VENV := .venv
 BIN := $(VENV)/bin/python
-# The environment has its own copy of the constraints, from which this command removes what pip cannot get.
-# It first adds pip if that is missing, and repairs what an interrupted run has left.
-INSTALL := $(BIN) -m tools.install $(VENV)/constraints.txt
 # The environment is set up in four stages, each of which adds to the one before and leaves a stamp file.
 LESSONS := $(VENV)/.installed
 NBVAL := $(VENV)/.installed-nbval
 TESTS := $(VENV)/.installed-tests
 SITE := $(VENV)/site/.installed
+# This file exists while pip runs, and so also after an interrupt, which can leave half of a package behind.
+INSTALLING := $(VENV)/.installing
 # ESLint 10 needs a newer Node.js than Debian 12 has.
 ESLINT := eslint@9.39.5 @eslint/js@9.39.5 globals@17.15.1
 NODE_MODULES := build/eslint/node_modules
@@ -37,6 +36,21 @@ $(PYTHON) -c 'import sys; sys.exit(sys.version_info < (3, 11))' || { echo "crdtv
 and '$(PYTHON)' is $$($(PYTHON) -V 2>&1): name a newer one, as in: make lab PYTHON=python3.12" >&2; exit 1; }; \
 $(PYTHON) -c 'import venv, ensurepip' 2>/dev/null || { echo "'$(PYTHON)' comes without its venv module: \
 install it (on Debian and Ubuntu: sudo apt install python3-venv) and run make again" >&2; exit 1; }
+endef
+
+PIP := $(BIN) -m pip install --quiet --disable-pip-version-check
+# A shell function that installs the pinned versions, or else others. An old pip would reject --build-constraint.
+define INSTALL
+trap 'exit 130' INT; \
+install_packages() { \
+  touch $(INSTALLING); \
+  PIP_BUILD_CONSTRAINT=$(CONSTRAINTS) $(PIP) --only-binary=:all: --constraint $(CONSTRAINTS) "$$@" || { \
+    echo "pip could not install the versions in $(CONSTRAINTS), so it now tries without them ..." >&2; \
+    $(PIP) --prefer-binary "$$@"; }; \
+  result=$$?; \
+  rm $(INSTALLING); \
+  return $$result; }; \
+install_packages
 endef
 
 .DEFAULT_GOAL := help
@@ -124,9 +138,9 @@ clean: ## Remove the environment and all caches
 	rm -rf $(VENV) build dist test-results .pytest_cache .ruff_cache .mypy_cache .hypothesis notebooks/.ipynb_checkpoints
 	find . -name __pycache__ -type d -not -path './$(VENV)/*' -prune -exec rm -rf {} +
 
-# The first stamp holds the folder that the environment was built for. An environment whose interpreter is
-# gone, or that was moved or copied with its folder, would fail later with unclear errors: build it again.
-ifneq (yes,$(shell $(BIN) -c '' 2>/dev/null && { [ ! -e $(LESSONS) ] || [ "$$(cat $(LESSONS))" -ef . ]; } && echo yes))
+# The first stamp holds the folder that the environment was built for. An environment that is unfinished, that has
+# lost its interpreter, or that was moved or copied would fail later with unclear errors: build it again.
+ifneq (yes,$(shell { [ "$$(cat $(LESSONS))" -ef . ] && [ ! -e $(INSTALLING) ] && $(BIN) -c ''; } 2>/dev/null && echo yes))
 $(LESSONS): stale
 stale:
 	@rm -rf $(VENV)
@@ -137,8 +151,7 @@ endif
 $(LESSONS): pyproject.toml crdtviz/__init__.py $(CONSTRAINTS)
 	@$(CHECK_PYTHON)
 	@echo "Setting up $(VENV) with the packages for the lessons (once; about a minute) ..."
-	@[ -e $(BIN) ] || $(PYTHON) -m venv --without-pip $(VENV)
-	@cat $(CONSTRAINTS) > $(VENV)/constraints.txt
+	@[ -e $(BIN) ] || $(PYTHON) -m venv $(VENV)
 	@$(INSTALL) 'pip>=25.3'
 	@$(INSTALL) -e '.[lessons]'
 	@pwd > $@

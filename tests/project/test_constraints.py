@@ -1,8 +1,6 @@
 """One file pins the versions for make, conda and Binder."""
 
 import re
-import sys
-from pathlib import Path
 
 import pytest
 from packaging.requirements import Requirement
@@ -15,7 +13,6 @@ from tests.project.requirements import (
     conda,
     constraints_in,
     distribution,
-    installed_in,
     pinned_versions,
     requirements_of,
 )
@@ -30,15 +27,6 @@ def test_the_file_has_only_exact_versions():
 def test_every_requirement_has_a_pinned_version():
     listed = {constraint.name for constraint in constraints_in(CONSTRAINTS)}
     assert {*map(distribution, requirements_of(GROUPS))} <= listed, "run: make lock ARGS=--no-upgrade"
-
-
-def test_make_has_installed_the_pinned_versions_that_were_available():
-    kept = Path(sys.prefix, "constraints.txt")
-    if not kept.exists():
-        pytest.skip("make did not create this environment")
-    pinned = pinned_versions(kept)
-    for name, version in installed_in(kept.parent).items():
-        assert version == pinned.get(name, version), f"another version of {name} is installed: run make clean"
 
 
 def test_a_wheel_asks_for_ranges_and_not_for_what_is_optional():

@@ -1,0 +1,93 @@
+"""make installs the pinned versions if it can, and builds an environment again if it cannot be trusted."""
+
+import os
+import signal
+import subprocess
+
+import pytest
+
+from tests import REPOSITORY, says
+from tests.project.repository import make, outside_make
+
+# Stands for Python. It notes each call of pip, and then runs the shell code in PIP_DOES.
+PYTHON = """#!/bin/sh
+case "$*" in
+  "-m venv "*) mkdir -p .venv/bin && cp "$0" .venv/bin/python ;;
+  "-m pip "*) echo "$*" >> calls; eval "$PIP_DOES" ;;
+esac
+"""
+LACKS_A_PIN = 'case "$*" in *--constraint*) exit 1 ;; esac'
+IS_INTERRUPTED = "trap 'exit 1' INT; kill -INT 0"  # as with Ctrl+C, which reaches make too. pip then exits with 1.
+
+
+@pytest.fixture
+def clone(tmp_path):
+    folder = tmp_path / "my clone"
+    folder.mkdir()
+    for name in ("Makefile", "pyproject.toml", "crdtviz", "binder"):
+        (folder / name).symlink_to(REPOSITORY / name)
+    (folder / "python").write_text(PYTHON)
+    (folder / "python").chmod(0o755)
+    return folder
+
+
+def run(clone, *arguments, pip=""):
+    """Run make as a terminal would, and return how it ended, and the calls of pip."""
+    (clone / "calls").write_text("")
+    done = subprocess.run(
+        ["make", *arguments, "PYTHON=./python"],
+        cwd=clone,
+        env=outside_make() | {"PIP_DOES": pip},
+        capture_output=True,
+        text=True,
+        start_new_session=True,
+        preexec_fn=lambda: signal.signal(signal.SIGINT, signal.SIG_DFL),  # a background job would ignore it
+    )
+    return done, (clone / "calls").read_text().splitlines()
+
+
+def is_built_again(clone):
+    return "rm -rf .venv\n" in make("-n", "lab", folder=clone)
+
+
+def test_the_pinned_versions_are_installed_once(clone):
+    done, calls = run(clone, "lab")
+    assert done.returncode == 0 and not done.stderr
+    assert calls and all("--constraint binder/constraints.txt" in call for call in calls)
+    _, calls = run(clone, "lab")
+    assert calls == []
+
+
+def test_without_a_pinned_version_make_says_so_and_takes_others(clone):
+    done, calls = run(clone, "lab", pip=LACKS_A_PIN)
+    assert done.returncode == 0 and says(done.stderr, "constraints.txt … without")
+    assert ".[lessons]" in calls[-1] and "--constraint" not in calls[-1]
+
+
+def test_a_failed_installation_stops_make_and_keeps_a_working_environment(clone):
+    run(clone, "lab")
+    done, _ = run(clone, "test", pip="exit 1")
+    assert done.returncode != 0 and not is_built_again(clone)
+
+
+@pytest.mark.parametrize("shell", ["sh", "bash"])  # on macOS, sh is bash, which goes on if pip handles the interrupt
+@pytest.mark.parametrize("stage", ["first", "update", "tools"])
+def test_after_an_interrupt_the_environment_is_built_again(clone, stage, shell):
+    if stage != "first":
+        run(clone, "lab")
+    if stage == "update":
+        os.utime(clone / ".venv/.installed", (0, 0))
+    goal = "test" if stage == "tools" else "lab"
+    done, calls = run(clone, goal, f"SHELL={shell}", pip=IS_INTERRUPTED)
+    assert done.returncode != 0 and len(calls) == 1
+    assert is_built_again(clone)
+    done, _ = run(clone, "lab")
+    assert done.returncode == 0 and not is_built_again(clone)
+
+
+@pytest.mark.parametrize(("built_for", "is_stale"), [("my clone", False), ("link", False), ("elsewhere", True)])
+def test_an_environment_for_another_folder_is_built_again(clone, tmp_path, built_for, is_stale):
+    run(clone, "lab")
+    (tmp_path / "link").symlink_to(clone)
+    (clone / ".venv/.installed").write_text(f"{tmp_path / built_for}\n")
+    assert is_built_again(clone) == is_stale
