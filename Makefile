@@ -26,7 +26,9 @@ NODE_MODULES := build/eslint/node_modules
 # The tests of a file stay in one process, so that they share its set-up.
 PYTEST := $(BIN) -m pytest -n 2 --dist loadfile --no-loadscope-reorder
 # Lets kernels import crdtviz without the .pth file in .venv. Python skips that file if macOS has marked it as hidden.
-IN_CLONE := PYTHONPATH="$$PWD/tools/startup$${PYTHONPATH:+:$$PYTHONPATH}"
+# This folder has only a link to the package, because the whole clone would hide a student's tools.py or tests.py.
+PACKAGE_PATH := $(VENV)/package
+IN_CLONE := PYTHONPATH="$$PWD/$(PACKAGE_PATH)$${PYTHONPATH:+:$$PYTHONPATH}"
 
 # One line for each requirement that may be missing, with its remedy.
 define CHECK_PYTHON
@@ -154,6 +156,7 @@ $(LESSONS): pyproject.toml crdtviz/__init__.py $(CONSTRAINTS)
 	@[ -e $(BIN) ] || $(PYTHON) -m venv $(VENV)
 	@$(INSTALL) 'pip>=25.3'
 	@$(INSTALL) -e '.[lessons]'
+	@mkdir -p $(PACKAGE_PATH) && ln -sfn ../../crdtviz $(PACKAGE_PATH)/crdtviz
 	@pwd > $@
 
 $(NBVAL): $(LESSONS)

@@ -14,7 +14,7 @@ from typing import Any
 from ..base.words import series
 from .terminal import complain
 
-HERE = Path(__file__).parents[1]  # the package
+HERE = Path(__file__).resolve().parents[1]  # the package, which `make` reaches through a link
 # A wheel has the lessons and the settings for JupyterLab inside the package; in a clone they are next to it.
 INSIDE = (HERE / "notebooks").exists()
 LESSONS, SETTINGS = (HERE / "notebooks", HERE) if INSIDE else (HERE.parent / "notebooks", HERE.parent / "binder")

@@ -149,6 +149,14 @@ def test_kernels_find_the_package_without_its_pth_file(goal, tmp_path):
     assert Path(printed.strip()).is_relative_to(REPOSITORY)
 
 
+def test_kernels_run_the_sitecustomize_of_their_python(tmp_path):
+    venv.create(tmp_path, symlinks=True)
+    (packages,) = tmp_path.glob("lib/*/site-packages")
+    (packages / "sitecustomize.py").touch()
+    command = [tmp_path / "bin/python", "-c", "import sitecustomize; print(sitecustomize.__file__)"]
+    assert run_as_a_kernel("lab", tmp_path, command) == subprocess.check_output(command, text=True)
+
+
 @pytest.mark.parametrize("goal", [everyday("lab"), slow("nbval"), slow("notebooks")])
 def test_a_students_module_next_to_a_lesson_is_not_hidden_by_a_folder_of_the_clone(goal, tmp_path):
     names = ["binder", "docs", "tests", "tools"]
