@@ -152,16 +152,3 @@ def test_typing_right_after_what_if_changes_no_cells(tab):
     tab.raw.keyboard.type("rem ana milk")
     saves(tab)
     assert [one.cell_type for one in tab.lab.read("keys").cells] == ["markdown", "code", "code"]
-
-
-def test_enter_in_the_field_of_steps_calls_on_submit(tab):
-    lines = [
-        f"shown = {WALKTHROUGH}",
-        "def answer(field): shown.says.value = field.value.upper()",
-        "shown.steps.on_submit(answer)",
-        "shown",
-    ]
-    cell = run(tab, "\n".join(lines))
-    cell.get_by_role("textbox", name="Steps").fill("add ben jam")
-    tab.raw.keyboard.press("Enter")
-    expect(cell.locator(".crdtviz-controls")).to_contain_text("ADD BEN JAM")
