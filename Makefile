@@ -40,10 +40,11 @@ $(PYTHON) -c 'import venv, ensurepip' 2>/dev/null || { echo "'$(PYTHON)' comes w
 install it (on Debian and Ubuntu: sudo apt install python3-venv) and run make again" >&2; exit 1; }
 endef
 
+ON_INTERRUPT := trap 'echo "The installation was interrupted: run make again." >&2; exit 130' INT
 PIP := $(BIN) -m pip install --quiet --disable-pip-version-check
 # A shell function that installs the pinned versions, or else others. An old pip would reject --build-constraint.
 define INSTALL
-trap 'exit 130' INT; \
+$(ON_INTERRUPT); \
 install_packages() { \
   touch $(INSTALLING); \
   PIP_BUILD_CONSTRAINT=$(CONSTRAINTS) $(PIP) --only-binary=:all: --constraint $(CONSTRAINTS) "$$@" || { \
@@ -153,7 +154,7 @@ endif
 $(LESSONS): pyproject.toml crdtviz/__init__.py $(CONSTRAINTS)
 	@$(CHECK_PYTHON)
 	@echo "Setting up $(VENV) with the packages for the lessons (once; about a minute) ..."
-	@[ -e $(BIN) ] || $(PYTHON) -m venv $(VENV)
+	@$(ON_INTERRUPT); [ -e $(BIN) ] || $(PYTHON) -m venv $(VENV)
 	@$(INSTALL) 'pip>=25.3'
 	@$(INSTALL) -e '.[lessons]'
 	@mkdir -p $(PACKAGE_PATH) && ln -sfn ../../crdtviz $(PACKAGE_PATH)/crdtviz
