@@ -18,7 +18,7 @@ LESSONS := $(VENV)/.installed
 NBVAL := $(VENV)/.installed-nbval
 TESTS := $(VENV)/.installed-tests
 SITE := $(VENV)/site/.installed
-# This file exists while pip runs, and so also after an interrupt, which can leave half of a package behind.
+# This file exists while pip runs. If it is still there later, pip was interrupted, and a package may be incomplete.
 INSTALLING := $(VENV)/.installing
 # ESLint 10 needs a newer Node.js than Debian 12 has.
 ESLINT := eslint@9.39.5 @eslint/js@9.39.5 globals@17.15.1
@@ -26,7 +26,7 @@ NODE_MODULES := build/eslint/node_modules
 # The tests of a file stay in one process, so that they share its set-up.
 PYTEST := $(BIN) -m pytest -n 2 --dist loadfile --no-loadscope-reorder
 # Lets kernels import crdtviz without the .pth file in .venv. Python skips that file if macOS has marked it as hidden.
-# This folder has only a link to the package, because the whole clone would hide a student's tools.py or tests.py.
+# The folder has only a link to the package. With the whole clone on the path, a student's tools.py would be hidden.
 PACKAGE_PATH := $(VENV)/package
 IN_CLONE := PYTHONPATH="$$PWD/$(PACKAGE_PATH)$${PYTHONPATH:+:$$PYTHONPATH}"
 
@@ -42,7 +42,8 @@ endef
 
 ON_INTERRUPT := trap 'echo "The installation was interrupted: run make again." >&2; exit 130' INT
 PIP := $(BIN) -m pip install --quiet --disable-pip-version-check
-# A shell function that installs the pinned versions, or else others. An old pip would reject --build-constraint.
+# Installs the pinned versions, and tries again without pins if that fails. It is used as: $(INSTALL) ARGUMENTS
+# The pins for build tools are passed in a variable, because an old pip does not know --build-constraint.
 define INSTALL
 $(ON_INTERRUPT); \
 install_packages() { \

@@ -8,5 +8,5 @@ logging.getLogger("bs4.dammit").setLevel(logging.ERROR)  # it warns about an emp
 
 
 def decoded(data: bytes) -> str:
-    """Decode a file as editors save it: in UTF-8, in UTF-16 with a byte order mark, or in cp1252 on Windows."""
+    """Decode UTF-8, UTF-16 with a byte order mark, or cp1252, which is the Western encoding of Windows."""
     return UnicodeDammit(data, user_encodings=["utf-8", "cp1252"]).unicode_markup or ""

@@ -188,7 +188,8 @@ def _in_time(run: Callable[[], Any], schedule: list[Event]) -> Any:
 
 
 def do_run(options: argparse.Namespace) -> tuple[str, int]:
-    schedule, names = read(options)  # first, so that no file next to the user's class replaces what this imports
+    # Reading imports libraries. It comes before the user's class is loaded, whose folder could hide one of them.
+    schedule, names = read(options)
     version = version_of(options)
     run = partial(Player, options.family, schedule, names, named(version), clocks=options.clocks)
     player = _in_time(run, schedule)
@@ -299,7 +300,7 @@ def do_marks(options: argparse.Namespace) -> tuple[str, int]:
 
 def do_draw(options: argparse.Namespace) -> tuple[str, int]:
     libraries = [folder for folder in sys.path if folder != os.getcwd()]
-    schedule, names = read(options)  # first, as in `do_run`
+    schedule, names = read(options)  # before the user's class is loaded, as in `do_run`
     versions = [version_of(options)] if options.version else list(find(options.family).versions)
     traces = []
     for version in versions:
@@ -353,7 +354,7 @@ def text_of(file: str) -> str:
 
 
 def _read_text(stream: BinaryIO, name: str) -> str:
-    """Read and decode a file, which may be endless. Raises ScheduleError with its name if it is too long or no text."""
+    """Read and decode a file, which may be endless. Raises ScheduleError if it is too long, or is not text."""
     from ..base.decoding import decoded
 
     most = 4 * (TEXT + 1)  # a character has up to four bytes, and a byte order mark does not count

@@ -22,7 +22,8 @@ from .terminal import complain, drop_output
 
 def print_answer(answer: str, options: argparse.Namespace) -> None:
     """Print the output of a command. The spaces in JSON and in Python code stay as they are."""
-    if not getattr(options, "json", False) and not getattr(options, "as_test", False):
+    is_code = getattr(options, "json", False) or getattr(options, "as_test", False)
+    if not is_code:
         answer = plain_spaces(answer)
     print("\n".join(map(printable, answer.split("\n"))), flush=True)
 
@@ -59,7 +60,7 @@ def main(arguments: list[str] | None = None) -> int:
             complain(problem)
         return 2
     except ModuleNotFoundError as error:
-        return complain(f"{error}; to get all that the commands need, install crdtviz without --no-deps")
+        return complain(f"{error}; install crdtviz again without --no-deps, which adds the missing packages")
     except OSError as error:
         if error.filename is None:
             drop_output()  # the output itself failed, for example on a full disk

@@ -49,7 +49,7 @@ class Allowance:
 
 
 class Member(NamedTuple):
-    """Something in an archive. `extract` writes it into a folder, with at most `size` bytes."""
+    """Something in an archive. `extract` writes it into a folder, and never writes more than `size` bytes."""
 
     name: str
     kind: Literal["file", "folder", "link"]
@@ -95,10 +95,12 @@ def _extract(member: Member, to: Path) -> str:
     if len(path.parts) > LEVELS:
         return f"it is inside more than {LEVELS} folders"
     if os.path.exists(to / path):
-        return "" if member.kind == "folder" else "something else in the archive has the same name"
+        if member.kind == "folder":
+            return ""
+        return "something else in the archive has the same name"
     try:
         if member.kind == "link":
-            (to / path).parent.mkdir(parents=True, exist_ok=True)  # so that its student gets a row
+            (to / path).parent.mkdir(parents=True, exist_ok=True)  # a student with only a link still gets a row
             return "it is a link or a device in an archive"
         member.extract(to)
     except OSError as error:
@@ -120,7 +122,7 @@ def tar_members(archive: Path) -> Iterator[Member]:
     with tarfile.open(archive) as opened:
         opened.extraction_filter = getattr(tarfile, "data_filter", None)  # Debian 12 has Python 3.11.2, which lacks it
         for info in opened:
-            info.name = _usable(info.name)
+            info.name = _usable_name(info.name)
             extract = partial(opened.extract, info, set_attrs=False)
             if info.isfile():
                 yield Member(info.name, "file", info.size, extract)
@@ -137,7 +139,7 @@ def zip_members(archive: Path) -> Iterator[Member]:
             # with the other methods, Python would fill the memory before it notices that a size is untrue
             if info.compress_type not in (zipfile.ZIP_STORED, zipfile.ZIP_DEFLATED):
                 raise ScheduleError(f"it is compressed in an unusual way; {BY_HAND}")
-            info.filename = _usable(zip_name(info))
+            info.filename = _usable_name(zip_name(info))
             extract = partial(opened.extract, info)
             if stat.S_ISLNK(info.external_attr >> 16):
                 yield Member(info.filename, "link", 0, extract)
@@ -145,10 +147,12 @@ def zip_members(archive: Path) -> Iterator[Member]:
                 yield Member(info.filename, "folder" if info.is_dir() else "file", info.file_size, extract)
 
 
-def _usable(name: str) -> str:
-    """Return a name with slashes in place of backslashes, and without the characters that this system forbids."""
-    name = name.replace("\\", "/")
-    return re.sub('["*:<>?|]', "_", name) if ON_WINDOWS else name
+def _usable_name(name: str) -> str:
+    """Return the name under which a member of an archive can be written on this system."""
+    name = name.replace("\\", "/")  # some programs on Windows write backslashes
+    if ON_WINDOWS:
+        return re.sub('["*:<>?|]', "_", name)
+    return name
 
 
 def zip_name(info: zipfile.ZipInfo) -> str:

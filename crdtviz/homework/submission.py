@@ -112,7 +112,7 @@ def run(
                     first = first or cause
                 guard.lacking |= dict.fromkeys(defined_by(statement), cause)
                 definitions.note_failure(ast.unparse(statement), cause)
-    except Exception as error:  # no notebook
+    except Exception as error:  # the notebook is damaged, for example
         return vars(module), describe(error)
     return vars(module), first or failed_import
 

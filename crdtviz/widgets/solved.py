@@ -27,8 +27,8 @@ done: set[str] = set()  # in this kernel, which means in this lesson: who goes o
 
 def solved(exercise: str, now: bool = True) -> Markup:
     """Return the mark for one of the EXERCISES if it is solved `now` or was before, or else ""."""
-    if now:
+    if now and exercise in EXERCISES:  # an exercise on a user's own data type is not in any lesson
         done.add(exercise)
-    if exercise not in done or exercise not in EXERCISES:  # a data type of your own has no heading there
+    if exercise not in done:
         return Markup("")
     return MARK.format(name=exercise, heading=EXERCISES[exercise])

@@ -9,7 +9,7 @@ import pytest
 
 from tests import says
 
-FOR_FILES = "jinja2", "markupsafe", "bs4", "soupsieve", "typing_extensions"  # Jinja2 and Beautiful Soup
+WITH_BEAUTIFUL_SOUP = "jinja2", "markupsafe", "bs4", "soupsieve", "typing_extensions"
 
 
 @pytest.fixture
@@ -48,7 +48,7 @@ def test_a_missing_package_is_named_in_one_line(crdtviz, tmp_path, command, pack
 
 
 def test_a_figure_names_matplotlib(crdtviz):
-    done = crdtviz("draw or_set --schedule steps.txt --out a.svg", FOR_FILES)
+    done = crdtviz("draw or_set --schedule steps.txt --out a.svg", WITH_BEAUTIFUL_SOUP)
     (line,) = done.stderr.splitlines()
     assert done.returncode == 2 and says(line, "matplotlib … install")
 
@@ -69,7 +69,7 @@ def test_other_commands_need_only_jinja2(crdtviz, command):
 @pytest.mark.everyday
 @pytest.mark.parametrize("more", [[], ["networkx"]])
 def test_a_page_has_its_merge_graph_or_says_that_it_needs_networkx(crdtviz, tmp_path, more):
-    done = crdtviz("draw or_set --schedule steps.txt --out a.html --graph", [*FOR_FILES, *more])
+    done = crdtviz("draw or_set --schedule steps.txt --out a.html --graph", [*WITH_BEAUTIFUL_SOUP, *more])
     page = (tmp_path / "a.html").read_text(encoding="utf-8")
     assert done.returncode == 0 and "milk" in page
     assert ("<polyline" in page) == bool(more)

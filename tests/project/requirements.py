@@ -33,15 +33,15 @@ def requirements_of(groups: Iterable[str]) -> list[str]:
     return PROJECT["dependencies"] + added
 
 
-def constraints_in(file: Path) -> list[Requirement]:
-    lines = file.read_text(encoding="utf-8").splitlines()
+def constraints() -> list[Requirement]:
+    lines = CONSTRAINTS.read_text(encoding="utf-8").splitlines()
     return [Requirement(line) for line in lines if not line.startswith("#")]
 
 
-def pinned_versions(file: Path = CONSTRAINTS, **environment: str) -> dict[str, str]:
-    """The version of each package in a file of constraints, here or with another `python_full_version`."""
+def pinned_versions(**environment: str) -> dict[str, str]:
+    """The version of each package in binder/constraints.txt, here or with another `python_full_version`."""
     versions = {}
-    for constraint in constraints_in(file):
+    for constraint in constraints():
         if not constraint.marker or constraint.marker.evaluate(environment):
             versions[constraint.name] = str(constraint.specifier).removeprefix("==")
     return versions

@@ -11,7 +11,7 @@ from tests.project.requirements import (
     DEPENDENCIES,
     RUNTIME,
     conda,
-    constraints_in,
+    constraints,
     distribution,
     pinned_versions,
     requirements_of,
@@ -20,12 +20,12 @@ from tests.project.requirements import (
 
 def test_the_file_has_only_exact_versions():
     assert not re.search("://|--", CONSTRAINTS.read_text(encoding="utf-8"))
-    for constraint in constraints_in(CONSTRAINTS):
+    for constraint in constraints():
         assert re.fullmatch(r"==[\w.]+", str(constraint.specifier))
 
 
 def test_every_requirement_has_a_pinned_version():
-    listed = {constraint.name for constraint in constraints_in(CONSTRAINTS)}
+    listed = {constraint.name for constraint in constraints()}
     assert {*map(distribution, requirements_of(GROUPS))} <= listed, "run: make lock ARGS=--no-upgrade"
 
 

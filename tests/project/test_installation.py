@@ -9,7 +9,7 @@ import pytest
 from tests import REPOSITORY, says
 from tests.project.repository import make, outside_make
 
-# Stands for Python. It notes each call of pip, and then runs the shell code in PIP_DOES.
+# A fake Python, which records each call of pip and then runs the shell code in PIP_DOES.
 PYTHON = """#!/bin/sh
 case "$*" in
   "-m venv "*) mkdir -p .venv/bin && cp "$0" .venv/bin/python ;;
