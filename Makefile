@@ -139,7 +139,7 @@ lock: ## Renew the versions in binder/constraints.txt; ARGS='--upgrade-package i
 		--no-annotate --custom-compile-command 'make lock' --output-file $(CONSTRAINTS) $(or $(strip $(ARGS_ALL)),--upgrade)
 
 clean: ## Remove the environment and all caches
-	rm -rf $(VENV) build dist test-results .pytest_cache .ruff_cache .mypy_cache .hypothesis notebooks/.ipynb_checkpoints
+	rm -rf $(VENV) build dist test-results .pytest_cache .ruff_cache .mypy_cache .hypothesis
 	find . -name __pycache__ -type d -not -path './$(VENV)/*' -prune -exec rm -rf {} +
 
 # The first stamp holds the folder that the environment was built for. An environment that is unfinished, that has

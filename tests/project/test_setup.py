@@ -125,6 +125,16 @@ def test_help_lists_every_target():
     assert make() == make("help")
 
 
+def test_make_clean_keeps_the_backups_of_notebooks(tmp_path):
+    shutil.copy(REPOSITORY / "Makefile", tmp_path)
+    backup, cache = tmp_path / "notebooks/.ipynb_checkpoints/mine-checkpoint.ipynb", tmp_path / "build/index.html"
+    for path in (backup, cache):
+        path.parent.mkdir(parents=True)
+        path.touch()
+    make("clean", folder=tmp_path)
+    assert backup.exists() and not cache.exists()
+
+
 @pytest.mark.parametrize(
     "arguments", [["ARGS=--no-browser --port=9"], ["--", "--no-browser", "--port=9"]], ids=" ".join
 )
