@@ -244,6 +244,32 @@ def test_running_the_cell_again_keeps_the_schedule_unless_its_arguments_changed(
     assert (other.story.value, second.story.value) == ("add ana milk", "add ana eggs")
 
 
+@pytest.mark.parametrize(
+    ("first", "then", "kept"),
+    [
+        ((Forgetful,), (type("Renamed", (Forgetful,), {}),), "add kim tea\nkim -> lee"),
+        ((Forgetful,), (Forgetful, "or_set"), "add kim tea\nkim -> lee"),
+        (("or_set",), (Forgetful,), "add kim tea\nkim -> lee"),
+        ((Forgetful,), (find("mv_register").versions["broken"],), "write kim tea\nkim -> lee"),
+    ],
+    ids=["renamed", "with its type", "after our versions", "of another type"],
+)
+def test_a_pasted_schedule_is_kept_for_another_class(run_cell, request, first, then, kept):
+    (ground,) = run_cell(first, cell=request.node.name)
+    ground.story.value = "add kim tea\nkim -> lee"
+    (ground,) = run_cell(then, cell=request.node.name)
+    assert ground.good and ground.story.value == kept
+
+
+def test_undo_brings_back_a_schedule_that_does_not_fit_the_new_data_type(run_cell):
+    (ground,) = run_cell((Forgetful,), cell="of a set, and then of a counter")
+    ground.story.value = "add ana tea"
+    (ground,) = run_cell(("counter",), cell="of a set, and then of a counter")
+    assert ground.good and ground.kind.value == "counter"
+    press(ground, "Undo")
+    assert ground.story.value == "add ana tea"
+
+
 def test_running_a_cell_again_leaves_no_widgets_or_states_behind(run_cell):
     run_cell(("or_set", SCHEDULE), ("or_set", SCHEDULE))
     before = len(live._instances), len(run_cell(("or_set", SCHEDULE), ("or_set", SCHEDULE))[0].past)

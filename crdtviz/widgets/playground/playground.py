@@ -7,7 +7,7 @@ from collections.abc import Callable, Sequence
 from contextlib import suppress
 from functools import partial
 from itertools import islice
-from typing import Any
+from typing import Any, NamedTuple
 
 import ipywidgets as w
 from markupsafe import Markup
@@ -84,6 +84,23 @@ def without_find(found: Found) -> str:
     return Markup("<details><summary>What was tried, and what is assumed</summary>{}</details>").format(str(found))
 
 
+class _Work(NamedTuple):
+    """What a playground passes on when its cell runs again."""
+
+    arguments: tuple  # those that decide how it starts, without the class or data type
+    types: tuple  # the data type that it starts with, and the one that it is limited to
+    start: str
+    past: History
+    examples: set[str]
+
+    def built(self) -> Draft | None:
+        """Return the current draft if the user has built its schedule."""
+        draft: Draft = self.past.go(0)
+        if draft.original.strip() and draft.original not in (self.start, *self.examples):
+            return draft
+        return None
+
+
 class Playground(Form):
     """A widget to build a schedule by tapping phones, or to paste one, and see how each version handles it.
 
@@ -104,8 +121,9 @@ class Playground(Form):
     broken it. With a `schedule`, that search waits until the cell runs again. Your class may take 10 seconds after a
     tap, and 20 in a search that a tap starts.
 
-    If the cell runs again with the same arguments, the playground keeps the schedule that was built. Raises
-    ScheduleError for an unknown data type, and for a class that fits no data type or fails on the simplest schedule.
+    If the cell runs again with the same `schedule` and `replicas`, the playground keeps the schedule that was built,
+    also for another class or data type. Raises ScheduleError for an unknown data type, and for a class that fits no
+    data type or fails on the simplest schedule.
     """
 
     def __init__(
@@ -154,8 +172,7 @@ class Playground(Form):
         self.create_controls([kind] if data_type else [*FAMILIES, kind])
         self.create_buttons()
         super().__init__(self.simple_form() if simple else self.full_form())
-        name = getattr(family, "__name__", family)
-        self.begin(schedule, (name, schedule, replicas, data_type, simple))
+        self.begin(schedule, (schedule, replicas, simple), (kind, data_type))
 
     def create_controls(self, kinds: Sequence[str]) -> None:
         """Create the widgets of the form, with a choice between some data types, and connect them to the actions."""
@@ -189,19 +206,33 @@ class Playground(Form):
             self.buttons[label] = w.Button(description=label, layout={"width": "auto"})
             self.buttons[label].on_click(partial(self.perform, action))
 
-    def begin(self, schedule: str, arguments: tuple) -> None:
+    def begin(self, schedule: str, arguments: tuple, types: tuple) -> None:
         """Show a schedule or an example; or what was built before, if the cell ran with the same arguments."""
-        if self.former and self.former[0] == arguments:
-            _, self.past, self.examples = self.former
+        former = self.former
+        is_same = isinstance(former, _Work) and former.arguments == arguments
+        if is_same and former.types == types:
+            self.past = former.past
+            self.examples = former.examples
             self.go(0)
             if self._evidence:  # the class may have changed
                 is_built = self.text.strip() and self.text not in self.examples
                 self.perform(self.search_again if is_built else self.example)
+        elif is_same and (built := former.built()):
+            self._take_over(built)
         elif schedule:
             self.perform(partial(misread, schedule, self.draft.replicas, self.draft.family))
         else:
             self.perform(self.example)
-        self.keeps = arguments, self.past, self.examples
+        self.keeps = _Work(arguments, types, self.start, self.past, self.examples)
+
+    def _take_over(self, built: Draft) -> None:
+        """Translate a schedule from another data type. If it does not fit, show an example; Undo brings it back."""
+        self.draft = built._replace(kind=self.draft.kind, events=())
+        self.perform(self.retype)
+        if not self.good:
+            self.perform(self.example)
+        elif self._evidence:
+            self.perform(self.search_again)
 
     # The draft, and how it is shown
 
