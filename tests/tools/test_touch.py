@@ -9,9 +9,10 @@ from tools.site.handouts import for_touch
 
 
 @pytest.mark.parametrize("path", CORE, ids=lambda path: path.stem)
-def test_no_lesson_of_the_site_asks_for_a_key_a_click_into_a_cell_or_a_save(path):
+def test_no_lesson_of_the_site_asks_for_what_a_phone_cannot_do_there(path):
     text = for_touch(prose(path)).lower()
-    assert [words for words in ("ctrl", "click into", "save the notebook", "download the") if words in text] == []
+    impossible = "ctrl", "click into", "save the notebook", "download the", "copy the cell"
+    assert [words for words in impossible if words in text] == []
 
 
 def test_the_site_says_where_work_is_kept_and_how_to_protect_it_from_safari():
