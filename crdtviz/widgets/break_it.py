@@ -84,8 +84,8 @@ class BreakIt(Panel):
 
     Then it explains what went wrong, and says whether fewer steps would be enough. It needs a running kernel.
     Taps never have equal times, and no state arrives late. If taps cannot break one of our versions, it says so.
-    Your own code may take 10 seconds after each tap. If you win after a reload, run the cell again before you save
-    the notebook, to keep its ✓.
+    Your own code may take 10 seconds after each tap. If the cell runs again with the same arguments, the steps stay.
+    If you win after a reload, run the cell again before you save the notebook, to keep its ✓.
 
     >>> BreakIt("or_set", "broken", ["ana", "ben"], ["milk", "eggs"])
 
@@ -127,15 +127,23 @@ class BreakIt(Panel):
         self.phones = Phones(replicas, self.append, data_type)
         beside = w.VBox([self.says, w.HBox([self.back, self.again]).add_class("bar")]).add_class("beside")
         self._mark = w.HTML(layout={"display": "none"})
+        # A new kernel knows of no earlier win. panel.js presses this button if the cell had the mark.
+        self._won_before = w.Button(layout={"display": "none"})
+        self._won_before.on_click(lambda _: self._show_mark(won=True))
         floor = w.HBox([self.phones, beside]).add_class("floor")
-        super().__init__([floor, self.page, self._mark])
+        super().__init__([floor, self.page, self._mark, self._won_before])
         touchable(self)
-        self.go([])
+        self._arguments = data_type.title, made.__name__, [*replicas], [*elements], law
+        if self.former and self.former[0] == self._arguments:
+            self.go(self.former[1])
+        else:
+            self.go([])
 
     def _ipython_display_(self) -> None:
         """Show the game, and keep the mark if it was won before."""
+        self._won_before.add_class(f"before-crdtviz-solved-{self.exercise}")
         super()._ipython_display_()
-        self._show_mark(won=False)
+        self._show_mark(won=self._is_won)
 
     def _show_mark(self, won: bool) -> None:
         """Mark a game that is or was won: in a widget, which works after a reload, and in a result, which is saved."""
@@ -151,6 +159,7 @@ class BreakIt(Panel):
         """Replace the schedule so far, and show it. Raises ScheduleError, and keeps it, if the new one is too long."""
         check_picture(past, ())
         self.past = past
+        self.keeps = self._arguments, past
         self.show()
 
     def show(self) -> None:
@@ -171,8 +180,8 @@ class BreakIt(Panel):
         if is_full and not over:
             said.append(f"A game has room for only {STEPS} steps: press Undo or Start again.")
         self.says.value = paragraphs(said)
-        won = over or (self.converge and self.converged(trace))
-        if won:
+        self._is_won = over or (self.converge and self.converged(trace))
+        if self._is_won:
             self.says.add_class("won")
             self._show_mark(won=True)
         else:

@@ -56,6 +56,33 @@ def test_a_solved_exercise_is_marked_at_the_top_also_after_the_notebook_was_save
 
 
 @pytest.mark.slow
+@pytest.mark.everyday
+def test_a_win_stays_after_shift_enter_and_in_a_new_kernel(tab, lab):
+    game = "from crdtviz import BreakIt\n\nBreakIt('lww_element_set', 'broken', ['ana', 'ben'], ['milk'])"
+    name = lab.add("won.ipynb", tiny(game, "6 * 7"))
+    tab.switch(name)
+    tab.run_all()
+    for step in ("ana adds milk", "ana removes milk", "ben merges ana's copy"):
+        tab.notebook.get_by_title(step).click()
+    expect(tab.notebook.get_by_role("button", name="Start again")).to_be_focused()
+    tab.raw.keyboard.press("Shift+Enter")
+    expect(tab.cell(1).locator(".jp-InputPrompt")).to_have_text("[3]:")
+    expect(tab.notebook.get_by_text("You broke it")).to_be_visible()
+    tab.command("docmanager:save")
+
+    for is_reloaded in (False, True):
+        if is_reloaded:
+            tab.open(name)
+            tab.wait_idle()
+        tab.raw.evaluate("async () => { await jupyterapp.shell.currentWidget.sessionContext.restartKernel() }")
+        tab.run_all()
+        expect(tab.notebook.get_by_text("Tap what happens next")).to_be_visible()
+        expect(tab.notebook.locator(".jp-RenderedHTML .crdtviz-solved-game")).to_be_attached()
+        tab.command("docmanager:save")
+        assert "<i class=crdtviz-solved-game" in str(lab.read("won").cells[1].outputs)
+
+
+@pytest.mark.slow
 def test_a_run_before_the_kernel_is_there_asks_for_no_kernel(page, lab):
     # By default JupyterLab would ask which kernel to start; `autoStartDefaultKernel` in our settings answers.
     for last_try in (False, False, True):

@@ -24,12 +24,12 @@ def no_search(monkeypatch):
 
 @pytest.fixture
 def run_cell(monkeypatch):
-    """Create playgrounds as if a cell ran in JupyterLab."""
+    """Create playgrounds, or other panels, as if a cell ran in JupyterLab."""
     runs = count()
 
-    def run(*arguments, cell="of a playground"):
+    def run(*arguments, cell="of a playground", panel=Playground):
         asked = {"header": {"msg_id": str(next(runs))}, "metadata": {"cellId": cell}}
         monkeypatch.setattr("IPython.get_ipython", lambda: SimpleNamespace(parent_header=asked))
-        return [Playground(*each) for each in arguments]
+        return [panel(*each) for each in arguments]
 
     return run

@@ -55,6 +55,18 @@ def test_the_focus_moves_on_from_a_button_that_takes_no_more_keys(focused):
     assert focused[2:] == ["Start again"], "it is broken, and no phone can be tapped"
 
 
+def test_running_the_cell_again_keeps_the_steps_unless_it_is_another_game(run_cell):
+    def run(version, replicas):
+        (game,) = run_cell(("or_set", version, replicas, ["milk"]), cell="of a game", panel=BreakIt)
+        return game
+
+    play(run(Forgetful, ["ana", "ben"]), "ana adds milk", "ben merges ana's copy", "ana removes milk")
+    defined_again = type("Forgetful", (Forgetful,), {})
+    play(run(defined_again, ["ana", "ben"]), "ana merges ben's copy")
+    assert says(run(Forgetful, ["ana", "ben"]).says.value, "✓ … 4 steps")
+    assert run(Forgetful, ["ana", "cleo"]).past == []
+
+
 def test_a_fault_that_no_screen_shows():
     stage = BreakIt("tombstone_gc", "attempt", ["desk", "laptop"], ["beach"], law="own")
     play(

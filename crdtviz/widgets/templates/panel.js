@@ -1,4 +1,5 @@
-// The script of a panel that is not a walkthrough: its button "run the cell", the keys of its controls, and scrolling.
+// The script of a panel that is not a walkthrough: its button "run the cell", the keys of its controls, scrolling, and
+// the mark of a game that was won.
 /* global jupyter, keepAsTyped, handleKeysInTextFields, CellRunner, onRedraw */
 const stored = document.currentScript?.previousElementSibling;
 const area = jupyter.areaOf(stored);
@@ -38,10 +39,24 @@ const scrollToVerdict = signal => {
   }, CLASS_CHANGES);
 };
 
+// The area stays when its cell runs again, so it can tell a new kernel that the game was won: see break_it.py.
+const keepWin = signal => {
+  let hasTold = false;
+  onRedraw(area, signal, () => {
+    const mark = area.querySelector("[class^=crdtviz-solved-]");
+    if (mark) area.crdtvizMark = mark.className;
+    const button = area.querySelector(`.before-${area.crdtvizMark}`);
+    if (mark || hasTold || !button) return;
+    hasTold = true;
+    button.click();
+  }, CLASS_CHANGES);
+};
+
 if (area) {
   const signal = jupyter.takeOver(area, "crdtvizPanelListeners");
   handleKeysOnFolds(signal);
   scrollToVerdict(signal);
+  keepWin(signal);
   onRedraw(area, signal, () => area.querySelectorAll("textarea, [type=text]").forEach(keepAsTyped));
   if (jupyter.canRunCell(area)) {
     const runner = new CellRunner(area, stored);
