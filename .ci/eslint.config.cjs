@@ -14,7 +14,7 @@ module.exports = [
   {
     // These older scripts are not checked.
     ignores: [
-      "tools/site/live/{answers,cells,failures,first,interpreter,keys,lesson,live,pages,python,unpack,work}.js",
+      "tools/site/live/{answers,cells,failures,first,interpreter,keys,lesson,live,pages,python,unpack}.js",
       "tools/slides/slides.js",
     ],
   },

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import threading
 from contextlib import closing
 from pathlib import Path
 
@@ -11,9 +12,11 @@ from playwright.sync_api import expect, sync_playwright
 
 from tests.browser.firefox import FIREFOX, Firefox
 from tests.browser.lab import RESULTS, Lab, LabPage
-from tests.browser.servers import PLAIN_HOST
+from tests.browser.servers import NGINX, PLAIN_HOST, Quiet, plain_nginx, python_server
+from tests.browser.site import build
 from tests.browser.visitors import Chromium
 from tests.browser.webkit import DRIVER, XVFB, WebKit
+from tools.site.browser_python import TOOLS
 from tools.worksheets.pdfs import find_browser
 
 CHROMIUM = Path(find_browser() or os.environ.get("CHROMIUM") or "/usr/bin/chromium")
@@ -135,3 +138,42 @@ def window(request, tmp_path):
         RESULTS.mkdir(exist_ok=True)
         window.screenshot(RESULTS / f"{request.node.originalname}-{request.param}.png")
     window.close()
+
+
+@pytest.fixture(scope="session")
+def site(tmp_path_factory):
+    """The folder of the site, two levels below a server's root, as a page of somebody's project would be."""
+    require(TOOLS, "make test-all installs it")
+    return build(tmp_path_factory.mktemp("server") / "people" / "course")
+
+
+@pytest.fixture(scope="session")
+def address(site):
+    """The site as over HTTPS: it has a service worker."""
+    with python_server(site.parents[1]) as server:
+        yield f"{server}people/course/"
+
+
+@pytest.fixture(scope="session")
+def without_python(site):
+    """The site while Python is still being downloaded. Starting it takes most of the time of a test."""
+    finished = threading.Event()
+
+    class Slow(Quiet):
+        def do_GET(self) -> None:
+            if "pyodide.asm" in self.path:
+                finished.wait()
+            else:
+                super().do_GET()
+
+    with python_server(site.parents[1], Slow) as server:
+        yield f"{server}people/course/"
+        finished.set()
+
+
+@pytest.fixture
+def plain_address(site, tmp_path):
+    """The site over plain HTTP, from an nginx that has only the types of files it comes with."""
+    require(NGINX, "apt install nginx")
+    with plain_nginx(site.parents[1], tmp_path) as server:
+        yield f"{server}people/course/"

@@ -17,8 +17,7 @@ from playwright.sync_api import expect
 
 from crdtviz import Trace, timeline
 from tests import says
-from tests.browser.conftest import require
-from tests.browser.servers import NGINX, Quiet, plain_nginx, python_server
+from tests.browser.servers import Quiet, python_server
 from tests.browser.site import EXERCISE, READY, RENDERED, build
 from tests.browser.visitors import Chromium, Visitor
 from tests.browser.walkthrough import FILLS
@@ -28,49 +27,8 @@ from tests.notebooks.invited import INVITED, changed_cell
 from tests.notebooks.lessons import COUNTER, TEXT, solution
 from tests.notebooks.saved import saved_playground
 from tools.shared.links import LESSONS
-from tools.site.browser_python import TOOLS
 
 pytestmark = pytest.mark.slow
-
-
-@pytest.fixture(scope="session")
-def site(tmp_path_factory):
-    """The folder of the site, two levels below a server's root, as a page of somebody's project would be."""
-    require(TOOLS, "make test-all installs it")
-    return build(tmp_path_factory.mktemp("server") / "people" / "course")
-
-
-@pytest.fixture(scope="session")
-def address(site):
-    """The site as over HTTPS: it has a service worker."""
-    with python_server(site.parents[1]) as server:
-        yield f"{server}people/course/"
-
-
-@pytest.fixture(scope="session")
-def without_python(site):
-    """The site while Python is still being downloaded. Starting it takes most of the time of a test."""
-    finished = threading.Event()
-
-    class Slow(Quiet):
-        def do_GET(self) -> None:
-            if "pyodide.asm" in self.path:
-                finished.wait()
-            else:
-                super().do_GET()
-
-    with python_server(site.parents[1], Slow) as server:
-        yield f"{server}people/course/"
-        finished.set()
-
-
-@pytest.fixture
-def plain_address(site, tmp_path):
-    """The site over plain HTTP, from an nginx that has only the types of files it comes with."""
-    require(NGINX, "apt install nginx")
-    with plain_nginx(site.parents[1], tmp_path) as server:
-        yield f"{server}people/course/"
-
 
 ELSEWHERE = (
     "performance.getEntriesByType('resource').map(one => one.name).filter(name => !name.startsWith(location.origin))"
@@ -151,8 +109,9 @@ def test_a_learner_does_a_lesson(window, served, request):
     learner.see("while 1: 1")
     learner.see("Correct.")
     learner.tap("All lessons")
-    learner.tap("Continue: 1 of 2 solved")
-    learner.see("✓ Solved")
+    learner.tap("✓ Solved")
+    learner.see("while 1: 1")
+    learner.wait("!!document.querySelector('.crdtviz-solved-game')")  # although its cell has lost that result
 
 
 @pytest.mark.everyday
@@ -508,7 +467,7 @@ def test_a_saved_playground_keeps_its_counter_which_still_runs(chromium, address
     window.close()
 
 
-def test_only_the_links_to_do_count_as_exercises_also_below_a_banner(chromium, without_python):
+def test_only_the_required_links_to_do_count_as_exercises_also_below_a_banner(chromium, without_python):
     window = Chromium(chromium)
     learner = Visitor(window)
     window.goto(f"{without_python}live/notebooks/index.html?path=07_counter.ipynb")
@@ -516,10 +475,12 @@ def test_only_the_links_to_do_count_as_exercises_also_below_a_banner(chromium, w
     learner.see("Reset lesson")
     model = "jupyterapp.shell.currentWidget.content.model.sharedModel"
     assert window.run(f"!!{model}.insertCell(0, {{ cell_type: 'markdown', source: 'CS 451' }})")
-    learner.tap("class Counter", ".cm-line")
-    learner.write("x")
-    progress = 'Object.values(localStorage).join().match(/"of":(\\d+)/)?.[1]'
-    assert learner.wait(progress) == "5"  # two counters, and three optional exercises
+    marks = {"text/html": "<i class=crdtviz-solved-counter hidden></i><i class=crdtviz-solved-game hidden></i>"}
+    outputs = json.dumps([{"output_type": "display_data", "data": marks, "metadata": {}}])
+    window.run(f"{model}.cells.find(cell => cell.id == 'counter').setOutputs({outputs})")
+    learner.see("Your work is only in this browser")
+    learner.tap("All lessons")
+    learner.see("Continue: 1 of 2 solved")  # two counters; the game is one of three optional exercises
     window.close()
 
 
@@ -548,38 +509,6 @@ def test_a_link_on_a_page_starts_an_exercise_and_one_to_a_heading_shows_that_hea
     window.close()
 
 
-# As on a slow phone, a save does not end when it was written, but only with `endSave`.
-SLOWLY = """(() => {
-  const { contents } = jupyterapp.serviceManager, save = contents.save.bind(contents);
-  contents.save = async (...given) => {
-    const saved = await save(...given);
-    if (!window.isFast) await new Promise(done => (window.endSave = done));
-    return saved;
-  };
-})()"""
-
-
-def test_what_is_written_while_a_slow_device_saves_is_saved_too(chromium, without_python):
-    window = Chromium(chromium)
-    learner = Visitor(window)
-    window.goto(f"{without_python}live/notebooks/index.html?path=01_lww_element_set.ipynb")
-    learner.see("Reset lesson")
-    window.run(SLOWLY)
-    learner.tap("Workshop", f"{EXERCISE} .cm-content")
-    learner.write("one ")
-    for word in ("two ", "three ", "four "):
-        learner.wait("!!window.endSave")
-        learner.write(word)
-        window.run("{ const end = endSave; endSave = null; end() }")
-    window.run("isFast = true; endSave?.()")
-    learner.wait("!jupyterapp.shell.currentWidget.content.model.dirty")
-    assert not window.run("document.querySelector('.jp-Dialog')")
-    window.run("location.reload()")
-    learner.see("Python is loading")
-    learner.see("one two three four")
-    window.close()
-
-
 @pytest.mark.everyday
 def test_a_lesson_never_upgrades_its_database(chromium, without_python):
     """An upgrade closes the database. If JupyterLite reads at that moment, it waits forever."""
@@ -587,7 +516,7 @@ def test_a_lesson_never_upgrades_its_database(chromium, without_python):
         learner = Visitor(window)
         window.goto(f"{without_python}live/notebooks/index.html?path=01_lww_element_set.ipynb")
         learner.tap("Reset lesson")
-        learner.see("My copy 1")
+        learner.see("starts again")
         assert [database["version"] for database in window.run("indexedDB.databases()")] == [1]
 
 

@@ -104,8 +104,17 @@ class Chromium:
         proxy = {"server": NOWHERE, "bypass": f"127.0.0.1,{PLAIN_HOST}"}
         screen = {"width": 390, "height": 800}
         self.context = browser.new_context(has_touch=True, proxy=proxy, viewport=screen, reduced_motion="reduce")
+        self.new_tab()
+
+    def new_tab(self) -> int:
+        """Open an empty tab, switch to it, and return its number. The first tab has 0."""
         self.page = self.context.new_page()
         self.page.on("dialog", lambda dialog: dialog.accept())
+        return len(self.context.pages) - 1
+
+    def switch_to(self, tab: int) -> None:
+        self.page = self.context.pages[tab]
+        self.page.bring_to_front()
 
     def goto(self, address: str) -> None:
         self.page.goto(address, wait_until="domcontentloaded")

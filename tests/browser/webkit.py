@@ -49,6 +49,7 @@ class WebKit:
             self._address += f"/session/{session['sessionId']}"
             started.callback(self._ask, "DELETE", "")
             self._resize(1366, 768)
+            self._tabs = [self._ask("GET", "/window")]
             self._started = started.pop_all()
 
     def _start_driver(self, home: Path, started: ExitStack) -> None:
@@ -88,6 +89,16 @@ class WebKit:
         """Give the page a size. The window is higher, because it has a toolbar."""
         toolbar = self.run("outerHeight - innerHeight")
         self._ask("POST", "/window/rect", {"width": width, "height": height + toolbar})
+
+    def new_tab(self) -> int:
+        """Open an empty tab, switch to it, and return its number. The first tab has 0."""
+        opened = self._ask("POST", "/window/new", {"type": "window"})  # with the type "tab", it would take no input
+        self._tabs.append(opened["handle"])
+        self.switch_to(-1)
+        return len(self._tabs) - 1
+
+    def switch_to(self, tab: int) -> None:
+        self._ask("POST", "/window", {"handle": self._tabs[tab]})
 
     def goto(self, address: str) -> None:
         self._ask("POST", "/url", {"url": address})

@@ -27,6 +27,7 @@ from ..shared.lessons import lesson, read_notebook
 from ..shared.links import LESSONS, remote
 from . import handouts
 from .browser_python import TOOLS
+from .edition import renew_dates
 from .jupyterlite import add_notebooks
 
 HERE = Path(__file__).parent
@@ -128,6 +129,7 @@ def main(folder: Path) -> None:
     write_start_page(folder)
     with tempfile.TemporaryDirectory() as work:
         add_notebooks(folder.resolve() / "live", Path(work))
+    renew_dates(folder)
     size = sum(path.stat().st_size for path in folder.rglob("*") if path.is_file())
     print(f"The site is in {folder}: {size / 1e6:.0f} MB")
 

@@ -30,7 +30,8 @@ These pages work on a phone, without a network, and on paper. [Start here](00_st
 """
 _WHERE_WORK_IS = (
     "Your work is stored only in this browser. Safari deletes it if you do not use this site for a week, "
-    "so click *Download* at the top of each lesson that you want to keep."
+    "so click *Download* at the top of each lesson that you want to keep. "
+    "With *Open a file*, you can go on with that file in any browser."
 )
 
 

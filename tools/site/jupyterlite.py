@@ -12,15 +12,18 @@ from hashlib import sha256
 from pathlib import Path
 
 from crdtviz.pictures.player.pages import read_sheet
+from crdtviz.widgets.solved import EXERCISES, MARK
 
 from ..shared.course import ROOT
 from ..shared.lessons import read_notebook
 from ..shared.links import LESSONS
 from .browser_python import START, TOOLS, add_python, run
-from .handouts import for_touch
+from .edition import mark_edition
+from .handouts import for_touch, title_of
 
 sys.path.append(str(TOOLS))
 OURS = Path(__file__).with_name("live")
+INLINE = ("failures.js", "first.js", "unpack.js")  # these become part of other files
 KERNEL = "@jupyterlite/pyodide-kernel-extension:kernel"  # the name of its settings
 # What the kernel in the browser says of itself. With other metadata, a notebook would count as changed once it is
 # open. It would then be saved, and the learner's copy would hide the published one.
@@ -51,10 +54,10 @@ NOTICE = """\
 """
 
 
-def add_lessons(folder: Path) -> dict[str, str]:
-    """Write the notebooks as JupyterLite wants them. Return a code for the text of each, its edition."""
+def add_lessons(folder: Path) -> dict[str, dict[str, str]]:
+    """Write the notebooks as JupyterLite wants them. Return the title of each, and a code for its text, its edition."""
     folder.mkdir(parents=True)
-    editions = {}
+    lessons = {}
     for name in LESSONS:
         # nbformat joins lines of text, which JupyterLite would show with commas between them
         notebook = read_notebook(ROOT / "notebooks" / f"{name}.ipynb")
@@ -66,16 +69,25 @@ def add_lessons(folder: Path) -> dict[str, str]:
             cell.metadata.editable = cell.cell_type == "code"
             if cell.cell_type == "code":
                 cell.metadata.trusted = True  # shows saved players before Python is there
-        editions[name] = sha256("\n".join(texts).encode()).hexdigest()[:12]
-        notebook.metadata = KERNEL_METADATA | {"lesson": editions[name]}
+        edition = sha256("\n".join(texts).encode()).hexdigest()[:12]
+        lessons[f"{name}.ipynb"] = {"title": title_of(notebook), "edition": edition}
+        notebook.metadata = KERNEL_METADATA | {"lesson": edition}
         (folder / f"{name}.ipynb").write_text(json.dumps(notebook, ensure_ascii=False), encoding="utf-8")
-    return editions
+    return lessons
+
+
+def _course_script(lessons: dict[str, dict[str, str]]) -> str:
+    """Return course.js, which tells our other scripts about the lessons and the marks of their exercises."""
+    marks = {}
+    for name, heading in EXERCISES.items():
+        marks[name] = {"heading": heading, "html": MARK.format(name=name, heading=heading)}
+    return f"export const LESSONS = {json.dumps(lessons)};\nexport const MARKS = {json.dumps(marks)};\n"
 
 
 def add_notebooks(folder: Path, work: Path) -> None:
     """Build JupyterLite with the lessons into `folder`."""
     add_python(work / "static" / "pyodide", work)
-    editions = add_lessons(work / "contents")
+    lessons = add_lessons(work / "contents")
     settings = json.loads((ROOT / "binder/labconfig/default_setting_overrides.json").read_text())
     settings["@jupyterlab/apputils-extension:themes"] = {"adaptive-theme": True}
     settings["@jupyter-notebook/application-extension:top"] = {"visible": "no"}  # also after a phone was turned
@@ -85,7 +97,8 @@ def add_notebooks(folder: Path, work: Path) -> None:
     }
     (work / "overrides.json").write_text(json.dumps(settings))
     kernel = {KERNEL: {"loadPyodideOptions": {"packages": START}}}
-    config = {"exposeAppInBrowser": "true", "litePluginSettings": kernel, "lessons": json.dumps(editions)}
+    config: dict[str, object] = {"exposeAppInBrowser": "true", "litePluginSettings": kernel}
+    config["disabledExtensions"] = ["@jupyter-notebook/application-extension:zen"]  # shows the menus after full screen
     (work / "jupyter-lite.json").write_text(json.dumps({"jupyter-config-data": config}))
     extensions = [Path(sys.prefix) / "share/jupyter/labextensions/@jupyter-widgets/jupyterlab-manager"]
     extensions += [TOOLS / "share/jupyter/labextensions/@jupyterlite/pyodide-kernel-extension"]
@@ -95,7 +108,9 @@ def add_notebooks(folder: Path, work: Path) -> None:
     environment = os.environ | {"PYTHONPATH": str(TOOLS), "SOURCE_DATE_EPOCH": "315532800"}
     run(sys.executable, "-m", "jupyterlite_core", "build", *options, cwd=work, env=environment)
     add_our_part(folder)
+    (folder / "course.js").write_text(_course_script(lessons))
     use_our_loader(folder)
+    mark_edition(folder.parent, ["course.js", *(path.name for path in OURS.iterdir() if path.name not in INLINE)])
     pack(folder)
 
 
@@ -104,7 +119,7 @@ def add_our_part(folder: Path) -> None:
     for path in OURS.iterdir():
         if path.suffix == ".css":
             (folder / path.name).write_text(read_sheet(path), encoding="utf-8")
-        elif path.name not in ("failures.js", "first.js", "storage.js", "unpack.js"):
+        elif path.name not in INLINE:
             shutil.copy(path, folder)
     worker = folder / "service-worker.js"
     worker.write_text((OURS / "unpack.js").read_text() + worker.read_text())
@@ -114,9 +129,9 @@ def add_our_part(folder: Path) -> None:
         shutil.copy(folder / "notebooks" / "favicon.ico", folder / "static" / "favicons" / name)
     head = '<link rel="icon" href="favicon.ico"><link rel="stylesheet" href="../live.css">'
     failures = f"<script>{(OURS / 'failures.js').read_text()}</script>"
-    storage = f"<script>{(OURS / 'storage.js').read_text()}</script>"
+    scripts = '<script defer src="../pages.js"></script><script type="module" src="../live.js"></script>'
     changes = {
-        "</head>": f'{head}{storage}<script type="module" src="../live.js"></script></head>',
+        "</head>": f"{head}{scripts}</head>",
         '<div id="jupyterlite-loading-indicator"': f'{NOTICE}{failures}<div id="jupyterlite-loading-indicator"',
         "Loading JupyterLite...": "",
         'rel="preload"': 'rel="later"',

@@ -1,10 +1,12 @@
 // The cells: a ▶ for each, and links that lead to the right place.
+import { REPLACED } from "./address.js";
 import { HERE, app, bar, context, notebook, open, pause, session, until } from "./lesson.js";
 
 const buttons = new Map(); // by cell
 
-// Whether a cell needs its button even if its code is folded. A walkthrough has no "What if" after a stopped run.
-const hasToBeRun = cell => cell.model.sharedModel.getSource().includes("Walkthrough(");
+// Whether a cell needs its button even if its code is folded. A walkthrough has no "What if" after a stopped run, and
+// a picture from a file is only text.
+const hasToBeRun = ({ model }) => model.sharedModel.getSource().includes("Walkthrough(") || !model.trusted;
 
 function addButtons() {
   for (const cell of notebook.widgets) {
@@ -98,6 +100,6 @@ if (asksFor > 0) {
   run(notebook.widgets[asksFor]);
 } else if (heading > 0 && !reloaded) {
   show(heading);
-} else if (location.hash != "#reset" && named(localStorage.getItem(PLACE)) > 0) {
+} else if (!REPLACED && named(localStorage.getItem(PLACE)) > 0) {
   show(named(localStorage.getItem(PLACE)));
 }

@@ -28,7 +28,9 @@ function checkLibrary(python, name) {
 }
 
 export async function loadPyodide(options) {
-  const python = await Promise.race([load({ ...options, indexURL, createPyodideModule }), failure]);
+  const edition = new URL(import.meta.url).search; // see edition.py
+  const lockFileURL = `${indexURL}pyodide-lock.json${edition}`;
+  const python = await Promise.race([load({ ...options, indexURL, lockFileURL, createPyodideModule }), failure]);
   for (const name of options.packages) checkLibrary(python, name);
   return python;
 }

@@ -1,4 +1,14 @@
-// On the start page and the lessons' pages: lead back to what a learner wrote in the live lessons.
+// On each page: load it again if the browser has kept an older edition. On the start page and the lessons' pages, also
+// lead back to what a learner wrote in the live lessons.
+
+// The address of this script has the edition of its page: see edition.py.
+async function reloadIfOutdated(script) {
+  if (!location.protocol.startsWith("http")) return;
+  if (performance.getEntriesByType("navigation")[0]?.type == "reload") return; // the browser has asked already
+  const newest = await fetch(location.href, { cache: "no-cache" });
+  if (newest.ok && !(await newest.text()).includes(`"${script}"`)) location.reload();
+}
+reloadIfOutdated(document.currentScript.getAttribute("src")).catch(() => {}); // without a network, this one will do
 
 const progress = JSON.parse(localStorage.getItem(`lessons of ${new URL(".", location).pathname}`) ?? "{}");
 

@@ -1,0 +1,415 @@
+"""Whatever a student does on the web site, what they typed is in the lesson or in a copy."""
+
+from __future__ import annotations
+
+import json
+import os
+import shutil
+import subprocess
+import sys
+import time
+from contextlib import closing
+from pathlib import Path
+
+import nbformat
+import pytest
+from playwright.sync_api import expect
+
+from tests import REPOSITORY, says
+from tests.browser.servers import PLAIN_HOST, python_server
+from tests.browser.site import EXERCISE, READY, RENDERED
+from tests.browser.visitors import Chromium, Visitor
+from tests.cases import everyday
+from tests.project.repository import committed
+from tools.site.browser_python import TOOLS
+
+pytestmark = pytest.mark.slow
+
+LESSON = "01_lww_element_set.ipynb"
+MODEL = "jupyterapp.shell.currentWidget.context.model"
+SOURCES = f"{MODEL}.toJSON().cells.map(cell => cell.source).join()"
+BAR = "document.getElementById('lesson-bar').innerText"
+# Texts in the first lines of two cells of that lesson
+FIRST, SECOND = "import Workshop", "import BreakIt"
+BOTH_BROWSERS = [everyday("chromium"), everyday("webkit")]
+
+
+class Student(Visitor):
+    """A visitor of the site at an address."""
+
+    def __init__(self, window, address: str):
+        super().__init__(window)
+        self.address = address
+
+    def open(self, name: str = LESSON) -> None:
+        self.window.goto(f"{self.address}live/notebooks/index.html?path={name}")
+        self.wait_for_lesson()
+
+    def wait_for_lesson(self) -> None:
+        self.wait(f"document.getElementById('lesson-bar') && {BAR}.includes('Download') && {RENDERED}")
+        self.window.run("dispatchEvent(new Event('wheel'))")  # or it keeps scrolling to the place of the last visit
+
+    def put_cursor(self, line: str) -> None:
+        self.tap(line, ".cm-line")
+        self.window.press("End")
+
+    def type(self, text: str) -> None:
+        """Type at the speed of an ordinary typist, so that saves happen in between."""
+        for letter in text:
+            self.window.press(letter)
+            time.sleep(0.12)
+
+    def add(self, line: str, text: str) -> None:
+        """Type a text at the end of a line, and wait until it is saved."""
+        self.put_cursor(line)
+        self.type(f" {text}")
+        self.wait(f"!{MODEL}.dirty", seconds=30)
+
+    def stored(self) -> list[str]:
+        """Open the lesson and each copy that it links to, and return their code."""
+        self.open()
+        texts = [self.window.run(SOURCES)]
+        links = "[...document.querySelectorAll('#lesson-bar a[href*=copy]')].map(link => link.href)"
+        for link in sorted(set(self.window.run(links))):
+            self.open(link.partition("=")[2])
+            texts.append(self.window.run(SOURCES))
+        return texts
+
+    def download(self, path: Path) -> Path:
+        with self.window.page.expect_download() as download:
+            self.tap("Download", "button")
+        download.value.save_as(path)
+        return path
+
+    def choose(self, path: Path) -> None:
+        with self.window.page.expect_file_chooser() as chooser:
+            self.tap("Open a file", "button")
+        chooser.value.set_files(path)
+
+
+def without_https(address: str) -> str:
+    return address.replace("127.0.0.1", PLAIN_HOST)
+
+
+@pytest.fixture
+def student(chromium, without_python):
+    """A student in lesson 01, on a site without HTTPS. Python never starts."""
+    with closing(Chromium(chromium)) as window:
+        visitor = Student(window, without_https(without_python))
+        visitor.open()
+        yield visitor
+
+
+@pytest.mark.parametrize("window", BOTH_BROWSERS, indirect=True)
+def test_what_is_typed_into_two_tabs_is_all_in_the_lesson(window, without_python):
+    student = Student(window, without_python)
+    student.open()
+    window.new_tab()
+    student.open()
+    student.add(FIRST, "my solution")
+    window.switch_to(0)
+    student.add(SECOND, "a line in the other tab")
+    student.add(FIRST, "goes on")
+    (lesson,) = student.stored()
+    assert "my solution goes on" in lesson and "a line in the other tab" in lesson
+
+
+# The tab learns nothing of other tabs before it saves, as if it had been frozen.
+UNAWARE = """(() => {
+  Object.defineProperty(document, "hidden", { value: true });
+  addEventListener("visibilitychange", event => event.stopImmediatePropagation(), true);
+})()"""
+
+
+@pytest.mark.parametrize("window", ["chromium", "webkit"], indirect=True)
+def test_if_two_tabs_change_the_same_cell_one_version_becomes_a_copy(window, without_python):
+    student = Student(window, without_python)
+    student.open()
+    window.run(UNAWARE)
+    window.new_tab()
+    student.open()
+    student.add(FIRST, "my solution")
+    window.switch_to(0)
+    student.add(FIRST, "a line in the other tab")
+    student.see("My copy 1")
+    lesson, copy = student.stored()
+    assert "a line in the other tab" in lesson and "my solution" in copy
+
+
+@pytest.mark.parametrize("window", ["chromium", "webkit"], indirect=True)
+def test_nothing_is_lost_by_leaving_at_once_or_by_going_back(window, without_python):
+    student = Student(window, without_python)
+    student.open()
+    student.put_cursor(FIRST)
+    student.write(" hasty")
+    window.goto(f"{without_python}index.html")
+    student.open()
+    student.see("hasty")
+    student.add(FIRST, "second visit")
+    window.run("history.go(-2)")
+    time.sleep(1)
+    student.wait_for_lesson()
+    student.add(SECOND, "after going back")
+    lesson, *_ = student.stored()
+    assert "hasty second visit" in lesson and "after going back" in lesson
+
+
+# Starts a transaction that never ends by itself.
+ENDLESS = """void import("./live/storage.js").then(({ withFiles }) => withFiles(async files => {
+  for (;;) window.isBusy = !(await files.get("nothing"));
+}))"""
+
+
+@pytest.mark.parametrize("window", ["webkit"], indirect=True)
+def test_a_page_that_was_left_while_it_saved_does_not_block_the_next_one(window, without_python):
+    student = Student(window, without_python)
+    window.goto(without_python)
+    window.run(ENDLESS)
+    student.wait("window.isBusy")
+    student.open()
+
+
+def test_a_tab_that_missed_a_reset_loses_nothing(student):
+    student.add(FIRST, "before")
+    student.window.run(UNAWARE)
+    student.window.new_tab()
+    student.open()
+    student.tap("Reset lesson")
+    student.see("My copy 1")
+    student.add(FIRST, "afresh")
+    student.window.switch_to(0)
+    student.add(SECOND, "stale")
+    lesson, copy = student.stored()
+    assert "afresh" in lesson and "stale" in lesson and "Workshop before" in copy
+
+
+# Another transaction keeps the database busy for a second at a time, as on a slow phone.
+SLOWLY = """indexedDB.databases().then(([{ name }]) => {
+  indexedDB.open(name).onsuccess = function block({ target }) {
+    const store = target.result.transaction("files", "readwrite").objectStore("files"), end = Date.now() + 1000;
+    const wait = () => (store.count().onsuccess = () => Date.now() < end ? wait() : window.isFast || block({ target }));
+    wait();
+  };
+})"""
+
+
+def test_what_is_written_while_a_slow_device_saves_is_saved_too(student):
+    student.window.run(SLOWLY)
+    student.put_cursor(FIRST)
+    student.type(" one two three four five six")
+    student.window.run("window.isFast = true")
+    student.wait(f"!{MODEL}.dirty")
+    (lesson,) = student.stored()
+    assert "one two three four five six" in lesson
+
+
+def test_a_copy_can_become_the_lesson_and_back_never_leads_to_a_deleted_one(student):
+    student.add(FIRST, "earlier")
+    student.tap("Reset lesson")
+    student.see("My copy 1")
+    student.add(FIRST, "later")
+    student.tap("My copy 1")
+    student.tap("Use as the lesson")
+    student.see("My copy 2")
+    lesson, copy = student.stored()
+    assert "Workshop earlier" in lesson and "Workshop later" in copy
+
+    student.tap("Delete this copy")
+    student.see("Reset lesson")
+    student.window.page.go_back()
+    student.see("does not have that copy")
+    student.see("Workshop earlier")
+    assert not student.window.run("document.querySelector('.jp-Dialog')")
+
+
+def test_leaving_full_screen_resets_nothing_and_shows_no_menus(student):
+    page = student.window.page
+    page.set_viewport_size({"width": 1366, "height": 768})
+    student.add(FIRST, "mine")
+    student.tap("Full screen")
+    student.wait("document.fullscreenElement")
+    student.tap("Exit")
+    student.wait("!document.fullscreenElement")
+    box = page.get_by_role("button", name="Reset lesson").bounding_box()
+    page.mouse.move(box["x"] + 20, box["y"] + 10)
+    page.mouse.down(click_count=2)  # the second click of a double click
+    page.mouse.up(click_count=2)
+    expect(page.get_by_role("menubar")).to_be_hidden()
+    student.window.run("window.confirm = () => false")
+    student.tap("Reset lesson")
+    student.add(FIRST, "still")
+    (lesson,) = student.stored()
+    assert "mine still" in lesson
+
+
+@pytest.mark.parametrize("window", ["chromium"], indirect=True)
+def test_with_a_full_storage_the_page_says_so_and_downloads_what_is_on_the_screen(window, without_python, tmp_path):
+    student, page = Student(window, without_python), window.page
+    window.goto(without_python)
+    quota = {"origin": page.evaluate("origin"), "quotaSize": 1}
+    page.context.new_cdp_session(page).send("Storage.overrideQuotaForOrigin", quota)
+    student.open()
+    student.put_cursor(FIRST)
+    student.type(" not stored")
+    student.see("Your work is not saved")
+    student.type(" at all")
+    assert "not stored at all" in student.download(tmp_path / LESSON).read_text(encoding="utf-8")
+
+
+SCRIPT = "<script>window.hasRun = true</script><img src=x onerror='window.hasRun = true'><b>a stored result</b>"
+SOLUTION = """from crdtviz import Workshop
+from crdtviz.models import joined
+
+def merge(self, source):  # my own solution
+    self.adds, self.removes = joined(self.adds, source.adds), joined(self.removes, source.removes)
+
+Workshop("lww_element_set", merge, ["ana", "ben"], ["milk", "eggs"])"""
+IS_TICKED = "getComputedStyle(document.querySelector('p a[href*=Your-turn]'), '::after').content.includes('✓')"
+
+
+def add_scripts(path: Path) -> None:
+    """Give each code cell of a notebook an output with a script, and claim that it is trusted."""
+    notebook = nbformat.read(path, as_version=4)
+    for cell in notebook.cells:
+        if cell.cell_type == "code":
+            cell.outputs.append(nbformat.v4.new_output("display_data", {"text/html": SCRIPT}))
+            cell.outputs.append(nbformat.v4.new_output("display_data", {"application/javascript": "hasRun = true"}))
+            cell.metadata.trusted = True
+    nbformat.write(notebook, path)
+
+
+@pytest.mark.everyday
+def test_a_downloaded_lesson_opens_in_an_empty_browser_and_its_scripts_do_not_run(chromium, address, tmp_path):
+    with closing(Chromium(chromium)) as window:
+        student = Student(window, address)
+        student.open()
+        student.wait(READY)
+        assert LESSON not in window.run("Object.values(localStorage).join()"), "opening a lesson saves nothing"
+        window.page.locator(f"{EXERCISE} .cm-content").first.fill(SOLUTION)
+        student.tap("▶", f"{EXERCISE} button")
+        student.see("Your work is only in this browser")
+        file = student.download(tmp_path / "renamed (1).ipynb")
+    add_scripts(file)
+
+    with closing(Chromium(chromium)) as window:
+        student = Student(window, address)
+        window.goto(address)
+        student.choose(file)
+        for text in ("my own solution", "✓ Solved", "a stored result"):
+            student.see(text)
+        student.wait(IS_TICKED)
+        student.tap("nobody", ".jp-Notebook label")  # the questions work
+        student.tap("Show answer", ".jp-Notebook label")
+        student.see("Correct.")
+        student.add(SECOND, "more")
+        assert not window.run("window.hasRun")
+        student.open()
+        student.see("a stored result")
+        assert not window.run("window.hasRun")
+        student.tap("All lessons")
+        student.see("✓ Solved")
+
+
+def test_a_file_replaces_nothing_without_a_copy_and_runs_no_script_in_another_tab(student, tmp_path):
+    file = Path(shutil.copy(REPOSITORY / "notebooks" / LESSON, tmp_path))  # as JupyterLab saves it
+    add_scripts(file)
+    student.add(FIRST, "mine")
+    student.window.new_tab()
+    student.open("02_or_set.ipynb")
+    student.choose(file)
+    student.see("My copy 1")
+    assert "updated" not in student.window.run(BAR)
+    student.window.switch_to(0)
+    student.see("a stored result")
+    assert not student.window.run("window.hasRun")
+    lesson, copy = student.stored()
+    assert "Workshop mine" in copy and "Workshop mine" not in lesson
+
+
+def test_a_file_that_is_no_lesson_gets_one_sentence_and_changes_nothing(student, tmp_path):
+    student.add(FIRST, "mine")
+    whole = (REPOSITORY / "notebooks" / LESSON).read_bytes()
+    files = {
+        "empty.ipynb": b"",
+        "<b>picture.png": b"\x89PNG\r\n\x1a\n\0",
+        "list.json": b"[1, null]",
+        "cut off.ipynb": whole[: len(whole) // 2],
+        LESSON: json.dumps(nbformat.v4.new_notebook(cells=[nbformat.v4.new_code_cell("1")])).encode(),
+    }
+    for name, content in files.items():
+        (tmp_path / name).write_bytes(content)
+        student.choose(tmp_path / name)
+        student.see(name)
+        assert says(student.window.run(BAR), "not a lesson … Download")
+    (lesson,) = student.stored()
+    assert "Workshop mine" in lesson
+
+
+def test_a_typed_schedule_and_a_win_are_still_there_after_a_reload(chromium, address):
+    game, steps = ".jp-CodeCell:has-text('BreakIt(')", "add ana tea at 1; ana -> ben"
+    with closing(Chromium(chromium)) as window:
+        student, page = Student(window, address), window.page
+        student.open()
+        student.tap("What if", ".views button")
+        page.get_by_role("textbox", name="Steps").fill(steps, timeout=120_000)
+        page.locator(f"{game} .run-cell").click()
+        for choice in ("ana adds milk", "ana removes milk", "ana merges ben's copy"):
+            student.tap(choice, "button")
+        student.see("Your work is only in this browser")
+        student.wait(f"!{MODEL}.dirty")
+
+        student.open()
+        page.locator(f"{game} .run-cell").click()
+        student.see("Tap what happens next")
+        expect(page.locator(f"{game} .jp-RenderedHTML .crdtviz-solved-game")).to_be_attached()
+        student.tap("What if", ".views button")
+        expect(page.get_by_role("textbox", name="Steps")).to_have_value(steps)
+        expect(page.locator(".crdtviz-live [name=step]")).to_have_count(3)
+
+
+@pytest.fixture(scope="module")
+def next_site(site, tmp_path_factory):
+    """A later build, in which lesson 01 has another title, and the bar has another link."""
+    clone = committed(tmp_path_factory.mktemp("clone"))
+    (clone / ".venv").symlink_to(TOOLS.parent)
+    for name, old in [(f"notebooks/{LESSON}", "one list, two phones"), ("tools/site/live/lesson.js", "All lessons")]:
+        text = (clone / name).read_text(encoding="utf-8")
+        (clone / name).write_text(text.replace(old, f"{old} anew"), encoding="utf-8")
+    subprocess.run([sys.executable, "-m", "tools.site.build", "site"], cwd=clone, check=True, capture_output=True)
+    return clone / "site"
+
+
+def publish(build: Path, folder: Path, days_ago: int) -> None:
+    """Replace a folder by a build with its file times, as if it had been made some days earlier."""
+    shutil.rmtree(folder, ignore_errors=True)
+    shutil.copytree(build, folder)
+    for path in folder.rglob("*"):
+        then = path.stat().st_mtime - days_ago * 24 * 60 * 60
+        os.utime(path, (then, then))
+
+
+@pytest.mark.parametrize(
+    ("window", "has_https"), [("chromium", False), ("chromium", True), ("webkit", True)], indirect=["window"]
+)
+def test_a_returning_browser_gets_the_new_pages_with_its_old_work(window, has_https, site, next_site, tmp_path):
+    folder = tmp_path / "public"
+    publish(site, folder, days_ago=100)
+    with python_server(folder) as server:
+        student = Student(window, server if has_https else without_https(server))
+        pages = [student.address + name for name in ("", "01_lww_element_set.html")]
+        for page in pages:
+            window.goto(page)
+        student.open()
+        student.add(FIRST, "mine")
+
+        publish(next_site, folder, days_ago=0)
+        for page in pages:
+            window.goto(page)
+            student.see("two phones anew", seconds=30)
+        student.tap("Continue live")
+        for text in ("All lessons anew", "was updated", "Workshop mine"):
+            student.see(text, seconds=60)
+        student.tap("Open the new one")
+        student.see("two phones anew", seconds=60)
+        student.tap("My copy 1")
+        student.see("Workshop mine")
