@@ -133,7 +133,7 @@ class BreakIt(Panel):
         floor = w.HBox([self.phones, beside]).add_class("floor")
         super().__init__([floor, self.page, self._mark, self._won_before])
         touchable(self)
-        self._arguments = data_type.title, made.__name__, [*replicas], [*elements], law
+        self._arguments = data_type, made.__name__, [*replicas], [*elements], law
         if self.former and self.former[0] == self._arguments:
             self.go(self.former[1])
         else:
