@@ -45,8 +45,9 @@ const keepWin = signal => {
   onRedraw(area, signal, () => {
     const mark = area.querySelector("[class^=crdtviz-solved-]");
     if (mark) area.crdtvizMark = mark.className;
+    if (mark || hasTold || !area.crdtvizMark) return;
     const button = area.querySelector(`.before-${area.crdtvizMark}`);
-    if (mark || hasTold || !button) return;
+    if (!button) return;
     hasTold = true;
     button.click();
   }, CLASS_CHANGES);

@@ -4,5 +4,6 @@ import "./keys.js";
 import "./answers.js";
 import "./cells.js";
 import "./work.js";
+import "./files.js";
 import "./schedules.js";
 import "./python.js";

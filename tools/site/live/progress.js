@@ -2,20 +2,17 @@
 //
 // The mark of an exercise is in its outputs: see solved.py. These are removed while Python starts, and lose their
 // styles when they come from a file. So the site also notes the marks in the metadata of their cell.
-import { LESSON } from "./address.js";
+import { LESSON, ORIGINAL } from "./address.js";
 import { MARKS } from "./course.js";
 import { context, notebook } from "./lesson.js";
 import { saves } from "./saving.js";
-import { LIVE, originalOf } from "./storage.js";
+import { LIVE } from "./storage.js";
 
 const MARK = /<i class=crdtviz-solved-(\w+)/g;
 const TARGET = /\]\(#(?!Broken)([^)]+)/g; // in lessons that people saved, a link can lead to the comparison
 const solved = new Set();
-const listeners = [];
 
 const findAll = (pattern, text) => [...text.matchAll(pattern)].map(found => found[1]);
-
-export const whenSolved = listener => listeners.push(listener);
 
 function showMark(name) {
   if (solved.has(name) || !Object.hasOwn(MARKS, name)) return;
@@ -43,16 +40,17 @@ function requiredParts() {
 
 // The start page and the lessons' pages say where there is work: see pages.js.
 export function remember(progress) {
-  if (LESSON != originalOf(LESSON)) return;
+  if (LESSON != ORIGINAL) return;
   const key = `lessons of ${new URL("..", LIVE).pathname}`;
   const lessons = JSON.parse(localStorage.getItem(key) ?? "{}");
-  delete lessons[LESSON]; // the last one comes last
+  delete lessons[LESSON]; // so that the latest lesson becomes the last entry
   localStorage.setItem(key, JSON.stringify({ ...lessons, [LESSON]: progress }));
 }
 
 export function rememberProgress() {
   const parts = requiredParts();
-  const done = parts.filter(part => [...solved].some(name => part.startsWith(MARKS[name].heading)));
+  const headings = [...solved].map(name => MARKS[name].heading);
+  const done = parts.filter(part => headings.some(heading => part.startsWith(heading)));
   remember({ solved: done.length, of: parts.length });
 }
 
@@ -60,6 +58,6 @@ codeCells().forEach(noteMarks);
 saves.addEventListener("saved", () => {
   const before = solved.size;
   codeCells().forEach(noteMarks);
-  if (solved.size > before) listeners.forEach(listener => listener());
+  if (solved.size > before) saves.dispatchEvent(new Event("solved"));
   rememberProgress();
 });

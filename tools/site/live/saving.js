@@ -2,17 +2,17 @@
 //
 // Each save first takes over what other tabs have changed. Where two tabs have changed the same text, the other version
 // becomes a copy. Jupyter's own saving is not used, because its dialogs take the focus while somebody types.
-import { addressOf, LESSON, REPLACED } from "./address.js";
+import { addressOf, LESSON, ORIGINAL, REPLACED } from "./address.js";
 import { applyEdit, canFollow, clashes, editsBetween, isTyped } from "./edits.js";
 import { context, notebook, say } from "./lesson.js";
-import { originalOf, whyNotStored, withFiles } from "./storage.js";
+import { whyNotStored, withFiles } from "./storage.js";
 
 const SAVE_AFTER = 300; // milliseconds: a phone can close the page at any time
 const UNSAVED = `unsaved in ${addressOf(LESSON)}`;
 const { model } = context;
 const otherTabs = new BroadcastChannel(addressOf(LESSON).href);
 
-export const saves = new EventTarget(); // its events are "saved" and "copied"
+export const saves = new EventTarget(); // its events are "saved", "copied" and, from progress.js, "solved"
 
 let known = { content: model.toJSON(), time: context.contentsModel.last_modified }; // as this tab last read or wrote it
 let hasChanged = model.dirty; // since the last save began
@@ -64,7 +64,7 @@ async function exchangeWith(files) {
   leftOver.push(...takeUnsaved());
   if (!hasChanged) return {};
   let copy;
-  for (const content of leftOver) copy = await files.addCopy(originalOf(LESSON), content);
+  for (const content of leftOver) copy = await files.addCopy(ORIGINAL, content);
   const content = model.toJSON();
   hasChanged = false;
   return { copy, written: { content, time: files.put(LESSON, content, stored) } };
@@ -97,7 +97,7 @@ function save() {
 }
 context.save = save; // for Ctrl+S, and Jupyter's own timer
 
-// Change the files in a way after which this page is left. Whatever it would still save is out of date.
+// Change the files just before this page is left. It stops saving, because that would undo the change.
 export async function beforeLeaving(action) {
   isLeaving = notebook.node.inert = true;
   try {

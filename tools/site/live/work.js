@@ -1,14 +1,13 @@
 // The buttons of the bar: download a lesson, open a downloaded one, reset it, and go to its copies.
-import { FORMER_COPY, LESSON, REPLACED, showReplaced } from "./address.js";
+import { FORMER_COPY, LESSON, ORIGINAL, REPLACED, showReplaced } from "./address.js";
 import { LESSONS } from "./course.js";
 import { download } from "./files.js";
 import { bar, context, element, HERE, link, say } from "./lesson.js";
 import { chooseLesson } from "./open_file.js";
-import { remember, rememberProgress, whenSolved } from "./progress.js";
+import { remember, rememberProgress } from "./progress.js";
 import { beforeLeaving, saves } from "./saving.js";
-import { copyName, copyNumber, originalOf, whyNotStored, withFiles } from "./storage.js";
+import { copyName, copyNumber, whyNotStored, withFiles } from "./storage.js";
 
-const ORIGINAL = originalOf(LESSON);
 const NEWS = {
   reset: "The lesson starts again.",
   file: "This is the lesson from your file.",
@@ -74,7 +73,8 @@ const copies = element("span", "", { id: "lesson-copies" });
 
 async function showCopies() {
   const numbers = await withFiles(files => files.copiesOf(ORIGINAL));
-  copies.replaceChildren(...numbers.filter(number => copyName(ORIGINAL, number) != LESSON).map(linkToCopy));
+  const others = numbers.filter(number => copyName(ORIGINAL, number) != LESSON);
+  copies.replaceChildren(...others.map(linkToCopy));
 }
 
 await showCopies().catch(() => {}); // Download also works without a database
@@ -103,10 +103,12 @@ saves.addEventListener("copied", ({ detail }) => {
   say("news", "Another version of this lesson was saved in the meantime. It is kept in ", linkToCopy(detail), ".");
   showCopies();
 });
-addEventListener("visibilitychange", () => document.hidden || showCopies());
+addEventListener("visibilitychange", () => {
+  if (!document.hidden) showCopies();
+});
 
 // Safari deletes what a site has stored after a week without a visit.
-whenSolved(() => {
+saves.addEventListener("solved", () => {
   const now = button("Download it", downloadLesson);
   say("news", "Your work is only in this browser. ", now, " to keep it, or to go on elsewhere.");
 });
