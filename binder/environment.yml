@@ -23,6 +23,7 @@ dependencies:
       - notebook  # Binder comes with an older one, which does not accept this JupyterLab
       - pillow
       - pip  # postBuild needs a newer one than Binder has
+      - py-landlock
       - pycrdt
       - PyYAML
       - pyzmq

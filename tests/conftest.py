@@ -8,6 +8,7 @@ from importlib.util import find_spec
 import pytest
 
 from crdtviz.homework.exam import exam
+from tests.homework.marks import SANDBOX
 
 
 def set_up_hypothesis():
@@ -89,6 +90,15 @@ def forever(monkeypatch):
 def exams():
     """A function that returns the exam for a data type. Each is made only once, because that takes a while."""
     return cache(exam)
+
+
+@pytest.fixture(scope="session", autouse=True)
+def marking_without_landlock():
+    """On a computer that has no sandbox, the tests mark their own submissions without one."""
+    with pytest.MonkeyPatch.context() as patch:
+        if SANDBOX is None:
+            patch.setattr("crdtviz.homework.sandbox.prepare", lambda: None)
+        yield
 
 
 @pytest.fixture

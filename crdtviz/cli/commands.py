@@ -295,7 +295,7 @@ def do_marks(options: argparse.Namespace) -> tuple[str, int]:
     with progress_bar(options.terminal) as progress:
         jobs = options.jobs or os.cpu_count() or 1
         what = options.family, options.folder, options.out, options.wanted
-        return mark_folder(*what, jobs, progress, seconds=options.seconds), 0
+        return mark_folder(*what, jobs, progress, seconds=options.seconds, sandboxed=options.sandboxed), 0
 
 
 def do_draw(options: argparse.Namespace) -> tuple[str, int]:

@@ -113,6 +113,8 @@ def marks_arguments(command: Parser) -> None:
     command.add_argument("--jobs", type=count, metavar="N", help="how many to mark at once (default: one per core)")
     says = "how long the search may compute for one submission (default: %(default)s)"
     command.add_argument("--seconds", type=count, metavar="S", default=exam.SECONDS, help=says)
+    says = "let the programs read and change your files: only in a container or a separate account, or for your own"
+    command.add_argument("--no-sandbox", dest="sandboxed", action="store_false", help=says)
 
 
 def draw_arguments(command: Parser) -> None:

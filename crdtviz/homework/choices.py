@@ -19,6 +19,7 @@ from .files import CODE, Files
 from .process import mark_file
 from .programs import Rank, has_stray_methods, ranked
 from .results import some
+from .sandbox import Sandbox
 
 TRIED = 5  # files of one submission, and as many further classes in them
 
@@ -31,6 +32,7 @@ def mark(
     wanted: str,
     tests: Sequence[Test],
     stop: Event,
+    sandbox: Sandbox | None,
     *,
     seconds: float = SECONDS,
 ) -> Result:
@@ -47,7 +49,7 @@ def mark(
 
         def test(file: Path, candidate: int) -> Result:
             job = {"family": family, "class": wanted, "tests": tests, "seconds": seconds}
-            return mark_file(folder, job | {"file": str(file), "candidate": candidate}, stop)
+            return mark_file(folder, job | {"file": str(file), "candidate": candidate}, stop, sandbox)
 
         strays = [place for file, place in files.places.items() if has_stray_methods(file, family)]
         choice = Choice(files, programs, test)

@@ -85,6 +85,7 @@ class Files:
             else:
                 target = folder / upload.name
             unreadable = dict(self.unreadable)
+            self._inside = os.path.realpath(upload.path)  # where its links may lead
             self.copy(upload.path, target, upload.place, 0)
             if upload.replaced:  # it is not needed
                 self.unreadable = unreadable
@@ -125,6 +126,8 @@ class Files:
                 self.left_out[f"{place}/{path.name}"] = BY_A_TOOL
             elif path.is_symlink() and path.is_dir():
                 self.left_out[f"{place}/{path.name}"] = "it is a link to a folder"
+            elif path.is_symlink() and not Path(os.path.realpath(path)).is_relative_to(self._inside):
+                self._leave_out(f"{place}/{path.name}", "it is a link that leads out of the submission")
             else:
                 self.copy(path, target / path.name, f"{place}/{path.name}", depth)
 
@@ -134,10 +137,14 @@ class Files:
             raise ScheduleError(f"it is inside {DEPTH} other archives; {BY_HAND}")
         with TemporaryDirectory(prefix="crdtviz") as unpacked:
             for name, reason in unpack(source, Path(unpacked), self.allowance).items():
-                self.left_out[f"{place}/{name}"] = reason
-                if CODE_ENDING.search(name):
-                    self.unreadable[f"{place}/{name}"] = reason
+                self._leave_out(f"{place}/{name}", reason)
             self.copy_folder(Path(unpacked), target, place, depth + 1)
+
+    def _leave_out(self, place: str, reason: str) -> None:
+        """Note why a file is not copied, and whether it may be the program."""
+        self.left_out[place] = reason
+        if CODE_ENDING.search(place):
+            self.unreadable[place] = reason
 
 
 def python_name(name: str) -> str:

@@ -115,9 +115,9 @@ class Guard:
         self.running.seek(0)
         self.running.write(what.encode(errors="replace").ljust(200))
 
-    def import_behind(self, error: BaseException) -> str:
-        """Return the error of the failed import or statement that has caused an error, or "" if there is none."""
-        if isinstance(error, ImportError):
+    def obstacle_behind(self, error: BaseException) -> str:
+        """Return what this computer lacks or forbids, or which statement has failed, if that caused an error; or ""."""
+        if isinstance(error, (ImportError, PermissionError)):
             return describe(error)
         if isinstance(error, NameError):
             return self.lacking.get(error.name or "") or self.lacking.get("*", "")
@@ -175,8 +175,8 @@ class Guard:
                 given = replica, self.freezer.copy(source)
             try:
                 result = count_lines(name, method, given, named)
-            except (ImportError, NameError) as error:
-                self.needed = self.needed or self.import_behind(error)
+            except (ImportError, PermissionError, NameError) as error:
+                self.needed = self.needed or self.obstacle_behind(error)
                 raise
             except MemoryError as error:  # to try this again would take long
                 self.ended[name] = f"{name} needs too much memory, in {users_line(error)}"

@@ -11,6 +11,7 @@ from typing import Any
 
 from ..base.errors import ScheduleError
 from ..base.words import amount, series
+from . import sandbox
 from .archives import is_archive
 from .choices import mark
 from .downloads import NO_STUDENT, Download, Submission
@@ -30,6 +31,7 @@ def mark_folder(
     progress: Callable[[int, int], object],
     *,
     seconds: float = SECONDS,
+    sandboxed: bool = True,
 ) -> str:
     """Mark all submissions in a folder, write the tables and the feedback pages to `out`, and return a summary.
 
@@ -38,11 +40,13 @@ def mark_folder(
     jobs: how many processes run at once.
     progress: called with the numbers of submissions that are marked, and of all.
     seconds: the processor time that the search may use for one submission.
+    sandboxed: whether the students' programs run in a sandbox. If there is none, ScheduleError is raised.
 
     After Ctrl+C, the table has the submissions that were marked until then.
     """
     if out.resolve() == folder.resolve():
         raise ScheduleError("the marks need a folder of their own; name another one with --out")
+    prepared = sandbox.prepare() if sandboxed else None
     tests, stop = exam(family), Event()
     results: dict[int, dict[str, Any]] = {}
     with TemporaryDirectory(prefix="crdtviz", ignore_cleanup_errors=True) as scratch, ThreadPoolExecutor(jobs) as pool:
@@ -54,7 +58,7 @@ def mark_folder(
         write_table(out, [], tests)  # fails now, and not after all the work, if the file cannot be written
         running = {}
         for number, each in enumerate(found):
-            future = pool.submit(mark, each, family, wanted, tests, stop, seconds=seconds)
+            future = pool.submit(mark, each, family, wanted, tests, stop, prepared, seconds=seconds)
             running[future] = number
         try:
             for future in as_completed(running):

@@ -14,28 +14,35 @@ from threading import Event
 from time import monotonic
 from typing import Any
 
+from ..base.errors import ScheduleError
 from ..base.words import series
 from . import exam
+from .sandbox import PACKAGE, REMEDY, Sandbox
 
 SECONDS = 600  # for one process, also on a busy machine; usually it takes a few
 ATTEMPTS = 5  # each leaves out what ended those before
 SETTINGS = {"PYTHONHASHSEED": "0", "PYTHONSAFEPATH": "1", "MPLBACKEND": "agg", "OPENBLAS_NUM_THREADS": "1"}
 
 
-def mark_file(folder: Path, job: dict, stop: Event) -> dict[str, Any]:
+def mark_file(folder: Path, job: dict, stop: Event, sandbox: Sandbox | None) -> dict[str, Any]:
     """Return the result for one of the student's files, which are in the folder "files" inside `folder`.
 
     job: the data type ("family"), the "class" and the "file" to mark, the "tests", and the "seconds" for the search.
+
+    What is read or written here is directly in `folder`, where the sandbox does not let a student put a link.
     """
     result = folder / "result.json"
     for file in (result, folder / "running"):  # of another job
         file.unlink(missing_ok=True)
+    (folder / "home").mkdir(exist_ok=True)
     ended: dict[str, str] = {}
     while len(ended) < ATTEMPTS and not stop.is_set():
-        text = json.dumps(job | {"ended": ended})
+        text = json.dumps(job | {"ended": ended, "readable": sandbox.readable if sandbox else None})
         (folder / "job.json").write_text(text, encoding="utf-8")
-        run(folder, stop, patience=max(job["seconds"] / exam.SECONDS, 1))
-        if result.exists():
+        run(folder, stop, _environment(folder, sandbox), patience=max(job["seconds"] / exam.SECONDS, 1))
+        if sandbox and not result.exists():
+            _check_start(folder)
+        with suppress(FileNotFoundError, ValueError):  # the process ended before it had written all of its result
             return dict(json.loads(result.read_bytes()))
         what, why = ending(folder)
         if what in ended:
@@ -44,18 +51,34 @@ def mark_file(folder: Path, job: dict, stop: Event) -> dict[str, Any]:
     return exam.not_marked(job["tests"], series([*ended.values()] or ["the run was stopped"]))
 
 
-def run(folder: Path, stop: Event, *, patience: float = 1) -> None:
+def _environment(folder: Path, sandbox: Sandbox | None) -> dict[str, str]:
+    """Return the variables for the process that marks the submission in a folder."""
+    if sandbox:
+        home = str(folder / "home")
+        return sandbox.environment | SETTINGS | {"HOME": home, "TMPDIR": home}
+    path = os.pathsep.join(filter(None, [str(PACKAGE.parent), os.environ.get("PYTHONPATH")]))
+    return os.environ | SETTINGS | {"PYTHONPATH": path}
+
+
+def _check_start(folder: Path) -> None:
+    """Raise ScheduleError if a process that did not get as far as the student's code has printed an error."""
+    errors = (folder / "errors").read_text(encoding="utf-8", errors="replace").splitlines()
+    if errors:
+        raise ScheduleError(f"Python does not start in the sandbox ({errors[-1]}); {REMEDY}")
+
+
+def run(folder: Path, stop: Event, environment: dict[str, str], *, patience: float = 1) -> None:
     """Run the process that marks the submission in a folder, until it ends, takes too long, or has to stop."""
-    path = os.pathsep.join(filter(None, [str(Path(__file__).parents[2]), os.environ.get("PYTHONPATH")]))
-    process = subprocess.Popen(
-        [sys.executable, "-m", "crdtviz.homework.submission", str(folder)],
-        cwd=folder / "files",
-        env=os.environ | SETTINGS | {"PYTHONPATH": path},
-        stdin=subprocess.DEVNULL,
-        stdout=subprocess.DEVNULL,
-        stderr=subprocess.DEVNULL,
-        start_new_session=True,  # a group of its own, with all processes that the student's code starts
-    )
+    with (folder / "errors").open("wb") as errors:
+        process = subprocess.Popen(
+            [sys.executable, "-m", "crdtviz.homework.submission", str(folder)],
+            cwd=folder,
+            env=environment,
+            stdin=subprocess.DEVNULL,
+            stdout=subprocess.DEVNULL,
+            stderr=errors,
+            start_new_session=True,  # a group of its own, with all processes that the student's code starts
+        )
     end = monotonic() + patience * SECONDS
     while process.poll() is None and monotonic() < end and not stop.wait(0.02):
         pass
@@ -70,7 +93,7 @@ def run(folder: Path, stop: Event, *, patience: float = 1) -> None:
 def ending(folder: Path) -> tuple[str, str]:
     """Return what a process was running when it ended too early, and a sentence about it."""
     file = folder / "running"
-    what = file.read_text(encoding="utf-8").strip() if file.exists() else ""
+    what = file.read_text(encoding="utf-8", errors="replace").strip() if file.exists() else ""
     trace = (folder / "trace").read_text(encoding="utf-8", errors="replace") if what else ""
     line = re.search(rf'File "{re.escape(str(folder / "files"))}.(.*)", line (\d+)', trace)
     where = f", in line {line[2]} of {line[1]}" if line and "line" not in what else ""

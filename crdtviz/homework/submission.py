@@ -25,6 +25,7 @@ from ..search.loading import package_for
 from ..search.random_runs import until_wrong
 from ..search.user_classes import calls, lacking
 from ..types import Family, find
+from . import sandbox
 from .cells import code_cells
 from .classes import Definitions, is_empty
 from .exam import CHANGED, ELEMENTS, NAMES, SECONDS, Test, not_marked, points, total
@@ -63,13 +64,14 @@ def run(
     """Run a student's file. Return its names, and the first error or "".
 
     Statements run one by one, so that an error costs only what depends on it. Of a notebook, only imports,
-    assignments, functions and classes are run. Failed imports are returned only if there is no other error.
+    assignments, functions and classes are run. A failed import or a forbidden file is returned only if there is no
+    other error.
 
     definitions: where to note the classes, and the definitions that fail.
     """
     definitions = definitions or Definitions()
     name = "homework" if file.stem.partition(".")[0] in sys.modules else file.stem
-    module, first, failed_import = ModuleType(name), "", ""
+    module, first, obstacle = ModuleType(name), "", ""
     module.__package__ = package_for(file.parent)
     sys.modules[name] = module
     sys.path.insert(0, str(file.parent))
@@ -105,8 +107,8 @@ def run(
                 definitions.note(vars(module), defined_at)
                 if not result.failed:
                     continue
-                if cause := guard.import_behind(result.error):
-                    failed_import = cause
+                if cause := guard.obstacle_behind(result.error):
+                    obstacle = cause
                 else:
                     cause = describe(result.error)
                     first = first or cause
@@ -114,7 +116,7 @@ def run(
                 definitions.note_failure(ast.unparse(statement), cause)
     except Exception as error:  # the notebook is damaged, for example
         return vars(module), describe(error)
-    return vars(module), first or failed_import
+    return vars(module), first or obstacle
 
 
 def _place(statement: ast.stmt, source: Path) -> str:
@@ -310,10 +312,17 @@ def main() -> None:
     limits.clock = time.process_time  # so that marks do not depend on what else the machine does
     sleep: Any = time.sleep
     time.sleep = lambda *given: sleep(min(*given, 0.0001))  # a class that waits loses nothing, but takes no time
+    # These files are opened first, because they are outside the sandbox.
+    guard = Guard(folder, job["ended"])
+    output = (folder / "result.json").open("w", encoding="utf-8")
+    if job["readable"] is not None:
+        sandbox.enter(job["readable"], [folder / "files", folder / "home"])
+    os.chdir(folder / "files")
     with limits.captured():
-        result = mark(job, Guard(folder, job["ended"]))
+        result = mark(job, guard)
     result["imported"] = imported(folder)
-    (folder / "result.json").write_text(json.dumps(result), encoding="utf-8")
+    with output:
+        json.dump(result, output)
     os._exit(0)  # threads that the student's code left behind would go on
 
 

@@ -124,7 +124,7 @@ def adapter(
 def project(family: str, file: str, name: str) -> str:
     """Return the starter file of a project. Students keep it in folders of their own, so `file` is only its name."""
     hunt = in_triple_quotes(f"python -m crdtviz hunt {family} {quoted(f'{file}:{name}')}")
-    marks = in_triple_quotes(f"python -m crdtviz marks {family} {quoted(file)} --class {name}")
+    marks = in_triple_quotes(f"python -m crdtviz marks {family} {quoted(file)} --class {name} --no-sandbox")
     return PROJECT.format(name=name, task=fill(task(find(family).fixed), 120), hunt=hunt, marks=marks)
 
 

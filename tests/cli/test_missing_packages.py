@@ -36,7 +36,7 @@ def crdtviz(tmp_path):
         ("lab", "jupyterlab"),
         ("lab --port 8899 mine", "jupyterlab"),
         ("run or_set broken steps.txt", "bs4"),
-        ("marks or_set .", "bs4"),
+        ("marks or_set .", "py_landlock"),
     ],
 )
 def test_a_missing_package_is_named_in_one_line(crdtviz, tmp_path, command, package):

@@ -3,8 +3,15 @@
 import csv
 from unittest.mock import patch
 
+from crdtviz import ScheduleError
 from crdtviz.homework.marking import mark_folder
+from crdtviz.homework.sandbox import prepare
 from tests.homework.mocks import lay_out
+
+try:
+    SANDBOX = prepare()
+except ScheduleError:
+    SANDBOX = None
 
 
 def marks_of(place, files, exam, **limit):

@@ -15,6 +15,7 @@ from crdtviz.homework.marking import mark_folder
 from crdtviz.homework.results import page_names
 from tests import says
 from tests.cases import slow, slow_except
+from tests.homework.marks import SANDBOX
 from tests.homework.mocks import (
     BRIEF,
     CANVAS,
@@ -297,7 +298,7 @@ def test_a_download_that_cannot_be_read_changes_nothing(content, said, tmp_path)
 
 @pytest.fixture
 def result_of(samples):
-    return lambda folder: mark(single(folder), "or_set", "MySet", samples("or_set"), Event(), seconds=BRIEF)
+    return lambda folder: mark(single(folder), "or_set", "MySet", samples("or_set"), Event(), SANDBOX, seconds=BRIEF)
 
 
 @pytest.mark.slow

@@ -58,9 +58,9 @@ def reader(tmp_path, monkeypatch):
 
 def run(command: str, capsys: pytest.CaptureFixture) -> str:
     """What a command prints, with ordinary spaces."""
-    words = shlex.split(command)
-    assert words[:3] == ["python", "-m", "crdtviz"], f"the test cannot run {command}"
-    main(words[3:])
+    program, *words = shlex.split(command.removeprefix("python -m "))
+    assert program == "crdtviz", f"the test cannot run {command}"
+    main(words)
     return capsys.readouterr().out.replace("\xa0", " ")
 
 
@@ -71,7 +71,8 @@ def test_examples_do_what_the_page_says(page, reader, capsys):
         if language == "console":
             for command, told in re.findall(r"^\$ (.*)\n((?:[^$].*\n)*)", code, re.MULTILINE):
                 assert run(command, capsys) == told.replace("\xa0", " ")
-        elif file := re.match(r"# (\w+\.(?:py|txt))\n", code):
+        elif file := re.match(r"# ([\w/]+\.(?:py|txt))\n", code):
+            Path(file[1]).parent.mkdir(exist_ok=True)
             Path(file[1]).write_text(code, encoding="utf-8")
         elif code.startswith(">>>"):
             test = doctest.DocTestParser().get_doctest(code, names, page, page, 0)
