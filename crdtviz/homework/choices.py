@@ -134,7 +134,7 @@ class Choice:
                 self._results[file] = self._test(file, 0)
             gain = _points(self._results[file]) - _points(self.result)
             is_separate = is_rival and may_be_others and self._is_separate(file)
-            if gain > 0 or (is_rival and gain < 0) or is_separate:
+            if _may_earn_more(self._results[file], self.result) or (is_rival and gain < 0) or is_separate:
                 doubts.append(_outcome(self._places[file], self._results[file]))
             has_separate = has_separate or is_separate
         if has_separate:
@@ -154,7 +154,7 @@ class Choice:
         doubts = []
         for file, number, name in others[:TRIED]:
             result = self._test(file, number)
-            if _points(result) > _points(self.result):
+            if _may_earn_more(result, self.result):
                 doubts.append(_outcome(name, result))
         if others[TRIED:]:
             doubts.append(f"Only {TRIED} of {len(others)} other classes were tried.")
@@ -170,6 +170,11 @@ class Choice:
 def _points(result: Result) -> int:
     """Return the points of a result, for comparing it. What was not marked is worse than no points."""
     return -1 if result.get("unmarked") else total(result)
+
+
+def _may_earn_more(other: Result, result: Result) -> bool:
+    """Return whether another file or class earns more, or was too slow to find that out."""
+    return bool(other.get("slow")) or _points(other) > _points(result)
 
 
 def _outcome(name: str, result: Result) -> str:

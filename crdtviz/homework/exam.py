@@ -31,7 +31,7 @@ RANDOM = (  # part, number of schedules, replicas, and how many steps they have 
     ("together", 200, NAMES[:2], range(1, 8)),
     ("long", 100, NAMES, range(11, 21)),
 )
-SECONDS = 50  # of computing for the search in one submission, unless the teacher gives more
+SECONDS = 50  # of computing for the tests of one submission, and again for the search, unless the teacher gives more
 CHANGED = 0.75  # of a point, if all is right except that a merge changes its source: on a network, that is only a copy
 
 
@@ -89,7 +89,7 @@ def shares(tests: Sequence[Test]) -> dict[str, int]:
 def points(tests: Sequence[Test], results: Mapping[int, float], right: bool = False) -> dict[str, int]:
     """Return the points that each part earns.
 
-    results: what each test that was run earned, from 0 to 1.
+    results: what each test earned, from 0 to 1.
     right: whether a hunt has found nothing.
     """
     earned = {}
@@ -110,3 +110,8 @@ def total(result: dict[str, Any]) -> int:
 def not_marked(tests: Sequence[Test], reason: str) -> dict[str, Any]:
     """Return the result for a submission that could not be tested. Its points are never shown."""
     return {"parts": points(tests, {}), "remarks": [f"Not marked: {reason}"], "unmarked": reason}
+
+
+def too_slow(tests: Sequence[Test], what: str) -> dict[str, Any]:
+    """Return the result for a submission whose tests, or search, did not end in time."""
+    return not_marked(tests, f"{what} did not end in time; give it more with --seconds") | {"slow": True}

@@ -12,7 +12,7 @@ from markupsafe import Markup
 
 from ..base.errors import ScheduleError
 from ..base.guard import Case, Outcome, guarded
-from ..base.messages import Message, kinds, message_of, without_kinds
+from ..base.messages import kinds, message_of, without_kinds
 from ..base.tracebacks import describe
 from ..pictures.arguments import STEPS
 from ..pictures.player import Player
@@ -29,9 +29,12 @@ from .exam import ELEMENTS, NAMES, PARTS, SECONDS, Test, total
 
 TEMPLATES = PAGES.overlay(loader=FileSystemLoader(Path(__file__).parent))
 FOR_ENGINEERS = "intended", "package", "other-type", "fewer-events", "reliance"  # students do not get this advice
-SLOW = Message("The class is slow: the search was cut short, and had found nothing until then.", "slow")
 MADE = '<meta name="generator" content="crdtviz marks">'  # in pages that the next run moves out of the way
 _OPTIONAL: dict[str, Any] = {"name": "", "unmarked": "", "class": "", "remarks": [], "examples": []}  # on a page
+
+
+class UnfinishedSearch(Exception):
+    """Raised if the search in a class that has passed all tests reaches a limit. Its argument says which one."""
 
 
 def explain(
@@ -48,7 +51,9 @@ def explain(
 
     failed: the tests that the class did not pass, each with its steps up to the first mistake.
     renew: removes data that is stored in the class itself.
-    seconds: the time limit for the search. If it is reached, the hint has the kind "slow".
+    seconds: the time limit for the search.
+
+    Raises UnfinishedSearch if it remains open whether the class is right.
     """
     failed, hint = sorted(failed, key=lambda one: (len(one[0]), one[1].title)), ""
     schedule: Sequence[Any] = ()
@@ -69,10 +74,10 @@ def explain(
                 total=seconds,
                 omit_advice=FOR_ENGINEERS,
             ).verdict()
-        if found.schedule is None:  # a slow class keeps its points, with a remark
+        if found.schedule is None:
             right = not failed
             if right and found.error:
-                hint = SLOW
+                raise UnfinishedSearch(found.error)
         elif not found.schedule:
             hint = str(found)
         elif found.law != "shows" or found.outcome is Outcome.ENDLESS_LOOP or len(found.schedule) > STEPS:

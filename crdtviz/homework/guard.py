@@ -13,7 +13,9 @@ from collections.abc import Callable
 from contextlib import suppress
 from functools import wraps
 from inspect import getattr_static
+from math import inf
 from pathlib import Path
+from time import monotonic
 from types import FrameType, FunctionType
 from typing import Any, NoReturn
 
@@ -96,6 +98,8 @@ class Guard:
         self.contents: list[tuple[Any, bytes]] = []  # the class's lists, sets and dictionaries, as they were at first
         self.lacking: dict[str, str] = {}
         self.needed = ""
+        self._is_in_method = False
+        self._seconds, self._since = inf, monotonic()  # of the last call of `within`
         if hasattr(os, "fork"):
             os.fork = refuse
         if sys.platform == "linux":  # elsewhere, there is no reliable limit
@@ -105,8 +109,12 @@ class Guard:
                 resource.setrlimit(resource.RLIMIT_AS, (MEMORY, MEMORY))
 
     def within(self, seconds: float) -> None:
-        """End the process unless this is called again within some seconds."""
-        faulthandler.dump_traceback_later(seconds, exit=True, file=self.trace)
+        """End the process unless this is called again, or a method returns, within some seconds."""
+        self._seconds, self._since = seconds, monotonic()
+        if seconds == inf:
+            faulthandler.cancel_dump_traceback_later()
+        else:
+            faulthandler.dump_traceback_later(seconds, exit=True, file=self.trace)
 
     def enter(self, what: str) -> None:
         """Note what runs next. Raises Stopped if it ended an earlier process."""
@@ -163,7 +171,7 @@ class Guard:
 
         @wraps(method)
         def call(*given: Any, **named: Any) -> Any:
-            if sys.gettrace():  # called by another method, whose limits apply
+            if self._is_in_method:  # called by another method, whose limits apply
                 return method(*given, **named)
             self.enter(name)
             if not self.counts:
@@ -173,6 +181,7 @@ class Guard:
             if is_merge and self.copies:
                 replica, source = given
                 given = replica, self.freezer.copy(source)
+            self._is_in_method = True
             try:
                 result = count_lines(name, method, given, named)
             except (ImportError, PermissionError, NameError) as error:
@@ -181,6 +190,10 @@ class Guard:
             except MemoryError as error:  # to try this again would take long
                 self.ended[name] = f"{name} needs too much memory, in {users_line(error)}"
                 raise
+            finally:
+                self._is_in_method = False
+            if monotonic() > self._since + 1:  # not after every call, because the watchdog starts a thread
+                self.within(self._seconds)
             if source is not None:
                 self.changed = self.changed or self.view(given[1]) != self.view(source)
             return result

@@ -39,7 +39,7 @@ def mark_folder(
     wanted: the name of the class.
     jobs: how many processes run at once.
     progress: called with the numbers of submissions that are marked, and of all.
-    seconds: the processor time that the search may use for one submission.
+    seconds: the processor time for the tests of one submission, and again for its search.
     sandboxed: whether the students' programs run in a sandbox. If there is none, ScheduleError is raised.
 
     After Ctrl+C, the table has the submissions that were marked until then.

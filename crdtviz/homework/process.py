@@ -39,11 +39,14 @@ def mark_file(folder: Path, job: dict, stop: Event, sandbox: Sandbox | None) -> 
     while len(ended) < ATTEMPTS and not stop.is_set():
         text = json.dumps(job | {"ended": ended, "readable": sandbox.readable if sandbox else None})
         (folder / "job.json").write_text(text, encoding="utf-8")
-        run(folder, stop, _environment(folder, sandbox), patience=max(job["seconds"] / exam.SECONDS, 1))
+        end = monotonic() + SECONDS * max(job["seconds"] / exam.SECONDS, 1)
+        run(folder, stop, _environment(folder, sandbox), end)
         if sandbox and not result.exists():
             _check_start(folder)
         with suppress(FileNotFoundError, ValueError):  # the process ended before it had written all of its result
             return dict(json.loads(result.read_bytes()))
+        if monotonic() >= end:  # what was running at that moment is not to blame
+            return exam.too_slow(job["tests"], "testing")
         what, why = ending(folder)
         if what in ended:
             break
@@ -67,8 +70,8 @@ def _check_start(folder: Path) -> None:
         raise ScheduleError(f"Python does not start in the sandbox ({errors[-1]}); {REMEDY}")
 
 
-def run(folder: Path, stop: Event, environment: dict[str, str], *, patience: float = 1) -> None:
-    """Run the process that marks the submission in a folder, until it ends, takes too long, or has to stop."""
+def run(folder: Path, stop: Event, environment: dict[str, str], end: float) -> None:
+    """Run the process that marks the submission in a folder, until it ends or has to stop, or the time is `end`."""
     with (folder / "errors").open("wb") as errors:
         process = subprocess.Popen(
             [sys.executable, "-m", "crdtviz.homework.submission", str(folder)],
@@ -79,7 +82,6 @@ def run(folder: Path, stop: Event, environment: dict[str, str], *, patience: flo
             stderr=errors,
             start_new_session=True,  # a group of its own, with all processes that the student's code starts
         )
-    end = monotonic() + patience * SECONDS
     while process.poll() is None and monotonic() < end and not stop.wait(0.02):
         pass
     # On macOS, a group whose processes have all ended can raise PermissionError.

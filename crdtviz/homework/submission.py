@@ -8,6 +8,7 @@ import os
 import sys
 import time
 from collections.abc import Iterator, Sequence
+from math import inf
 from pathlib import Path
 from types import ModuleType
 from typing import Any
@@ -28,14 +29,12 @@ from ..types import Family, find
 from . import sandbox
 from .cells import code_cells
 from .classes import Definitions, is_empty
-from .exam import CHANGED, ELEMENTS, NAMES, SECONDS, Test, not_marked, points, total
-from .feedback import explain
+from .exam import CHANGED, ELEMENTS, NAMES, Test, not_marked, points, too_slow, total
+from .feedback import UnfinishedSearch, explain
 from .guard import Guard
 from .programs import is_outline
 from .score import growth
 
-TIME = 10  # seconds of computing after which a slow class is given no more tests, unless the search gets more time too
-BUSY = 10  # on a busy machine, computing may take so many times as long
 IMPORTS, DEFINITIONS = (ast.Import, ast.ImportFrom), (ast.FunctionDef, ast.ClassDef, ast.Assign, ast.AnnAssign)
 BLOCKS = ast.If, ast.For, ast.While, ast.With, ast.Try
 ANNOTATED = ast.FunctionDef, ast.ClassDef, ast.AnnAssign
@@ -154,7 +153,7 @@ def take(
     version: type,
     guard: Guard,
     *,
-    seconds: float = TIME,
+    seconds: float,
 ) -> tuple[dict[int, float], dict[int, Any]]:
     """Return what each test earned, from 0 to 1; and for each failed one, its steps up to the first mistake.
 
@@ -164,8 +163,7 @@ def take(
     failed: dict[int, Any] = {}
     end = time.process_time() + seconds
     for number, test in enumerate(tests):
-        # only at powers of two, so that every run stops at the same one
-        if not number & (number - 1) and time.process_time() > end:
+        if time.process_time() > end:
             break
         guard.within(3)
         guard.renew()
@@ -235,19 +233,24 @@ def _mark_class(
 ) -> dict[str, Any]:
     """Test a class, and return its result. The `empty` outline gets 0 points even if it only raises errors."""
     family = find(job["family"])
-    seconds = job.get("seconds", SECONDS)
-    patience = max(seconds / SECONDS, 1)
+    seconds = job["seconds"]
     if family.for_version(family.version(version)) is not family:
         return not_marked(tests, f"{version.__name__} is operation-based, but this task needs a class with merge")
     guard.limit(version, ["__init__", "apply", *calls(family)], display=family.display)
-    earned, failed = take(tests, family, version, guard, seconds=patience * TIME)
+    earned, failed = take(tests, family, version, guard, seconds=seconds)
     if failed and guard.needed:
         return not_marked(tests, guard.needed)
+    if len(earned) < len(tests):
+        return too_slow(tests, "testing")
     guard.copies = False  # from here on, the class runs as it does for the student
     guard.counts = bool(failed)  # the full search has long runs, which need more lines, and time limits of its own
-    guard.within(BUSY * patience * SECONDS)
+    guard.within(inf)
     wrong = [(steps, tests[number]) for number, steps in failed.items()]
-    examples, hint, right = explain(family, version, wrong, guard.renew, seconds=seconds)
+    try:
+        examples, hint, right = explain(family, version, wrong, guard.renew, seconds=seconds)
+    except UnfinishedSearch as unfinished:
+        (limit,) = unfinished.args
+        return too_slow(tests, "the search") if "slow" in messages.kinds(limit) else not_marked(tests, limit)
     guard.counts = True
     parts, remarks = points(tests, earned, right), []
     if not any(parts.values()) and not empty:
@@ -267,11 +270,7 @@ def _mark_class(
         remarks.append(f"The class {version.__name__} was marked.")
     if issubclass(version, family.base):
         remarks.append(f"{version.__name__} inherits from a class of crdtviz.")
-    cut_short = len(earned) < len(tests)
-    if cut_short:
-        remarks.append(f"The class is slow: {len(earned)} of {len(tests)} tests were run.")
-    slow = cut_short or "slow" in messages.kinds(hint)
-    return {"parts": parts, "remarks": remarks, "examples": examples, "class": version.__name__, "slow": slow}
+    return {"parts": parts, "remarks": remarks, "examples": examples, "class": version.__name__}
 
 
 def _why_untested(family: Family, version: type) -> str:

@@ -11,7 +11,6 @@ RIGHT, WRONG, STARTER = ((HERE / f"{name}.py").read_bytes() for name in ("right_
 NEEDS_HELPER = b"from helper import tag\n" + RIGHT.replace(b"(element, self.me", b"(element, tag(self.me)")
 HELPER = b"def tag(me):\n    return me\n"
 PDF = b"%PDF-1.7"
-BRIEF = 0.1  # seconds for the search in a right class, which keeps its points if the search is cut short
 
 
 def zipped(files, method=zipfile.ZIP_DEFLATED):

@@ -9,7 +9,7 @@ import pytest
 from crdtviz.homework.marking import mark_folder
 from tests import says
 from tests.cases import slow_except
-from tests.homework.mocks import BRIEF, HELPER, PDF, RIGHT, STARTER, WRONG, lay_out, notebook, with_password, zipped
+from tests.homework.mocks import HELPER, PDF, RIGHT, STARTER, WRONG, lay_out, notebook, with_password, zipped
 
 pytestmark = pytest.mark.usefixtures("short_exams")
 NO_COLON = RIGHT.replace(b"source):", b"source)")
@@ -154,7 +154,7 @@ EVERYDAY = "the outline, then a missing colon", "the outline, then another name"
 def test_a_choice_is_made_rightly_or_announced(name, tmp_path):
     case, out = CASES[name], tmp_path / "marks"
     work = lay_out(tmp_path / "work", case.files)
-    summary = mark_folder("or_set", work, out, "MySet", 2, lambda *_: None, seconds=BRIEF)
+    summary = mark_folder("or_set", work, out, "MySet", 2, lambda *_: None)
     with (out / "marks.csv").open(encoding="utf-8-sig", newline="") as file:
         (row,) = [row for row in csv.DictReader(file) if row["name"] == "ana"]
 

@@ -17,7 +17,6 @@ from tests import says
 from tests.cases import slow, slow_except
 from tests.homework.marks import SANDBOX
 from tests.homework.mocks import (
-    BRIEF,
     CANVAS,
     GRADESCOPE,
     HELPER,
@@ -82,7 +81,7 @@ def marked(tmp_path_factory):
     def marks_of(system):
         place = lay_out(tmp_path_factory.mktemp(system), {"download.zip": zipped(DOWNLOADS[system])})
         folders = place / "download.zip", place / "marks"
-        summary = mark_folder("or_set", *folders, "MySet", 2, lambda *_: None, seconds=BRIEF)
+        summary = mark_folder("or_set", *folders, "MySet", 2, lambda *_: None)
         return place / "marks", {row["id"]: row for row in table(place / "marks" / "marks.csv")}, summary
 
     return marks_of
@@ -298,7 +297,7 @@ def test_a_download_that_cannot_be_read_changes_nothing(content, said, tmp_path)
 
 @pytest.fixture
 def result_of(samples):
-    return lambda folder: mark(single(folder), "or_set", "MySet", samples("or_set"), Event(), SANDBOX, seconds=BRIEF)
+    return lambda folder: mark(single(folder), "or_set", "MySet", samples("or_set"), Event(), SANDBOX)
 
 
 @pytest.mark.slow

@@ -9,7 +9,7 @@ from crdtviz.homework.cells import as_python
 from crdtviz.homework.submission import sources
 from tests import says
 from tests.homework.marks import marks_of
-from tests.homework.mocks import BRIEF, RIGHT, notebook, zipped
+from tests.homework.mocks import RIGHT, notebook, zipped
 
 INSTALLS = b"try:\n    from builtins import set as Set\nexcept ImportError:\n    %pip install sets\n"
 
@@ -22,7 +22,7 @@ def test_names_and_commands_of_ipython_cost_nothing(tmp_path, samples):
         "installs.ipynb": notebook(INSTALLS + RIGHT.replace(b"set()", b"Set()")),
         "asks.ipynb": notebook(RIGHT, b"r = MySet('a', ['a'])\nr.view?"),
     }
-    _, rows = marks_of(tmp_path, files, samples, seconds=BRIEF)
+    _, rows = marks_of(tmp_path, files, samples)
     assert {name: row["total"] for name, row in rows.items()} == dict.fromkeys(files, "100")
     assert not any("error" in row["remark"] for row in rows.values())
 
@@ -47,7 +47,7 @@ def test_a_class_that_cannot_be_tested_is_flagged(tmp_path, samples):
         "view.py": RIGHT + b"\nMySet.view = lambda self: 'milk'\n",
         "arguments.py": RIGHT.replace(b"me, members", b"me"),
     }
-    _, rows = marks_of(tmp_path, files, samples, seconds=BRIEF)
+    _, rows = marks_of(tmp_path, files, samples)
     assert [row["status"] for row in rows.values()] == ["not marked"] * 2
     assert says(rows["view.py"]["remark"], "could not be tested … view returned")
 
@@ -70,7 +70,7 @@ def test_line_ends_are_not_doubled_on_windows(name, tmp_path, monkeypatch):
 def test_a_relative_import_works_or_gets_a_remedy(tmp_path, samples):
     program = b"from .common import Set\n" + RIGHT.replace(b"set()", b"Set()")
     package = {"sets/__init__.py": b"", "sets/common.py": b"Set = set", "sets/mine.py": program}
-    _, rows = marks_of(tmp_path, {"ana.zip": zipped(package), "ben.py": program}, samples, seconds=BRIEF)
+    _, rows = marks_of(tmp_path, {"ana.zip": zipped(package), "ben.py": program}, samples)
     ana, ben = rows.values()
     assert ana["total"] == "100"
     assert says(ben["remark"], "common … whole folder")

@@ -24,7 +24,7 @@ def test_a_solution_that_keeps_only_the_last_step_earns_all_points(tmp_path):
 
 @pytest.mark.slow
 def test_a_log_in_a_string_costs_half_of_the_points(tmp_path, short_exams):
-    options = "--out", str(tmp_path / "marks"), "--seconds", "1"
+    options = "--out", str(tmp_path / "marks")
     assert main(["marks", "playlist:1", str(solution(tmp_path, "in a string")), *options]) == 0
     with (tmp_path / "marks" / "marks.csv").open(encoding="utf-8-sig", newline="") as file:
         (row,) = csv.DictReader(file)

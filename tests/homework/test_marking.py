@@ -14,7 +14,6 @@ from crdtviz.homework.marking import mark_folder
 from tests import says
 from tests.cases import slow, slow_except
 from tests.homework.marks import marks_of
-from tests.homework.mocks import BRIEF
 from tests.homework.solutions import solution
 
 HERE = Path(__file__).parent / "submissions"
@@ -81,7 +80,7 @@ def programs(tmp_path_factory, exams):
 def unusual(tmp_path_factory, samples):
     """The marks of the unusual files that are not among the `few`. Only slow tests use them."""
     files = {name: content for name, content in unusual_files().items() if name not in FEW}
-    return marks_of(tmp_path_factory.mktemp("unusual"), files, samples, seconds=BRIEF)
+    return marks_of(tmp_path_factory.mktemp("unusual"), files, samples)
 
 
 @pytest.fixture(scope="module")
@@ -89,7 +88,7 @@ def few(tmp_path_factory, samples):
     """The marks of one submission of each kind."""
     built = unusual_files()
     files = {name: built.get(name) or (HERE / name).read_bytes() for name in FEW}
-    return marks_of(tmp_path_factory.mktemp("few"), files, samples, seconds=BRIEF)
+    return marks_of(tmp_path_factory.mktemp("few"), files, samples)
 
 
 @pytest.fixture(scope="module")
@@ -274,7 +273,7 @@ def test_in_a_project_a_known_program_or_the_rule_of_another_year_earns_at_most_
     known = "from crdtviz.types.playlist import AllWishes\n\n\nclass Playlist(AllWishes):\n    pass\n"
     (tmp_path / "known.py").write_text(known, encoding="utf-8")
     solution(tmp_path, "only the last step")  # of playlist:1
-    arguments = ["--class", "Playlist", "--out", str(tmp_path / "marks"), "--seconds", "1"]
+    arguments = ["--class", "Playlist", "--out", str(tmp_path / "marks")]
     assert main(["marks", "playlist:3", str(tmp_path), *arguments]) == 0
     with (tmp_path / "marks" / "marks.csv").open(encoding="utf-8-sig", newline="") as file:
         known, other_year = csv.DictReader(file)

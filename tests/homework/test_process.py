@@ -9,7 +9,7 @@ from crdtviz.homework.choices import mark
 from crdtviz.homework.downloads import single
 from crdtviz.homework.exam import total
 from tests.homework.marks import SANDBOX
-from tests.homework.mocks import BRIEF, HERE
+from tests.homework.mocks import HERE
 
 
 @pytest.fixture
@@ -24,11 +24,11 @@ def macos(monkeypatch):
 
 @pytest.mark.slow
 def test_a_submission_is_marked_although_its_group_cannot_be_signalled(macos, samples):
-    result = mark(single(HERE / "right_tags.py"), "or_set", "MySet", samples("or_set"), Event(), SANDBOX, seconds=BRIEF)
+    result = mark(single(HERE / "right_tags.py"), "or_set", "MySet", samples("or_set"), Event(), SANDBOX)
     assert total(result) == 100
 
 
 def test_a_process_that_does_not_end_is_stopped_although_its_group_cannot_be_signalled(macos, monkeypatch, samples):
     monkeypatch.setattr("crdtviz.homework.process.SECONDS", 0)
     result = mark(single(HERE / "endless_rem.py"), "or_set", "MySet", samples("or_set"), Event(), SANDBOX)
-    assert result["unmarked"]
+    assert "--seconds" in result["unmarked"]

@@ -9,12 +9,14 @@ import pytest
 from crdtviz.base.guard import guarded
 from crdtviz.cli.entry import main
 from tests import says
+from tests.cases import slow
 from tests.search.second_part.small import GrowOnly
 
 pytestmark = pytest.mark.usefixtures("short_exams")
 
 # Only the full search counts far enough to find its mistake.
 COUNTER = """
+import sys
 import threading
 
 
@@ -43,8 +45,6 @@ class MySet:
 waits = iter([7])  # seconds: more than a stage of the search may take
 """
 WAIT = "threading.Event().wait(next(waits, 0))"  # once, as if other programs had the processor
-WORK = "sum(range(100_000))"
-FEW_TESTS = "import __main__\n__main__.TIME = 0.05\n"  # in the process that marks it: the time for the exam
 
 
 def marked(folder, program, *options):
@@ -62,12 +62,22 @@ def test_time_without_the_processor_does_not_cut_the_search_short(tmp_path, caps
     assert row["hunt"] == "0" and "cut short" not in capsys.readouterr().out
 
 
+@pytest.mark.parametrize(
+    ("work", "seconds", "cut_short"),
+    [("sum(range(10**6))", 1, "testing"), slow("sys.gettrace() or sum(range(10**7))", 5, "search")],  # not traced there
+)
+def test_a_class_that_is_too_slow_is_not_marked_and_can_get_more_time(tmp_path, capsys, work, seconds, cut_short):
+    row = marked(tmp_path, COUNTER.replace("WAIT", "pass").replace("WORK", work), "--seconds", str(seconds))
+    assert row["total"] == "" and says(row["remark"], f"{cut_short} … --seconds")
+    assert says(capsys.readouterr().out, f"cut short for ana … --seconds {4 * seconds}")
+    assert "Well done" not in (tmp_path / "marks" / "feedback" / row["page"]).read_text(encoding="utf-8")
+
+
 @pytest.mark.slow
-def test_the_summary_names_a_search_that_was_cut_short_and_the_option_for_more_time(tmp_path, capsys):
-    program = COUNTER.replace("WAIT", "pass").replace("WORK", WORK)
-    row = marked(tmp_path, program + FEW_TESTS, "--seconds", "1")
-    assert int(row["hunt"]) > 0 and says(row["remark"], "cut short … tests were run")
-    assert says(capsys.readouterr().out, "cut short for ana … --seconds 4")
+def test_many_slow_calls_in_one_test_are_no_endless_loop(tmp_path):
+    program = COUNTER.replace("WAIT", "pass").replace("WORK", "threading.Event().wait(next(waits, 0))")
+    row = marked(tmp_path, program.replace("[7]", "[0.5] * 10"))
+    assert int(row["total"]) > 50 and "did not end" not in row["remark"]
 
 
 def test_a_limit_on_computing_ends_a_loop_but_not_a_wait(monkeypatch):
