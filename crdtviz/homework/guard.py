@@ -26,6 +26,8 @@ from ..types.displays import ITEMS, Display
 
 LINES = 20_000  # that one call may run; usually there are fewer than a hundred
 MEMORY = 2 << 30  # bytes
+OUR_TYPES = "crdtviz.models.", "crdtviz.types.playlist"  # the modules with classes that solve homework
+OUR_HELPERS = "crdtviz.models.common"  # any class may use these
 
 
 class EndlessLoop(Exception):
@@ -46,8 +48,10 @@ def refuse() -> NoReturn:
     raise OSError("a class cannot copy its process here")
 
 
-def count_lines(name: str, method: Callable, given: tuple, named: dict) -> Any:
+def count_lines(name: str, method: Callable, given: tuple, named: dict, modules: set[str]) -> Any:
     """Call a method, and raise EndlessLoop in it after too many lines.
+
+    modules: where to note the modules whose code runs.
 
     Imports are not counted: they can run many lines, and how many depends on the version of Python.
     """
@@ -71,6 +75,7 @@ def count_lines(name: str, method: Callable, given: tuple, named: dict) -> Any:
             return None
         if frame.f_code.co_filename == "<frozen importlib._bootstrap>":
             return follow_import(frame, event)
+        modules.add(str(frame.f_globals.get("__name__")))
         return count()
 
     sys.settrace(on_call)
@@ -98,6 +103,7 @@ class Guard:
         self.contents: list[tuple[Any, bytes]] = []  # the class's lists, sets and dictionaries, as they were at first
         self.lacking: dict[str, str] = {}
         self.needed = ""
+        self._modules: set[str] = set()  # whose code the methods have run
         self._is_in_method = False
         self._seconds, self._since = inf, monotonic()  # of the last call of `within`
         if hasattr(os, "fork"):
@@ -130,6 +136,10 @@ class Guard:
         if isinstance(error, NameError):
             return self.lacking.get(error.name or "") or self.lacking.get("*", "")
         return ""
+
+    def has_run_our_type(self) -> bool:
+        """Return whether the class has inherited or called a method of one of our data types."""
+        return any(module.startswith(OUR_TYPES) for module in self._modules - {OUR_HELPERS})
 
     def limit(
         self,
@@ -183,7 +193,7 @@ class Guard:
                 given = replica, self.freezer.copy(source)
             self._is_in_method = True
             try:
-                result = count_lines(name, method, given, named)
+                result = count_lines(name, method, given, named, self._modules)
             except (ImportError, PermissionError, NameError) as error:
                 self.needed = self.needed or self.obstacle_behind(error)
                 raise

@@ -112,7 +112,7 @@ def summary(rows: Sequence[dict[str, Any]], unused: Mapping[str, str], out: Path
     if unmarked:
         lines.append(f"{len(unmarked)} not marked, with the reason in the table: {some(unmarked)}")
     if doubtful:
-        lines.append(f"{len(doubtful)} to check, because another choice may give other points: {series(doubtful)}")
+        lines.append(f"{len(doubtful)} to check, with the reason in the table: {series(doubtful)}")
     if unused:
         lines.append(f"The files that were not used are listed in {out / 'unused.csv'}")
     if strays:

@@ -205,6 +205,8 @@ def mark(job: dict[str, Any], guard: Guard) -> dict[str, Any]:
     elif name in failed:
         return not_marked(tests, f"the last definition of {name} could not be run: {failed[name]}")
     result["doubts"] = [f"The last definition of {each} could not be run: {why}." for each, why in failed.items()]
+    if total(result) and guard.has_run_our_type():
+        result["doubts"].append(f"{name} inherits from a data type of crdtviz, or calls its methods.")
     if not empty and total(result) < 100:
         result["doubts"] += _lacks(version, job["family"])
     named = names.get(job["class"])
@@ -268,8 +270,6 @@ def _mark_class(
         remarks.append("A merge must not change its source.")
     if version.__name__ != job["class"]:
         remarks.append(f"The class {version.__name__} was marked.")
-    if issubclass(version, family.base):
-        remarks.append(f"{version.__name__} inherits from a class of crdtviz.")
     return {"parts": parts, "remarks": remarks, "examples": examples, "class": version.__name__}
 
 
