@@ -13,6 +13,7 @@ from ..runs.laws import LAWS
 from ..runs.network import Network
 from ..runs.storage import STORAGE_LAWS
 from ..runs.world import new_world
+from ..schedules.events import Event
 from ..search.found import Found
 from ..search.hunt import check_law
 from ..search.judge import Judge
@@ -166,6 +167,23 @@ def _growth_in(sizes: list[int]) -> str | None:
     if sizes[-1] <= 1.3 * first + 50:
         return None
     return f"it grows from {first:,} to {sizes[-1]:,} bytes in {len(later) * len(TURN)} steps"
+
+
+def ever_purges(family: Family, version: type) -> bool:
+    """Return whether a purge changes the size of a replica, in any schedule in which all acknowledge a removal."""
+    assert family.purging
+    replicas = "a", "b"
+
+    def purges_in(schedule: list[Event]) -> bool:
+        network = Network(family, new_world(family.version(version), replicas), copies=True)
+        for event in schedule:
+            before = list(map(stored_size, network.world.values()))
+            network.play(event)
+            if event[0] == "purge" and list(map(stored_size, network.world.values())) != before:
+                return True
+        return False
+
+    return any(guarded(users_call, purges_in, schedule).value for schedule in family.purging.rounds(replicas, "x"))
 
 
 def table() -> tuple[str, int]:

@@ -33,7 +33,7 @@ from .exam import CHANGED, ELEMENTS, NAMES, Test, not_marked, points, too_slow, 
 from .feedback import UnfinishedSearch, explain
 from .guard import Guard
 from .programs import is_outline
-from .score import growth
+from .score import ever_purges, growth
 
 IMPORTS, DEFINITIONS = (ast.Import, ast.ImportFrom), (ast.FunctionDef, ast.ClassDef, ast.Assign, ast.AnnAssign)
 BLOCKS = ast.If, ast.For, ast.While, ast.With, ast.Try
@@ -259,7 +259,7 @@ def _mark_class(
         guard.renew()
         if reason := _why_untested(family, version):
             return not_marked(tests, f"{version.__name__} could not be tested: {reason}")
-    if family.bounded and (why := no_solution(tests, family, version, guard)):
+    if why := no_solution(tests, family, version, guard, right=right):
         half = " So it earns half of the points." if any(parts.values()) else ""
         parts = {part: earned // 2 for part, earned in parts.items()}
         remarks.append(f"{capitalized(why)}.{half}")
@@ -280,9 +280,16 @@ def _why_untested(family: Family, version: type) -> str:
     return describe(result.error) if result.failed else ""
 
 
-def no_solution(tests: Sequence[Test], family: Family, version: type, guard: Guard) -> str:
-    """Return why a class is no solution of a project although it passes many tests, or ""."""
+def no_solution(tests: Sequence[Test], family: Family, version: type, guard: Guard, *, right: bool) -> str:
+    """Return why a class misses the point of its task although it may pass many tests, or "".
+
+    right: whether the search has found nothing.
+    """
     guard.within(60)
+    if family.purging and not right and not ever_purges(family, version):
+        return "its purge frees nothing, even after all members have acknowledged a removal"
+    if not family.bounded:
+        return ""
     if more := growth(family, version):
         return f"what a replica stores grows with each step: {more}"
 
