@@ -99,4 +99,4 @@ def ending(folder: Path) -> tuple[str, str]:
     trace = (folder / "trace").read_text(encoding="utf-8", errors="replace") if what else ""
     line = re.search(rf'File "{re.escape(str(folder / "files"))}.(.*)", line (\d+)', trace)
     where = f", in line {line[2]} of {line[1]}" if line and "line" not in what else ""
-    return what, f"{what or 'Python'} {'did not end' if trace else 'ended Python'}{where}"
+    return what, f"{what or 'Python'} {'did not end in time' if trace else 'ended Python'}{where}"

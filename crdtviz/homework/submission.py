@@ -11,7 +11,7 @@ from collections.abc import Iterator, Sequence
 from math import inf
 from pathlib import Path
 from types import ModuleType
-from typing import Any
+from typing import Any, NamedTuple
 
 from ..base import limits, messages
 from ..base.decoding import decoded
@@ -31,7 +31,7 @@ from .cells import code_cells
 from .classes import Definitions, is_empty
 from .exam import CHANGED, ELEMENTS, NAMES, Test, not_marked, points, too_slow, total
 from .feedback import UnfinishedSearch, explain
-from .guard import Guard
+from .guard import Guard, Stopped
 from .programs import is_outline
 from .score import ever_purges, growth
 
@@ -54,23 +54,37 @@ def sources(file: Path) -> Iterator[Path]:
         yield place
 
 
+class Loaded(NamedTuple):
+    """The result of running a student's file.
+
+    error: the first statement that failed, or "". It may explain why there is no class. A failed import or a forbidden
+        file counts only if nothing else has failed.
+    is_theirs: whether the student would get this error too, because no statement before it was left out or stopped.
+    """
+
+    names: dict[str, Any]
+    error: str
+    is_theirs: bool
+
+
 def run(
     file: Path,
     guard: Guard,
     *,
     definitions: Definitions | None = None,
-) -> tuple[dict[str, Any], str]:
-    """Run a student's file. Return its names, and the first error or "".
+) -> Loaded:
+    """Run a student's file.
 
     Statements run one by one, so that an error costs only what depends on it. Of a notebook, only imports,
-    assignments, functions and classes are run. A failed import or a forbidden file is returned only if there is no
-    other error.
+    assignments, functions and classes are run.
 
     definitions: where to note the classes, and the definitions that fail.
     """
     definitions = definitions or Definitions()
     name = "homework" if file.stem.partition(".")[0] in sys.modules else file.stem
     module, first, obstacle = ModuleType(name), "", ""
+    has_run_all = True
+    their_errors = set()
     module.__package__ = package_for(file.parent)
     sys.modules[name] = module
     sys.path.insert(0, str(file.parent))
@@ -94,11 +108,13 @@ def run(
             except (SyntaxError, ValueError) as error:
                 definitions.note_failure(text, describe(error))
                 first = first or describe(error)
+                their_errors.add(describe(error))
                 continue
             for statement in tree.body:
                 if isinstance(statement, BLOCKS):  # in a notebook or under `if __name__`, it is not run
                     guard.lacking |= _needs_block(statement, source)
                 if file.suffix == ".ipynb" and not (_imports(statement) or isinstance(statement, DEFINITIONS)):
+                    has_run_all = False
                     continue
                 guard.within(30 if _imports(statement) else 5)
                 result = guarded(users_call, execute, statement, source)
@@ -111,11 +127,16 @@ def run(
                 else:
                     cause = describe(result.error)
                     first = first or cause
+                if isinstance(result.error, Stopped):
+                    has_run_all = False
+                if has_run_all:
+                    their_errors.add(cause)
                 guard.lacking |= dict.fromkeys(defined_by(statement), cause)
                 definitions.note_failure(ast.unparse(statement), cause)
     except Exception as error:  # the notebook is damaged, for example
-        return vars(module), describe(error)
-    return vars(module), first or obstacle
+        return Loaded(vars(module), describe(error), is_theirs=True)
+    cause = first or obstacle
+    return Loaded(vars(module), cause, is_theirs=cause in their_errors)
 
 
 def _place(statement: ast.stmt, source: Path) -> str:
@@ -181,7 +202,7 @@ def mark(job: dict[str, Any], guard: Guard) -> dict[str, Any]:
     """
     tests = [Test(*test) for test in job["tests"]]
     file, definitions = Path(job["file"]), Definitions()
-    names, error = run(file, guard, definitions=definitions)
+    names, error, is_their_error = run(file, guard, definitions=definitions)
     try:
         candidates = definitions.candidates(job["family"], job["class"])
     except ScheduleError as none:
@@ -212,7 +233,7 @@ def mark(job: dict[str, Any], guard: Guard) -> dict[str, Any]:
     named = names.get(job["class"])
     if isinstance(named, type) and named is not version and not is_empty(named, job["family"]):
         result["doubts"] += _lacks(named, job["family"])
-    if error and error not in failed.values() and not result.get("unmarked"):
+    if is_their_error and error not in failed.values() and not result.get("unmarked"):
         result["remarks"].append(f"An error outside the class, which costs no points: {error}")
     return result
 

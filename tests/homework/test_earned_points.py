@@ -8,7 +8,7 @@ from crdtviz.cli.entry import main
 from tests import says
 from tests.cases import slow_except
 from tests.homework.marks import marks_of
-from tests.homework.mocks import WRONG, lay_out
+from tests.homework.mocks import WRONG, lay_out, notebook
 
 WRAPPER = b"""
 from crdtviz.models import OrBroken
@@ -44,6 +44,11 @@ IDLE = b"""
     def purge(self): pass
 """
 PURGES = "from crdtviz.models import {0}\nclass MySet({0}):\n    {1}\n"
+AFTER_THE_CLASS = {  # the cells, and whether the student gets an error from them too
+    "a long search": ([b"import threading", b"w = threading.Event().wait(6)", b"solved = w.real"], False),
+    "a call that is left out": ([b"a = MySet('a', ['a'])\na.add('x')\nfirst = list(a.view())[0]"], False),
+    "a real error": ([b"a = MySet()"], True),
+}
 
 
 @pytest.mark.parametrize("name", slow_except(BORROWED, "a wrapper"))
@@ -66,3 +71,11 @@ def test_a_set_that_never_purges_earns_clearly_less_than_any_that_does(tmp_path,
     with (tmp_path / "marks" / "marks.csv").open(encoding="utf-8-sig", newline="") as table:
         totals = {row["name"]: int(row["total"]) for row in csv.DictReader(table)}
     assert 0 < totals.pop("never") < min(totals.values()) - 20
+
+
+@pytest.mark.parametrize("name", slow_except(AFTER_THE_CLASS, "a call that is left out", "a real error"))
+def test_an_error_outside_the_class_is_reported_only_if_the_student_gets_it_too(tmp_path, samples, name):
+    cells, is_real = AFTER_THE_CLASS[name]
+    _, rows = marks_of(tmp_path, {"ana.ipynb": notebook(WRONG, *cells)}, samples)
+    assert int(rows["ana.ipynb"]["total"]) > 0
+    assert ("cell" in rows["ana.ipynb"]["remark"]) == is_real
