@@ -19,7 +19,7 @@ from .exam import SECONDS, exam, shares, total
 from .feedback import write_page
 from .files import CODE_ENDING
 from .namesakes import with_namesakes
-from .results import EarlierRun, Row, page_names, some, write_table, write_unused
+from .results import EarlierRun, Row, make_folder, page_names, some, write_table, write_unused
 
 
 def mark_folder(
@@ -53,7 +53,7 @@ def mark_folder(
         download = Download(folder, Path(scratch), out)
         found, unused = download.submissions, download.unused
         pages = page_names([upload.path for each in found for upload in each.uploads])
-        (out / "feedback").mkdir(parents=True, exist_ok=True)
+        make_folder(out)
         earlier = EarlierRun(out, pages.values())
         write_table(out, [], tests)  # fails now, and not after all the work, if the file cannot be written
         running = {}

@@ -19,6 +19,7 @@ REMARK = 1000  # characters in the table; the page has all
 UNSAFE = r"[^\w .()-]"  # in the name of a file
 FORMULA = r'(?=[\s"]*[-+=@－＋＝＠])'  # the start of a formula; spreadsheets may ignore spaces and quotes there
 OUTPUTS = "marks.csv", "unused.csv", "feedback"
+IGNORED = "/marks.csv", "/marks-*.csv", "/unused.csv", "/unused-*.csv", "/feedback/", "/feedback-*/", "/feedback.zip"
 
 Row = dict[str, Any]  # the result of a submission, with the "name" and "id" of one student
 
@@ -53,6 +54,21 @@ def page_stem(name: str) -> str:
     student = re.sub(f"_|{UNSAFE}", " ", moodle["student"])[:40].lstrip(" .")
     file = re.sub(UNSAFE, "_", moodle["file"] or "feedback")[:20]
     return f"{student}_{moodle['id']}_assignsubmission_{moodle['kind']}_{file}"
+
+
+def make_folder(out: Path) -> None:
+    """Create the folder for the marks, and keep git from adding the names and marks of students to a repository.
+
+    A new folder ignores itself, as pytest's cache does. In one that may have other files, only ours are ignored.
+    """
+    patterns = IGNORED if out.exists() else ("*",)
+    (out / "feedback").mkdir(parents=True, exist_ok=True)
+    with (out / ".gitignore").open("a+", encoding="utf-8", errors="replace") as file:
+        file.seek(0)
+        present = file.read().splitlines()
+        missing = [pattern for pattern in patterns if pattern not in present]
+        if missing and "*" not in present:
+            print("", "# written by crdtviz marks", *missing, sep="\n", file=file)
 
 
 def write_table(out: Path, rows: Sequence[dict[str, Any]], tests: Sequence[Test]) -> None:

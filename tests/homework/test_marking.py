@@ -3,6 +3,7 @@
 import csv
 import json
 import shutil
+import subprocess
 from pathlib import Path
 
 import pytest
@@ -14,7 +15,9 @@ from crdtviz.homework.marking import mark_folder
 from tests import says
 from tests.cases import slow, slow_except
 from tests.homework.marks import marks_of
+from tests.homework.mocks import lay_out
 from tests.homework.solutions import solution
+from tests.project.repository import git
 
 HERE = Path(__file__).parent / "submissions"
 RIGHT = (HERE / "right_tags.py").read_text(encoding="utf-8")
@@ -249,9 +252,10 @@ def test_a_second_run_gives_the_same_and_loses_nothing(tmp_path, capsys, short_e
     second = written(out)
     assert says(capsys.readouterr().out, "marks-1.csv … unused-1.csv … feedback-1")
     assert second.pop("feedback/mine.html") == edited.pop("feedback/mine.html")
+    assert second[".gitignore"] == edited.pop(".gitignore")
     for name, content in edited.items():
         assert second.pop(name.replace("feedback/", "feedback-1/").replace(".csv", "-1.csv")) == content
-    assert {*second} == {"marks.csv", "feedback/tags_collide.html", "feedback/two_phase.html"}
+    assert {*second} == {".gitignore", "marks.csv", "feedback/tags_collide.html", "feedback/two_phase.html"}
     assert second["feedback/tags_collide.html"] == first["feedback/tags_collide.html"]
     assert second["marks.csv"].splitlines() == [
         row for row in first["marks.csv"].splitlines() if b"no_merge" not in row
@@ -291,6 +295,17 @@ def test_an_interrupt_keeps_what_is_done(tmp_path, short_exams):
     assert len((tmp_path / "marks" / "marks.csv").read_text(encoding="utf-8").splitlines()) == 2
     with pytest.raises(KeyboardInterrupt, match="marks-1.csv"):
         mark_folder("or_set", HERE, tmp_path / "marks", "MySet", 1, interrupt)
+
+
+@pytest.mark.parametrize("own", [{}, {"marks/notes.md": b"", "marks/.gitignore": b"*.log", "marks/a.log": b""}])
+def test_git_adds_no_marks_but_still_adds_the_teachers_own_files(tmp_path, samples, own):
+    lay_out(tmp_path, own)
+    for name in ("ana", "ben"):  # the second run keeps the first one under other names
+        marks_of(tmp_path, {f"{name}.py": b"", "list.txt": b""}, samples)
+    git(tmp_path, "init")
+    git(tmp_path, "add", "--all")
+    added = subprocess.check_output(["git", "ls-files", "marks"], cwd=tmp_path, text=True)
+    assert {*added.split()} == {*own} - {"marks/a.log"}
 
 
 def test_a_folder_without_submissions_is_named(tmp_path, shared_exams):
