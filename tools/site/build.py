@@ -25,6 +25,7 @@ from ..shared import PAGE_STYLE
 from ..shared.course import ROOT
 from ..shared.lessons import lesson, read_notebook
 from ..shared.links import LESSONS, remote
+from ..shared.starters import stop_if_solved
 from . import handouts
 from .browser_python import TOOLS
 from .edition import renew_dates
@@ -135,4 +136,5 @@ def main(folder: Path) -> None:
 
 
 if __name__ == "__main__":
+    stop_if_solved("site")
     main(Path(sys.argv[1]))

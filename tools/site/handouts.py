@@ -23,6 +23,7 @@ from ..shared import PAGE_STYLE
 from ..shared.course import ROOT, report_others
 from ..shared.lessons import read_code, read_notebook
 from ..shared.links import LESSONS, on_binder, remote
+from ..shared.starters import stop_if_solved
 
 INDEX = """# Why replicated data goes wrong
 
@@ -138,4 +139,5 @@ def main(folder: Path, live: bool = False) -> None:
 
 
 if __name__ == "__main__":
+    stop_if_solved("handouts")
     main(Path(sys.argv[1]))

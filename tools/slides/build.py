@@ -26,6 +26,7 @@ from crdtviz.pictures.player.quiz import questions
 from ..shared import PAGE_STYLE
 from ..shared.lessons import FOLDED, WHY, cause, options, printed, run
 from ..shared.links import on_pages, remote
+from ..shared.starters import stop_if_solved
 from .parts import CODE, Part, asked_in, in_section, named
 
 HERE = Path(__file__).parent
@@ -252,6 +253,7 @@ def main(folder: Path, address: str = "") -> None:
 
 
 if __name__ == "__main__":
+    stop_if_solved("slides")
     try:
         main(Path(sys.argv[1]), *sys.argv[2:3])
     except ScheduleError as error:

@@ -25,6 +25,7 @@ from crdtviz.widgets.exercises import EXERCISES
 from ..shared import PAGE_STYLE
 from ..shared.lessons import FOLDED, WHY, Lesson, Piece, Section, cause, lesson, options, printed, read_code, run
 from ..shared.links import LESSONS
+from ..shared.starters import stop_if_solved
 from .pdfs import write_pdfs
 
 HERE = Path(__file__).parent
@@ -285,4 +286,5 @@ def main(folder: Path, paper: str = "a4") -> None:
 
 
 if __name__ == "__main__":
+    stop_if_solved("worksheets")
     main(Path(sys.argv[1]), *sys.argv[2:3])
