@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import os
 import shutil
-import subprocess
 from collections.abc import Iterator
 from contextlib import closing, contextmanager
 from importlib.metadata import distributions
@@ -12,6 +11,7 @@ from pathlib import Path
 from typing import Any
 
 from ..base.words import series
+from .checksums import is_unchanged
 from .terminal import complain
 
 HERE = Path(__file__).resolve().parents[1]  # the package, which `make` reaches through a link
@@ -111,7 +111,7 @@ def lay_out(folder: Path) -> None:
             shutil.copyfile(original, copy)
         if not _is_notebook(copy):
             _report_damage(copy, "run this command again")
-        elif _is_unchanged(copy):
+        elif is_unchanged(copy):
             _sign(copy, config)
             if not _is_trusted(copy, config):
                 not_kept.append(copy.name)
@@ -121,21 +121,6 @@ def lay_out(folder: Path) -> None:
         complain(UNTRUSTED.format(names=series(untrusted)))
     if not_kept:
         complain(NOT_KEPT.format(names=series(not_kept)))
-
-
-def _is_unchanged(lesson: Path) -> bool:
-    """Return whether a lesson has the content that it should have, apart from its line endings."""
-    return lesson.read_bytes().splitlines() == _trusted_content(lesson.name).splitlines()
-
-
-def _trusted_content(name: str) -> bytes:
-    """Return a lesson as the last commit has it, or b"" if git cannot read it there. Without git, return the file."""
-    repository = LESSONS.parent / ".git"
-    if not repository.exists() or not shutil.which("git"):
-        return (LESSONS / name).read_bytes()
-    # `git diff` would run filters such as nbstripout, which can both invent a change and hide one.
-    command = ["git", f"--git-dir={repository}", "cat-file", "blob", f"HEAD:notebooks/{name}"]
-    return subprocess.run(command, capture_output=True).stdout
 
 
 def _is_notebook(path: Path) -> bool:
@@ -151,7 +136,7 @@ def _is_notebook(path: Path) -> bool:
 
 def _how_to_restore(original: Path) -> str:
     """Return how to get back one of the files from which lessons are copied."""
-    if _trusted_content(original.name) and not _is_unchanged(original):
+    if (LESSONS.parent / ".git").exists():
         return f"run `git checkout HEAD -- notebooks/{original.name}` in the clone"
     return "install crdtviz again" if INSIDE else "download that file again"
 

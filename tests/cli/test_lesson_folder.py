@@ -1,6 +1,5 @@
 """`crdtviz lab` signs only the unchanged lessons of the course, and a damaged file does not stop it."""
 
-import os
 import re
 import shutil
 import subprocess
@@ -10,6 +9,7 @@ import pytest
 from nbformat.sign import NotebookNotary
 from nbformat.v4 import new_code_cell, new_notebook, new_output
 
+from crdtviz.cli import checksums
 from crdtviz.cli.lab import COURSE, lay_out, trust
 from tests import says
 from tools.shared.course import lesson_files
@@ -40,8 +40,11 @@ def download(tmp_path, monkeypatch):
     """The folder `notebooks` of a project without git, with two lessons."""
     lessons = tmp_path / "project" / "notebooks"
     lessons.mkdir(parents=True)
+    monkeypatch.setattr(checksums, "CHECKSUMS", tmp_path / "lessons.sha256")
+    checksums.CHECKSUMS.touch()
     for name in (FIRST, SECOND):
         write(lessons / name, name)
+        checksums.record(lessons / name)
     monkeypatch.setenv("JUPYTER_DATA_DIR", str(tmp_path / "signatures"))
     monkeypatch.setenv("JUPYTER_CONFIG_DIR", str(tmp_path))
     monkeypatch.setattr("crdtviz.cli.lab.LESSONS", lessons)
@@ -58,6 +61,10 @@ def clone(download):
 
 def test_every_lesson_of_the_course_exists():
     assert sorted(COURSE) == [path.stem for path in lesson_files()]
+
+
+def test_the_checksums_are_those_of_the_lessons():
+    assert [path.name for path in lesson_files() if not checksums.is_unchanged(path)] == [], "run `make notebooks`"
 
 
 def test_lessons_are_copied_once_and_never_over_what_somebody_wrote(download, tmp_path):
@@ -81,76 +88,37 @@ def test_a_submission_next_to_the_lessons_is_neither_signed_nor_copied(request, 
     assert not (tmp_path / "mine" / name).exists()
 
 
-@pytest.mark.parametrize("staged", [False, True])
-def test_a_submission_in_place_of_a_lesson_is_not_signed_and_neither_is_its_copy(clone, tmp_path, staged):
-    write(clone / FIRST, SCRIPT)
-    if staged:
-        git(clone, "add .")
-    lay_out(clone)
+@pytest.mark.parametrize("project", ["download", "clone"])
+@pytest.mark.parametrize("name", [FIRST, "02_or_set.ipynb"])
+def test_a_submission_under_a_lessons_name_is_not_signed_and_neither_is_its_copy(request, tmp_path, project, name):
+    lessons = request.getfixturevalue(project)
+    write(lessons / name, SCRIPT)
+    lay_out(lessons)
     lay_out(tmp_path / "mine")
-    assert is_trusted(clone / SECOND) and not is_trusted(clone / FIRST)
+    assert is_trusted(lessons / SECOND) and not is_trusted(lessons / name)
 
 
-def install_filter(lessons, command):
-    """Let git pass every notebook through a command before it compares or stores it, as nbstripout does."""
-    (lessons.parent / ".gitattributes").write_text("*.ipynb filter=strip\n")
-    subprocess.run(["git", "config", "filter.strip.clean", command], cwd=lessons, check=True)
-
-
-def test_an_unchanged_lesson_is_signed_without_running_a_filter(clone, capsys):
-    install_filter(clone, "touch filter-has-run; grep -v text/html")
-    os.utime(clone / FIRST, (0, 0))  # git reads a file again only if its time has changed
-    lay_out(clone)
-    assert capsys.readouterr().err == "" and is_trusted(clone / FIRST)
-    assert not (clone.parent / "filter-has-run").exists()
-
-
-def test_a_filter_does_not_hide_a_script(clone):
-    install_filter(clone, "sed s/alert.1.//")
-    write(clone / FIRST, "<script></script>")
-    git(clone, "commit -a -m empty")
+def test_a_submission_is_not_signed_just_because_it_was_committed(clone):
     write(clone / FIRST, SCRIPT)
+    git(clone, "commit -a -m everything")
     lay_out(clone)
-    assert is_trusted(clone / SECOND) and not is_trusted(clone / FIRST)
+    assert not is_trusted(clone / FIRST)
 
 
-@pytest.mark.parametrize("option", ["--assume-unchanged", "--skip-worktree"])
-def test_a_change_that_git_is_told_to_ignore_is_not_signed(clone, option):
-    git(clone, f"update-index {option} notebooks/{FIRST}")
-    write(clone / FIRST, SCRIPT)
-    lay_out(clone)
-    assert is_trusted(clone / SECOND) and not is_trusted(clone / FIRST)
+def test_line_endings_are_no_change(download):
+    for file in (download / FIRST, checksums.CHECKSUMS):
+        file.write_bytes(file.read_bytes().replace(b"\n", b"\r\n"))
+    lay_out(download)
+    assert is_trusted(download / FIRST)
 
 
-def test_a_lesson_that_the_commit_does_not_have_is_not_signed(clone):
-    write(clone / "02_or_set.ipynb", SCRIPT)
-    lay_out(clone)
-    assert not is_trusted(clone / "02_or_set.ipynb")
-
-
-def test_nothing_is_signed_if_git_cannot_read_the_commit(clone, capsys):
-    write(clone / FIRST, SCRIPT)
-    (clone.parent / ".git" / "config").write_text("[broken")
-    lay_out(clone)
-    assert not is_trusted(clone / FIRST) and "Trust Notebook" in capsys.readouterr().err
-
-
-def test_a_clone_that_belongs_to_another_user_is_compared_too(clone, monkeypatch):
-    monkeypatch.setenv("GIT_TEST_ASSUME_DIFFERENT_OWNER", "1")
-    write(clone / FIRST, SCRIPT)
-    lay_out(clone)
-    assert is_trusted(clone / SECOND) and not is_trusted(clone / FIRST)
-
-
-@pytest.mark.parametrize("committed", [False, True])
-def test_line_endings_are_no_change(clone, committed):
-    with_lf = (clone / FIRST).read_bytes()
-    (clone / FIRST).write_bytes(with_lf.replace(b"\n", b"\r\n"))
-    if committed:
-        git(clone, "-c core.autocrlf=false commit -a -m crlf")
-        (clone / FIRST).write_bytes(with_lf)
-    lay_out(clone)
-    assert is_trusted(clone / FIRST)
+def test_the_new_version_of_a_lesson_takes_the_place_of_the_old_one(download, tmp_path):
+    old = shutil.copytree(download, tmp_path / "old")
+    write(download / FIRST, "a new picture")
+    checksums.record(download / FIRST)
+    lay_out(old)
+    lay_out(download)
+    assert is_trusted(download / FIRST) and is_trusted(download / SECOND) and not is_trusted(old / FIRST)
 
 
 def test_a_changed_lesson_that_was_signed_stays_trusted(clone, capsys):
@@ -158,18 +126,6 @@ def test_a_changed_lesson_that_was_signed_stays_trusted(clone, capsys):
     trust(clone / FIRST)  # as `make notebooks` does
     lay_out(clone)
     assert capsys.readouterr().err == "" and is_trusted(clone / FIRST)
-
-
-@pytest.mark.parametrize("staged", [False, True])
-def test_only_the_content_of_a_lesson_counts_and_not_its_mode(clone, capsys, staged):
-    write(clone / SECOND, SCRIPT)
-    for name in (FIRST, SECOND):
-        (clone / name).chmod(0o755)
-    if staged:
-        git(clone, "add .")
-    lay_out(clone)
-    assert is_trusted(clone / FIRST) and not is_trusted(clone / SECOND)
-    assert FIRST not in capsys.readouterr().err
 
 
 @pytest.mark.parametrize("place", ["project/notebooks", "mine"])
@@ -206,12 +162,6 @@ def test_a_lesson_that_cannot_be_signed_does_not_stop_the_others(clone, capsys):
     assert FIRST in capsys.readouterr().err and is_trusted(clone / SECOND)
 
 
-def test_a_clone_shows_its_pictures_where_git_is_not_installed(clone, monkeypatch):
-    monkeypatch.setenv("PATH", "")
-    lay_out(clone)
-    assert is_trusted(clone / FIRST)
-
-
 @pytest.mark.parametrize("content", DAMAGED)
 @pytest.mark.parametrize(("place", "remedy"), [("project/notebooks", "download"), ("mine", "this command again")])
 def test_a_damaged_lesson_gets_one_line_and_stays_as_it_is(download, tmp_path, capsys, content, place, remedy):
@@ -236,6 +186,7 @@ def test_the_remedy_restores_a_lesson_with_conflict_markers(clone, capsys):
     write(clone / FIRST, "my answer")
     git(clone, "stash")
     write(clone / FIRST, "an update")
+    checksums.record(clone / FIRST)
     git(clone, "commit -a -m update")
     git(clone, "stash pop", check=False)
     lay_out(clone)

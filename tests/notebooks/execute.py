@@ -18,6 +18,7 @@ import nbformat
 from nbclient import NotebookClient
 from nbclient.exceptions import CellExecutionError
 
+from crdtviz.cli.checksums import record
 from crdtviz.cli.lab import trust
 from crdtviz.widgets.panel import WIDGET_VIEW
 from tests.notebooks.figures import figures_in
@@ -146,6 +147,8 @@ def main(arguments: list[str] | None = None, folder: Path = NOTEBOOKS) -> int:
             os.replace(beside, path)
         print(f"{path.name}: {'saved' if after != before else 'unchanged'}", flush=True)
         trust(path)
+        if path in EVERY:
+            record(path)
     return 0
 
 
