@@ -113,7 +113,7 @@ def marks_arguments(command: Parser) -> None:
     command.add_argument("--jobs", type=count, metavar="N", help="how many to mark at once (default: one per core)")
     says = "how long the tests of one submission may compute, and then the search (default: %(default)s)"
     command.add_argument("--seconds", type=count, metavar="S", default=exam.SECONDS, help=says)
-    says = "let the programs read and change your files: only in a container or a separate account, or for your own"
+    says = "let programs read and change your files: only in a container or another account, or for your own code"
     command.add_argument("--no-sandbox", dest="sandboxed", action="store_false", help=says)
 
 

@@ -57,6 +57,8 @@ def mark(
         rivals = choice.other_files(may_be_others=not has_id) + choice.other_classes()
 
     result, place = choice.result, files.places[choice.file]
+    if sandbox and any("PermissionError" in remark for remark in result["remarks"]):
+        result["remarks"].append("It was tested in a sandbox, where it can use only its own files, and no TCP.")
     doubts = result.get("doubts", []) + rivals + unreadable(files)
     if files.uploads[choice.file].replaced:
         doubts.append(f"{place} has a later version, in which no complete class was found.")

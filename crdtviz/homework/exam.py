@@ -114,4 +114,4 @@ def not_marked(tests: Sequence[Test], reason: str) -> dict[str, Any]:
 
 def too_slow(tests: Sequence[Test], what: str) -> dict[str, Any]:
     """Return the result for a submission whose tests, or search, did not end in time."""
-    return not_marked(tests, f"{what} did not end in time; give it more with --seconds") | {"slow": True}
+    return not_marked(tests, f"{what} took too long; the option --seconds raises the limit") | {"slow": True}

@@ -87,7 +87,7 @@ def mark_folder(
     else:
         lines = summary(rows, unused, out) + _layout(found, unused)
     if slow := [_student(row, rows) for row in rows if row.get("slow")]:
-        lines.append(f"Testing was cut short for {some(slow)}: to give it more time, add --seconds {4 * seconds:g}")
+        lines.append(f"Testing was cut short for {some(slow)}: to allow more time, add --seconds {4 * seconds:g}")
     if earlier.places():
         lines.append(f"The earlier marks are in {series(earlier.places())}")
     return "\n".join(lines)

@@ -161,7 +161,7 @@ def test_a_result_that_a_submission_writes_as_a_file_does_not_count(tmp_path, sa
 def test_a_class_that_needs_a_forbidden_file_is_left_to_the_teacher(tmp_path, samples):
     logs = f"def merge(self, source):\n        open({str(tmp_path / 'log.txt')!r}, 'a').close()"
     _, rows = marks_of(tmp_path, {"ana.py": RIGHT.replace(b"def merge(self, source):", logs.encode())}, samples)
-    assert rows["ana.py"]["status"] == "not marked" and "PermissionError" in rows["ana.py"]["remark"]
+    assert rows["ana.py"]["status"] == "not marked" and says(rows["ana.py"]["remark"], "log.txt … sandbox")
 
 
 @NEEDS_SANDBOX
