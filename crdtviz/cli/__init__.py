@@ -1,6 +1,6 @@
 """The command line.
 
 `options` defines the commands and their flags, `commands` carries them out, and `entry` turns the result into output
-and an exit status. `terminal` shows progress and errors, and `lab` opens the lessons, and signs those that
-`checksums` knows.
+and an exit status. `terminal` shows progress and errors, and `lab` opens the lessons. `checksums` tells it
+which of them are unchanged.
 """

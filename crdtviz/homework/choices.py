@@ -58,7 +58,7 @@ def mark(
 
     result, place = choice.result, files.places[choice.file]
     if sandbox and any("PermissionError" in remark for remark in result["remarks"]):
-        result["remarks"].append("It was tested in a sandbox, where it can use only its own files, and no TCP.")
+        result["remarks"].append("The program ran in a sandbox, which forbids other files and TCP connections.")
     doubts = result.get("doubts", []) + rivals + unreadable(files)
     if files.uploads[choice.file].replaced:
         doubts.append(f"{place} has a later version, in which no complete class was found.")
@@ -134,10 +134,11 @@ class Choice:
                     untried.append(self._places[file])
                     continue
                 self._results[file] = self._test(file, 0)
-            gain = _points(self._results[file]) - _points(self.result)
+            other = self._results[file]
+            earns_less = _points(other) < _points(self.result)
             is_separate = is_rival and may_be_others and self._is_separate(file)
-            if _may_earn_more(self._results[file], self.result) or (is_rival and gain < 0) or is_separate:
-                doubts.append(_outcome(self._places[file], self._results[file]))
+            if _may_earn_more(other, self.result) or (is_rival and earns_less) or is_separate:
+                doubts.append(_outcome(self._places[file], other))
             has_separate = has_separate or is_separate
         if has_separate:
             doubts.append("If this folder or archive is the work of several students, move all its files out of it.")

@@ -85,7 +85,7 @@ class Files:
             else:
                 target = folder / upload.name
             unreadable = dict(self.unreadable)
-            self._inside = os.path.realpath(upload.path)  # where its links may lead
+            self._upload = upload  # the one that is being copied
             self.copy(upload.path, target, upload.place, 0)
             if upload.replaced:  # it is not needed
                 self.unreadable = unreadable
@@ -126,7 +126,7 @@ class Files:
                 self.left_out[f"{place}/{path.name}"] = BY_A_TOOL
             elif path.is_symlink() and path.is_dir():
                 self.left_out[f"{place}/{path.name}"] = "it is a link to a folder"
-            elif path.is_symlink() and not Path(os.path.realpath(path)).is_relative_to(self._inside):
+            elif path.is_symlink() and not _leads_into(path, self._upload.path):
                 self._leave_out(f"{place}/{path.name}", "it is a link that leads out of the submission")
             else:
                 self.copy(path, target / path.name, f"{place}/{path.name}", depth)
@@ -145,6 +145,12 @@ class Files:
         self.left_out[place] = reason
         if CODE_ENDING.search(place):
             self.unreadable[place] = reason
+
+
+def _leads_into(link: Path, folder: Path) -> bool:
+    """Return whether the target of a link is inside a folder."""
+    target = Path(os.path.realpath(link))  # `resolve` would raise an error for a loop of links
+    return target.is_relative_to(os.path.realpath(folder))
 
 
 def python_name(name: str) -> str:

@@ -48,7 +48,13 @@ def refuse() -> NoReturn:
     raise OSError("a class cannot copy its process here")
 
 
-def count_lines(name: str, method: Callable, given: tuple, named: dict, modules: set[str]) -> Any:
+def count_lines(
+    name: str,
+    method: Callable,
+    given: tuple,
+    named: dict,
+    modules: set[str],
+) -> Any:
     """Call a method, and raise EndlessLoop in it after too many lines.
 
     modules: where to note the modules whose code runs.
@@ -130,7 +136,7 @@ class Guard:
         self.running.write(what.encode(errors="replace").ljust(200))
 
     def obstacle_behind(self, error: BaseException) -> str:
-        """Return what this computer lacks or forbids, or which statement has failed, if that caused an error; or ""."""
+        """Return the cause of an error if it is a failed import, a forbidden file or a failed statement; or else ""."""
         if isinstance(error, (ImportError, PermissionError)):
             return describe(error)
         if isinstance(error, NameError):

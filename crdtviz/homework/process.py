@@ -24,12 +24,18 @@ ATTEMPTS = 5  # each leaves out what ended those before
 SETTINGS = {"PYTHONHASHSEED": "0", "PYTHONSAFEPATH": "1", "MPLBACKEND": "agg", "OPENBLAS_NUM_THREADS": "1"}
 
 
-def mark_file(folder: Path, job: dict, stop: Event, sandbox: Sandbox | None) -> dict[str, Any]:
+def mark_file(
+    folder: Path,
+    job: dict,
+    stop: Event,
+    sandbox: Sandbox | None,
+) -> dict[str, Any]:
     """Return the result for one of the student's files, which are in the folder "files" inside `folder`.
 
     job: the data type ("family"), the "class" and the "file" to mark, the "tests", and the "seconds" for the search.
 
-    What is read or written here is directly in `folder`, where the sandbox does not let a student put a link.
+    The job and the reports are directly in `folder`. The student's code cannot write there, and so cannot replace one
+    of them by a link to another file.
     """
     result = folder / "result.json"
     for file in (result, folder / "running"):  # of another job
@@ -37,15 +43,15 @@ def mark_file(folder: Path, job: dict, stop: Event, sandbox: Sandbox | None) -> 
     (folder / "home").mkdir(exist_ok=True)
     ended: dict[str, str] = {}
     while len(ended) < ATTEMPTS and not stop.is_set():
-        text = json.dumps(job | {"ended": ended, "readable": sandbox.readable if sandbox else None})
+        text = json.dumps(job | {"ended": ended, "packages": sandbox.packages if sandbox else None})
         (folder / "job.json").write_text(text, encoding="utf-8")
-        end = monotonic() + SECONDS * max(job["seconds"] / exam.SECONDS, 1)
-        run(folder, stop, _environment(folder, sandbox), end)
+        deadline = monotonic() + SECONDS * max(job["seconds"] / exam.SECONDS, 1)
+        run(folder, stop, sandbox, deadline)
         if sandbox and not result.exists():
             _check_start(folder)
         with suppress(FileNotFoundError, ValueError):  # the process ended before it had written all of its result
             return dict(json.loads(result.read_bytes()))
-        if monotonic() >= end:  # what was running at that moment is not to blame
+        if monotonic() >= deadline:  # what was running at that moment is not to blame
             return exam.too_slow(job["tests"], "testing")
         what, why = ending(folder)
         if what in ended:
@@ -57,9 +63,10 @@ def mark_file(folder: Path, job: dict, stop: Event, sandbox: Sandbox | None) -> 
 def _environment(folder: Path, sandbox: Sandbox | None) -> dict[str, str]:
     """Return the variables for the process that marks the submission in a folder."""
     if sandbox:
-        home = str(folder / "home")
-        return sandbox.environment | SETTINGS | {"HOME": home, "TMPDIR": home}
-    path = os.pathsep.join(filter(None, [str(PACKAGE.parent), os.environ.get("PYTHONPATH")]))
+        return sandbox.environment(folder / "home") | SETTINGS
+    path = str(PACKAGE.parent)
+    if os.environ.get("PYTHONPATH"):
+        path += os.pathsep + os.environ["PYTHONPATH"]
     return os.environ | SETTINGS | {"PYTHONPATH": path}
 
 
@@ -70,19 +77,24 @@ def _check_start(folder: Path) -> None:
         raise ScheduleError(f"Python does not start in the sandbox ({errors[-1]}); {REMEDY}")
 
 
-def run(folder: Path, stop: Event, environment: dict[str, str], end: float) -> None:
-    """Run the process that marks the submission in a folder, until it ends or has to stop, or the time is `end`."""
+def run(
+    folder: Path,
+    stop: Event,
+    sandbox: Sandbox | None,
+    deadline: float,
+) -> None:
+    """Run the process that marks the submission in a folder, until it ends, has to stop, or reaches the deadline."""
     with (folder / "errors").open("wb") as errors:
         process = subprocess.Popen(
             [sys.executable, "-m", "crdtviz.homework.submission", str(folder)],
             cwd=folder,
-            env=environment,
+            env=_environment(folder, sandbox),
             stdin=subprocess.DEVNULL,
             stdout=subprocess.DEVNULL,
             stderr=errors,
             start_new_session=True,  # a group of its own, with all processes that the student's code starts
         )
-    while process.poll() is None and monotonic() < end and not stop.wait(0.02):
+    while process.poll() is None and monotonic() < deadline and not stop.wait(0.02):
         pass
     # On macOS, a group whose processes have all ended can raise PermissionError.
     with suppress(ProcessLookupError, PermissionError):

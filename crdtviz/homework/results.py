@@ -19,6 +19,7 @@ REMARK = 1000  # characters in the table; the page has all
 UNSAFE = r"[^\w .()-]"  # in the name of a file
 FORMULA = r'(?=[\s"]*[-+=@－＋＝＠])'  # the start of a formula; spreadsheets may ignore spaces and quotes there
 OUTPUTS = "marks.csv", "unused.csv", "feedback"
+# What git should ignore. feedback.zip is what a teacher makes for Moodle.
 IGNORED = "/marks.csv", "/marks-*.csv", "/unused.csv", "/unused-*.csv", "/feedback/", "/feedback-*/", "/feedback.zip"
 
 Row = dict[str, Any]  # the result of a submission, with the "name" and "id" of one student

@@ -22,44 +22,50 @@ OLDEST_LANDLOCK = 4  # of Linux 6.7; older ones let a program use TCP, and the o
 # Not all of /usr or sys.prefix: the submissions may be in /usr/src, or in the folder of a virtual environment.
 LIBRARIES = "/lib", "/lib64", "/usr/lib", "/usr/lib64", "/usr/local/lib"
 READABLE_FILES = "/etc/ld.so.cache", "/etc/mime.types", "/dev/urandom"
-REMEDY = "in a container or a separate account, or for your own program, add --no-sandbox"
-MISSING = f"this computer has no sandbox for students' programs, which needs Linux 6.7 or newer with Landlock; {REMEDY}"
+REMEDY = "add --no-sandbox if you are in a container or a separate account, or if the program is your own"
 
 
 class Sandbox(NamedTuple):
-    """What the process that tests a submission gets of this computer.
+    """The sandbox for this installation of Python.
 
-    readable: the folders that it can read, apart from its own.
-    environment: its variables.
+    packages: the folders in which packages are installed.
     """
 
-    readable: list[str]
-    environment: dict[str, str]
+    packages: list[str]
+
+    def environment(self, home: Path) -> dict[str, str]:
+        """Return the variables for a process that is going to `enter` the sandbox."""
+        return {
+            "HOME": str(home),
+            "TMPDIR": str(home),
+            "PYTHONPATH": os.pathsep.join([str(PACKAGE.parent), *self.packages]),
+            "PYTHONNOUSERSITE": "1",  # students can write into `home`, and Python would run that code before `enter`
+        }
 
 
 def prepare() -> Sandbox:
-    """Return the sandbox for this installation of Python. Raises ScheduleError if the computer has none."""
+    """Return the sandbox. Raises ScheduleError if the computer has none."""
     try:
         version = get_abi_version()
     except LandlockError:
-        raise ScheduleError(MISSING) from None
-    if version < OLDEST_LANDLOCK:
-        raise ScheduleError(MISSING)
-    python = [sysconfig.get_path("stdlib"), os.path.join(sys.base_prefix, "lib")]  # conda has its C libraries there
-    # Only folders with installed packages: the path may also have the teacher's own folders, and the whole clone.
-    packages = [os.path.abspath(folder) for folder in sys.path if any(Path(folder).glob("*.dist-info"))]
-    environment = {
-        "PYTHONPATH": os.pathsep.join([str(PACKAGE.parent), *packages]),
-        "PYTHONNOUSERSITE": "1",  # the home folder is the student's, and Python would run code in it before `enter`
-    }
-    return Sandbox([*python, *packages, str(PACKAGE), *LIBRARIES, *zoneinfo.TZPATH], environment)
+        version = None
+    if version is None or version < OLDEST_LANDLOCK:
+        raise ScheduleError(f"this computer has no sandbox, which needs Linux 6.7 or newer with Landlock; {REMEDY}")
+    packages = []
+    for folder in sys.path:  # it may also have the teacher's own folders, and the whole clone
+        if any(Path(folder).glob("*.dist-info")):
+            packages.append(os.path.abspath(folder))
+    return Sandbox(packages)
 
 
-def enter(readable: Iterable[str], own: Iterable[Path]) -> None:
-    """Restrict this process and its children for good: they can write only in the `own` folders, and start no program.
+def enter(packages: Iterable[str], own: Iterable[Path]) -> None:
+    """Restrict this process and its children permanently. They can write only in `own`, and cannot start a program.
 
     Call it before a second thread starts, because existing threads are not restricted.
     """
+    standard_library = sysconfig.get_path("stdlib")
+    c_libraries = os.path.join(sys.base_prefix, "lib")  # those of conda
+    readable = [standard_library, c_libraries, *LIBRARIES, *zoneinfo.TZPATH, *packages, str(PACKAGE)]
     rules = Landlock()
     rules.allow_read(*filter(os.path.isdir, readable))
     rules.add_path_rule(*filter(os.path.exists, READABLE_FILES), access=AccessFs.READ_FILE)

@@ -183,7 +183,8 @@ def ever_purges(family: Family, version: type) -> bool:
                 return True
         return False
 
-    return any(guarded(users_call, purges_in, schedule).value for schedule in family.purging.rounds(replicas, "x"))
+    schedules = family.purging.rounds(replicas, "x")
+    return any(guarded(users_call, purges_in, schedule).value for schedule in schedules)
 
 
 def table() -> tuple[str, int]:

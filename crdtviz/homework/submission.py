@@ -280,7 +280,13 @@ def _mark_class(
         guard.renew()
         if reason := _why_untested(family, version):
             return not_marked(tests, f"{version.__name__} could not be tested: {reason}")
-    if why := no_solution(tests, family, version, guard, right=right):
+    guard.within(60)
+    why = ""
+    if family.bounded:
+        why = no_solution(tests, family, version)
+    elif family.purging and not right and not ever_purges(family, version):
+        why = "its purge frees nothing, even after all members have acknowledged a removal"
+    if why:
         half = " So it earns half of the points." if any(parts.values()) else ""
         parts = {part: earned // 2 for part, earned in parts.items()}
         remarks.append(f"{capitalized(why)}.{half}")
@@ -301,16 +307,8 @@ def _why_untested(family: Family, version: type) -> str:
     return describe(result.error) if result.failed else ""
 
 
-def no_solution(tests: Sequence[Test], family: Family, version: type, guard: Guard, *, right: bool) -> str:
-    """Return why a class misses the point of its task although it may pass many tests, or "".
-
-    right: whether the search has found nothing.
-    """
-    guard.within(60)
-    if family.purging and not right and not ever_purges(family, version):
-        return "its purge frees nothing, even after all members have acknowledged a removal"
-    if not family.bounded:
-        return ""
+def no_solution(tests: Sequence[Test], family: Family, version: type) -> str:
+    """Return why a class is no solution of a project although it passes many tests, or ""."""
     if more := growth(family, version):
         return f"what a replica stores grows with each step: {more}"
 
@@ -342,8 +340,8 @@ def main() -> None:
     # These files are opened first, because they are outside the sandbox.
     guard = Guard(folder, job["ended"])
     output = (folder / "result.json").open("w", encoding="utf-8")
-    if job["readable"] is not None:
-        sandbox.enter(job["readable"], [folder / "files", folder / "home"])
+    if job["packages"] is not None:  # None stands for --no-sandbox
+        sandbox.enter(job["packages"], [folder / "files", folder / "home"])
     os.chdir(folder / "files")
     with limits.captured():
         result = mark(job, guard)

@@ -51,16 +51,26 @@ class Code(NamedTuple):
         return [string for string in self.strings if string in names]
 
 
+def parse_cell(code: str) -> ast.Module:
+    """Return the syntax tree of a cell, which may have IPython's magic commands."""
+    return ast.parse(TransformerManager().transform_cell(code))
+
+
+def called_name(call: ast.Call) -> str:
+    """Return the name of the function or class that is called, without its module."""
+    _, _, name = ast.unparse(call.func).rpartition(".")
+    return name
+
+
 @cache
 def read_code(code: str) -> Code:
-    """Return what the code of a cell contains, without running it. It may have IPython's magic commands."""
-    tree = ast.parse(TransformerManager().transform_cell(code))
+    """Return what the code of a cell contains, without running it."""
+    tree = parse_cell(code)
     called = set()
     strings = {}  # by line and column
     for node in ast.walk(tree):
         if isinstance(node, ast.Call):
-            _, _, name = ast.unparse(node.func).rpartition(".")
-            called.add(name)
+            called.add(called_name(node))
         elif isinstance(node, ast.Constant) and isinstance(node.value, str):
             strings[node.lineno, node.col_offset] = node.value
     return Code(called, [strings[place] for place in sorted(strings)])

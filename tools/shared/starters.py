@@ -8,13 +8,11 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
-from IPython.core.inputtransformer2 import TransformerManager
-
 from crdtviz.base.guard import guarded, users_call
 from crdtviz.base.words import series
 
 from .course import NOTEBOOKS, lesson_files
-from .lessons import EXERCISES, read_notebook
+from .lessons import EXERCISES, called_name, parse_cell, read_notebook
 
 CHECKS = "Workshop", "Exercise"  # the classes that say whether an answer is `solved`
 
@@ -41,7 +39,10 @@ def _solved_exercises(lesson: Path) -> list[str]:
         if not checks and not isinstance(statement, ast.Expr):  # pictures take long
             guarded(users_call, exec, ast.unparse(statement), names, quiet=True)
         elif is_exercise:
-            solved += [call for call in checks if guarded(users_call, eval, f"{call}.solved", names, quiet=True).value]
+            for call in checks:
+                result = guarded(users_call, eval, f"{call}.solved", names, quiet=True)
+                if result.value:
+                    solved.append(call)
     return solved
 
 
@@ -51,7 +52,7 @@ def _statements(lesson: Path) -> Iterator[tuple[ast.stmt, bool]]:
         if cell.cell_type != "code":
             continue
         try:
-            tree = ast.parse(TransformerManager().transform_cell(cell.source))
+            tree = parse_cell(cell.source)
         except SyntaxError:
             continue
         for statement in tree.body:
@@ -61,4 +62,4 @@ def _statements(lesson: Path) -> Iterator[tuple[ast.stmt, bool]]:
 def _checks_in(statement: ast.stmt) -> list[str]:
     """Return the calls of the CHECKS in a statement."""
     calls = [node for node in ast.walk(statement) if isinstance(node, ast.Call)]
-    return [ast.unparse(call) for call in calls if ast.unparse(call.func).rpartition(".")[2] in CHECKS]
+    return [ast.unparse(call) for call in calls if called_name(call) in CHECKS]
