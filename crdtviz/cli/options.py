@@ -11,7 +11,7 @@ from ..base.errors import ScheduleError
 from ..base.words import capitalized, short
 from ..homework import exam, score
 from ..runs.laws import LAWS
-from ..schedules.clocks import parse_clocks
+from ..schedules.clocks import Clocks, WrittenClocks, in_unit_of, parse_clocks
 from ..types import KNOWN
 from .commands import OWN, SECONDS, do_check, do_draw, do_hunt, do_marks, do_new, do_run
 from .lab import open_lab
@@ -92,7 +92,9 @@ def hunt_arguments(command: Parser) -> None:
         "telling a slow class from an infinite loop can take some seconds more",
     )
     command.add_argument("--as-test", action="store_true", help="print the counterexample as a test for pytest")
-    add_shared(command, "--clocks", "--json")
+    in_seconds: dict = {**SHARED["--clocks"], "type": _clocks_in_seconds}
+    command.add_argument("--clocks", **in_seconds)
+    add_shared(command, "--json")
 
 
 def new_arguments(command: Parser) -> None:
@@ -149,10 +151,18 @@ def count(word: str) -> int:
     return int(word)
 
 
-def clocks(word: str) -> dict[str, tuple[int, int]]:
+def clocks(word: str) -> WrittenClocks:
     """Parse the wrong clocks of replicas."""
     try:
         return parse_clocks(word)
+    except ScheduleError as error:
+        raise argparse.ArgumentTypeError(str(error)) from None
+
+
+def _clocks_in_seconds(word: str) -> Clocks:
+    """Parse the wrong clocks for a hunt, whose times count in seconds."""
+    try:
+        return in_unit_of([], 1, parse_clocks(word))
     except ScheduleError as error:
         raise argparse.ArgumentTypeError(str(error)) from None
 
@@ -189,7 +199,7 @@ SHARED: dict[str, dict] = {  # the arguments that several commands have
         "type": clocks,
         "metavar": "A=-5",
         "help": "replicas with a wrong clock: a=-5 is behind by 5 in the unit of the schedule's times, a=-5min by five "
-        "minutes (also s, h, d); b=+3@8 is ahead by 3 from time 8",
+        "minutes (also us, ms, s, h, d); b=+3@8 is ahead by 3 from time 8",
     },
     "--law": {"help": "the property to check: " + "; ".join(f"{law} ({says})" for law, says in LAWS.items())},
     "--json": {"action": "store_true", "help": "print the result as JSON"},

@@ -1,6 +1,7 @@
 """The times of a log: a wrong clock is as wrong in milliseconds as in seconds, and the new year follows the old one."""
 
 import json
+from contextlib import suppress
 from datetime import datetime
 from itertools import pairwise
 
@@ -71,6 +72,28 @@ def test_json_output_keeps_its_clocks_and_its_unit(run, log):
     output = run(text, "--clocks", f"phone=-5min@{second}", "--json")
     assert run(output, "--json") == output
     assert run(run(text, "--json"), "--clocks", f"phone=-5min@{second}", "--json") == output
+
+
+@pytest.mark.parametrize("duration", ["+500ms", "+0.5s", "500000us", "500 ms"])
+@pytest.mark.parametrize("log", ["milliseconds", "microseconds", "Unix nanoseconds"])
+def test_a_duration_can_be_a_part_of_a_second(run, log, duration):
+    text, ticks, _ = LOGS[log]
+    output = run(text, "--clocks", f"phone={duration}", "--json")
+    assert json.loads(output)["clocks"] == {"phone": [ticks // 2, 0]}
+
+
+def test_a_duration_that_is_finer_than_the_times_is_not_rounded(tmp_path, capsys):
+    log = tmp_path / "log.txt"
+    log.write_text(LOGS["milliseconds"][0], encoding="utf-8")
+    assert main(["run", "lww_map", "fixed", str(log), "--clocks", "phone=-0.5ms"]) == 2
+    assert says(capsys.readouterr().err, "phone … 0.001s")
+
+
+@pytest.mark.parametrize(("duration", "advice"), [("500ms", "1s"), ("0.5", "ms"), ("500millis", "ms")])
+def test_the_advice_on_a_duration_has_a_unit(capsys, duration, advice):
+    with suppress(SystemExit):
+        main(["hunt", "lww_map", "fixed", "--clocks", f"a={duration}"])
+    assert says(capsys.readouterr().err, f"--clocks: … {advice}")
 
 
 def test_draw_converts_a_duration_too(tmp_path):
