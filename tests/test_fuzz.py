@@ -50,10 +50,10 @@ def as_json(held):
 
 
 def one_line(error):
-    """One short line, and one more for each other bad event."""
+    """One short line, and one more for each other bad event or line."""
     first, *others = str(error).encode().splitlines()
     assert all(len(line.decode()) < 400 for line in (first, *others)), error
-    assert all(line.startswith(b"event ") for line in others), error
+    assert all(line.startswith((b"event ", b"line ")) for line in others), error
 
 
 @given(
@@ -77,7 +77,7 @@ def test_every_sentence_is_read_or_gets_one_line(family, header, sentences):
         try:
             names = named_replicas(text, grammar) or ["a"]
             schedule, _ = read_schedule(text, names, grammar)
-            assert read_schedule(tidied(text, FAMILIES[family]), names, grammar)[0] == schedule
+            assert read_schedule(tidied(text, names, FAMILIES[family]), names, grammar)[0] == schedule
         except ScheduleError as error:
             one_line(error)
     for warning in caught:

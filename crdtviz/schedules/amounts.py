@@ -9,6 +9,7 @@ from typing import Any
 
 from ..base.errors import ScheduleError
 from ..base.words import short
+from .dates import GROUPED, TWO_NUMBERS
 from .events import EVENTS, Grammar
 
 COUNTING = "increment", "decrement"  # besides these, the delete of a text can have an amount
@@ -38,6 +39,8 @@ def single_steps(
 
     Raises ScheduleError if the amount is no positive integer, or if the schedule would become too long.
     """
+    if GROUPED.fullmatch(str(amount)):
+        raise ScheduleError(TWO_NUMBERS.format(short(amount)))
     word = event[-1]
     roles = grammar[event[0]]
     has_word = is_insert(roles) and isinstance(word, str) and len(word) > 1

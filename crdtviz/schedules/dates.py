@@ -17,6 +17,8 @@ LONG = rf"(?:{NAMED} +\d\d?(?:,? \d{{4}})?|\d\d?\.? {NAMED}(?: \d{{4}})?|\d\d?\.
 ZONE = r"(?:Z| ?[+-]\d\d:?\d\d|[+-]\d\d)"
 MOMENT = rf"(?:(?:{DAY}(?:T|,? )|{LONG} ){CLOCK}{ZONE}?|{DAY})"
 SCIENTIFIC = re.compile(r"(\d)(?:[.,](\d{1,30}))?[Ee]\+(\d\d?)", re.ASCII)  # as a spreadsheet may write a number
+GROUPED = re.compile(r"\+?[1-9]\d{0,2}\.000", re.ASCII)  # in many languages, 1.000 is a thousand
+TWO_NUMBERS = "{} can mean two numbers; write it without a point"
 EPOCH = datetime(1970, 1, 1, tzinfo=timezone.utc)
 LEAP_YEAR = 1972  # in which a log without years begins
 CLASH = [{"clock", "date"}, {"clock", "s"}, {"clock", "ms"}, {"clock", "n"}, {"date", "n"}, {"date", "ms"}, {"s", "ms"}]
@@ -60,6 +62,9 @@ class Calendar:
 
         The result is also None for a date that can be read in two ways, because it may be a name; `unclear` says why.
         """
+        if GROUPED.fullmatch(word):
+            self.unclear = TWO_NUMBERS.format(short(word))
+            return None
         if re.fullmatch(r"\d{1,1000}(?:\.0+)?", word, re.ASCII):  # a spreadsheet may write 5.0
             return int(word.partition(".")[0])
         if found := SCIENTIFIC.fullmatch(word):

@@ -1,23 +1,24 @@
-"""Find what may have been misread in a text, and say how it was read.
+"""Find the steps of a text whose meaning is in doubt. They are refused, unless their reading is the natural one.
 
-A sentence can match a form by accident, as `phone sync fails` does. The rest of the text shows that: nothing else
-there treats "fails" as a replica.
+A sentence can match a form by accident, as `phone pushes later` does. The rest of the text shows that: nothing else
+there treats "later" as a replica.
 """
 
 from __future__ import annotations
 
 import re
 from collections import Counter, defaultdict
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from itertools import repeat
 from typing import Any, NamedTuple
 
 from ..base.words import short
 from .events import REPLICA_ROLES, Grammar, event_place, keyed, replica_arguments, with_delta_step
 from .forms import Trust
-from .spelling import folded
+from .spelling import as_listed, folded
 from .tables import KNOWN_COLUMNS
-from .writing import WHOSE
+from .tokens import plain_text
+from .writing import WHOSE, sentence
 
 # Pronouns, negations and auxiliary verbs. Unlike nouns, they are few, so they can be listed.
 VAGUE = WHOSE | {
@@ -28,6 +29,7 @@ VAGUE = WHOSE | {
 }
 PUNCTUATED = re.compile(r"""^[?!*~`_(\[{<"']|[?!*~`_)\]}>"'.:…]$|n't$""")
 OUTCOME = re.compile(r"[a-z]{3,}ed|fails?|failure|error|timeout|lost|pending|ok|done", re.IGNORECASE)  # write failed
+_ADVERBS = {*"first next last later once instead offline online locally concurrently".split()}
 DESCRIPTION = re.compile("(?:space|blank|newline|tab|comma|letter|char|character|word|text)s?", re.IGNORECASE)
 FIRST_STEPS = ("add", "set", "write")  # what a replica can do before it has received anything
 MAP_VALUE = "value of a key"  # in this role, anything can stand, also the name of a replica
@@ -41,34 +43,43 @@ class Step(NamedTuple):
     doubt: str = ""  # what the form of the line leaves open, and the remedy
     own: bool = False  # whether its line is in our own format
     unused: Mapping[str, Any] = {}  # the values of a record that may matter, but are not part of the event
-    where: str = ""  # its place, for messages
+    first_event: int = 0  # the number of the first single event that it stands for
     line: int = 0  # the number of its line, unless the text is JSON
     text: str = ""  # as it was written
     amount: Any = 1  # how often the event happens, as it was written
+    remark: str = ""  # what is ignored, although that does not change the meaning
+    label: str = ""  # the number that its writer gave it
+    has_result: bool = False  # whether its line goes on to say what a replica shows
 
     @property
     def kind(self) -> Any:
         """The kind of its event."""
         return self.event[0]
 
+    @property
+    def where(self) -> str:
+        """Its place, for messages."""
+        return event_place(self.first_event, self.line)
+
     def written_as(self, text: str) -> Step:
         """Return the step with the text that it was read from, unless its text is already set."""
         return self._replace(text=self.text or text)
 
     def guessed(self) -> Step:
-        """Return the step with its first argument as a guess, unless it was read as it stands."""
-        trust = [Trust.GUESS, *self.trust[1:]] if self.trust else []
-        return self._replace(trust=trust)
+        """Return the step with the one who acts as an unlikely name."""
+        lowered = [Trust.UNLIKELY if trust == Trust.ACTOR else trust for trust in self.trust]
+        return self._replace(trust=lowered)
 
 
 class Doubt(NamedTuple):
-    """A message that says how a line was read, and why that may be wrong."""
+    """A message that says how a line can be read, and why that may be wrong."""
 
     place: str
     reason: str
     line: int
     replica: str = ""  # if the user lists this replica, there is no doubt
     clock: bool = False  # if true, there is no doubt once the user names a wrong clock
+    natural: bool = False  # if true, the reading is the natural one, and gets only a warning
 
     @property
     def message(self) -> str:
@@ -85,32 +96,44 @@ class Mention(NamedTuple):
     step: Step
 
 
+def unsettled(found: Sequence[Doubt], replicas: Collection[str]) -> list[Doubt]:
+    """Return the doubts that remain if the user has listed these replicas."""
+    return [doubt for doubt in found if as_listed(doubt.replica, replicas) not in replicas]
+
+
 def doubts(
     steps: list[Step],
     skipped: list[Step],
     grammar: Grammar,
 ) -> list[Doubt]:
-    """Return the doubts about the used and the skipped steps of a text: at most one for each step, name and column."""
+    """Return the doubts about the used and the skipped steps of a text. A name or a column is not reported again."""
     names = Names([mention for step in steps for mention in mentions_of(step, grammar)])
+    printed = _printed_names(steps, grammar)
     found: list[Doubt] = []
-    reported: set[str] = set()
+    reported: set[tuple[str, bool]] = set()
     for step in steps:
+        if step.doubt or step.remark:
+            natural = not step.doubt or (step.has_result and _is_printed(step))
+            found.append(doubt_about(step, step.doubt or step.remark, natural=natural))
+            if not natural:
+                continue  # its words may not be names at all
         for mention in mentions_of(step, grammar):
-            if mention.name not in reported and (why := names.doubt(mention)):
-                reported.add(mention.name)
+            why, natural = names.doubt(mention)
+            natural = natural or (mention.name, mention.role in REPLICA_ROLES) in printed
+            if why and (mention.name, natural) not in reported:
+                reported.add((mention.name, natural))
                 remedy = remedy_for(mention)
                 if step.kind == "merge" and mention.role == "source":  # as in `ben gets pills`
                     remedy = with_delta_step(remedy, grammar)
                 replica = mention.name if mention.role in REPLICA_ROLES else ""
-                found.append(doubt_about(step, f"{short(mention.name)} {why}; {remedy}", replica))
-        if step.doubt:
-            found.append(doubt_about(step, step.doubt))
+                found.append(doubt_about(step, f"{short(mention.name)} {why}; {remedy}", replica, natural))
     found += unused_columns(steps)
+    found += _renumbered(steps, grammar)
     for step in skipped:
         replicas = [mention.name for mention in mentions_of(step, grammar) if mention.role in REPLICA_ROLES]
         if all(name in names.replicas for name in replicas):
             remedy = "if it is a step, write it like the others, and otherwise put # before it"
-            what = f"{short(step.text)} was skipped as a heading or a remark"
+            what = f"{short(step.text)} may be a step, a heading or a remark"
             found.append(Doubt(f"line {step.line}", f"{what}; {remedy}", step.line))
     return [*dict.fromkeys(found)]
 
@@ -128,15 +151,38 @@ def names_after_reset(
         if stem != name and stem in reset:
             line = lines[index] if lines else 0
             place = event_place(index + 1, line)
-            reason = f"{short(name)} was read as a further replica; for the one that was reset, write {short(stem)}"
-            found.setdefault(name, Doubt(place, reason, line))
+            reason = f"{short(name)} would be a further replica; for the one that was reset, write {short(stem)}"
+            found.setdefault(name, Doubt(place, reason, line, name))
         if events[index][0] == "reset":
             reset.add(name)
     return list(found.values())
 
 
+def _in_our_words(step: Step) -> bool:
+    """Return whether a step has the sentence that we write for its event, as `ana writes closed` does."""
+    return plain_text(sentence(tuple(step.event))).lower() in step.text.lower()
+
+
+def _is_printed(step: Step) -> bool:
+    """Return whether a step has the number and the words with which `run` prints it."""
+    return step.label == str(step.first_event) and _in_our_words(step)
+
+
+def _printed_names(steps: Sequence[Step], grammar: Grammar) -> set[tuple[str, bool]]:
+    """Return the names in the output of `run`, where any word can be one; each with whether it is a replica."""
+    if not any(step.has_result for step in steps):
+        return set()
+    names = set()
+    for step in filter(_is_printed, steps):
+        for mention in mentions_of(step, grammar):
+            names.add((mention.name, mention.role in REPLICA_ROLES))
+    return names
+
+
 def remedy_for(mention: Mention) -> str:
     """Say how to remove the doubt about a name."""
+    if mention.role == "destination" and mention.step.event[1] == mention.name:
+        return "give each replica a name of its own"
     has_quotes = any(f"{quote}{mention.name}{quote}" in mention.step.text for quote in "\"'")
     if has_quotes and mention.step.kind == "merge":
         return "if it is a replica, write an arrow; a line that only reads a value needs no step"
@@ -155,12 +201,31 @@ def mentions_of(step: Step, grammar: Grammar) -> Iterator[Mention]:
             yield Mention(name, role, trust, step)
 
 
-def doubt_about(step: Step, why: str, replica: str = "") -> Doubt:
-    """Say how a step was read, and why that may be wrong."""
+def doubt_about(step: Step, why: str, replica: str = "", natural: bool = False) -> Doubt:
+    """Say how a step can be read, and why that may be wrong."""
     kind, *arguments = step.event
     event = " -> ".join(map(str, arguments)) if kind == "merge" else " ".join(map(str, step.event))
     written = short(step.text) if step.text else "this"
-    return Doubt(step.where, f"{written} was read as {short(event)}, but {why}", step.line, replica)
+    verb = "was" if natural else "could be"
+    reason = f"{written} {verb} read as {short(event)}, but {why}"
+    return Doubt(step.where, reason, step.line, replica, natural=natural)
+
+
+def _renumbered(steps: Sequence[Step], grammar: Grammar) -> Iterator[Doubt]:
+    """Yield a doubt for each "from step 2" if its writer has given that number to something other than event 2."""
+    last_events: dict[str, int] = {}  # by the number that the writer gave them
+    label = ""
+    for step in steps:
+        last_events[label] = step.first_event - 1
+        label = step.label or label
+        if grammar[step.kind][-1:] != ("step sent",):
+            continue
+        sent = step.event[-1]
+        last = last_events.get(str(sent), sent)
+        if last != sent:
+            what = f"step {sent} is unclear, because what is numbered {sent} ends with event {last}"
+            remedy = f"remove the numbers of the lines, and name step {last} if you mean that"
+            yield Doubt(step.where, f"{what}; {remedy}", step.line)
 
 
 def unused_columns(steps: Sequence[Step]) -> Iterator[Doubt]:
@@ -172,9 +237,9 @@ def unused_columns(steps: Sequence[Step]) -> Iterator[Doubt]:
     for name, having in columns.items():
         values = [short(step.unused[name]) for step in having]
         value, _ = Counter(values).most_common()[-1]
-        remedy = "remove or correct the steps whose meaning it changes, and then remove it"
+        remedy = "remove or correct the steps whose meaning it changes, and then remove that column or key"
         step = having[values.index(value)]
-        ignored = f"it also has {short(name)}: {value}, which is ignored in all steps"
+        ignored = f"it also has {short(name)}: {value}, which would be ignored"
         yield doubt_about(step, f"{ignored}; {remedy}")
 
 
@@ -199,51 +264,62 @@ class Names:
         self.own_steps = {mention.step.where for mention in mentions if mention.step.own}
         self.confirmed = {name for name, uses in self.replicas.items() if confirm_each_other(uses)}
 
-    def doubt(self, mention: Mention) -> str:
-        """Return why a word may not be meant as the name that it was read as, or ""."""
+    def doubt(self, mention: Mention) -> tuple[str, bool]:
+        """Return why a word may not be meant as a name, or ""; and whether that reading is still the natural one."""
         name = mention.name
         if mention.trust == Trust.LITERAL:
-            return ""
+            return "", True
         if name.lower() in VAGUE:
-            return "does not look like a name"
+            return "does not look like a name", False
         if PUNCTUATED.search(name) or name.partition("=")[0] in KNOWN_COLUMNS - {name}:
-            return "contains marks that may not belong to the name"
+            is_one_letter = mention.role == "letter" and len(name) == 1
+            return "contains marks that may not belong to the name", is_one_letter
         if mention.role in REPLICA_ROLES:
             return self.about_a_replica(mention)
-        return "" if mention.role == MAP_VALUE else self.about_an_item(mention)
+        return ("", True) if mention.role == MAP_VALUE else self.about_an_item(mention)
 
-    def about_a_replica(self, mention: Mention) -> str:
-        """Return why a word may not be a replica, or ""."""
+    def about_a_replica(self, mention: Mention) -> tuple[str, bool]:
+        """Do the same for a replica."""
         name, role, trust, step = mention
         if self.first[name].role not in REPLICA_ROLES:
-            return "is also an element"
+            roles = {use.role for use in self.replicas[name] if use.trust > Trust.GUESS}
+            return "is also an element", bool(roles - {"source"})  # an item neither acts nor receives
         if " " in name and name.split()[-1] in self.replicas:
-            return f"may be the same replica as {short(name.split()[-1])}"
+            return f"may be the same replica as {short(name.split()[-1])}", False
         if role == "destination" and step.event[1] == name:
-            return "sends to itself"
+            return "sends to itself", False
         if name in self.confirmed:
-            return ""
+            return "", True
+        if _may_be_another_word(mention):
+            return "occurs nowhere else as a replica", False
         if step.own and step.kind in FIRST_STEPS and len(self.own_steps) > 1:
-            return ""  # its writer knows our own format
+            return "", True  # its writer knows our own format
         can_begin = step.kind in FIRST_STEPS or len(self.replicas) == 1
         if trust == Trust.ACTOR and not self.merges and can_begin:
-            return ""  # the start of a schedule
-        return "occurs nowhere else as a replica"
+            return "", True  # the start of a schedule
+        return "occurs nowhere else as a replica", True
 
-    def about_an_item(self, mention: Mention) -> str:
-        """Return why a word may not be an element or a value, or ""."""
+    def about_an_item(self, mention: Mention) -> tuple[str, bool]:
+        """Do the same for an element or a value."""
         name, role, _, step = mention
         if self.first[name].role in REPLICA_ROLES:
-            return "is also a replica"
+            return "is also a replica", role == "letter" or _in_our_words(step)
         if role == "letter" and DESCRIPTION.fullmatch(name):
-            return "may describe the letters instead of naming them"
+            return "may describe the letters instead of naming them", False
         if OUTCOME.fullmatch(name) and self.first[name].trust != Trust.LITERAL:
-            return "may say how the step ended"
+            return "may say how the step ended", _in_our_words(self.first[name].step)
         if role.endswith("element") and (first := self.spelling[folded(name)]) != name:
-            return f"is not the same element as {short(first)}"
+            return f"is not the same element as {short(first)}", True
         if step.kind == "rem" and name not in self.added:
-            return "is never added"
-        return ""
+            return "is never added", True
+        return "", True
+
+
+def _may_be_another_word(mention: Mention) -> bool:
+    """Return whether a replica is more likely an object, or says how or when, as in `sync phone failed`."""
+    if mention.trust != Trust.GUESS:
+        return mention.trust == Trust.UNLIKELY
+    return mention.name.lower() in _ADVERBS or bool(OUTCOME.fullmatch(mention.name))
 
 
 def confirm_each_other(uses: Sequence[Mention]) -> bool:
@@ -253,5 +329,5 @@ def confirm_each_other(uses: Sequence[Mention]) -> bool:
     """
     if any(use.trust >= Trust.CLEAR for use in uses):
         return True
-    guesses = {use.role for use in uses if use.trust == Trust.GUESS}
+    guesses = {use.role for use in uses if use.trust <= Trust.GUESS}
     return len(guesses) + sum(use.trust == Trust.ACTOR for use in uses) > 1

@@ -128,7 +128,7 @@ def _rows_taken_for_comments(text: str, lines: Lines, reader: Reader) -> Iterato
         is_commented_out = is_ordinary and names[0] not in ITEM.split()
         if is_row and not is_commented_out:
             remedy = 'if it is a step, correct its first cell or put "…" around it, and otherwise put a space after #'
-            yield Doubt(f"line {number}", f"{short(line.strip())} was skipped as a comment; {remedy}", number)
+            yield Doubt(f"line {number}", f"{short(line.strip())} may be a row or a comment; {remedy}", number)
 
 
 def _header_of(lines: Lines) -> tuple[int, list[str], str]:
@@ -146,7 +146,7 @@ def _wrong_clock(lines: Lines) -> list[Doubt]:
     for number, line in lines:
         if OUR_CLOCK.search(line):
             remedy = "name it again with --clocks (in Python, clocks=), or paste what run --json prints"
-            return [Doubt(f"line {number}", f"the wrong clock is ignored; {remedy}", number, clock=True)]
+            return [Doubt(f"line {number}", f"the wrong clock is ignored; {remedy}", number, clock=True, natural=True)]
     return []
 
 
@@ -156,7 +156,7 @@ def name_called_at(own: Parsed, text: str, grammar: Grammar) -> list[Doubt]:
     for number, (event, line) in enumerate(zip(own.events, own.lines), 1):
         roles = grammar.get(event[0], ())
         if roles[2:] and roles[-1] == "timestamp" and without_comment(lines[line - 1]).split()[-2] == "at":
-            what = f'"at" was read as the {roles[-2]}, and {short(event[1])} as the replica'
+            what = f'"at" would be read as the {roles[-2]}, and {short(event[1])} as the replica'
             found.append(Doubt(event_place(number, line), f'{what}; write all parts, or put "…" around "at"', line))
     return found
 
@@ -274,7 +274,7 @@ def record_events(item: Any, reader: Reader, before: int) -> list:
     event = step.event if isinstance(item, str) else reader.event(step.event)
     if not event:
         return [step.event if isinstance(item, dict) and step.kind else item]
-    reader.used.append(step._replace(event=event, where=event_place(before + 1)))
+    reader.used.append(step._replace(event=event, first_event=before + 1))
     return single_steps(event, reader.grammar, before, step.amount)
 
 
@@ -343,7 +343,7 @@ def _events_of(
     for step in steps:
         earlier = before + len(events)
         events += single_steps(step.event, reader.grammar, earlier, step.amount)
-        placed = step._replace(where=event_place(earlier + 1, line), line=line)
+        placed = step._replace(first_event=earlier + 1, line=line)
         reader.used.append(placed.written_as(code))
     return events
 

@@ -3,7 +3,8 @@
 In a form, `{0}` is the first argument of the event, `…` the arguments that the form does not name, `a|b` a choice and
 `[a]` optional. A word in capital letters stands for a group of words; VERB is any word for the kind of event, and
 AMOUNT says how often it happens. Verbs are compared by their stems, so that tense cannot change the meaning. `{1}!`
-marks a place where a word can only be a replica. A timestamp is not part of a form.
+marks a place where a word can only be a replica, and `{1}?` one where it is more often something else. A timestamp is
+not part of a form.
 """
 
 from __future__ import annotations
@@ -45,7 +46,7 @@ NO_NAMES |= {*"changes notes data files successfully completely automatically ma
 REPLICA = "replica device node actor who client user peer site machine host"
 LABEL = re.compile(r"[A-HJ-Z]|\d\d?")  # in `Device A` and `node 1`
 
-# Each table maps its forms to what is doubtful about them. The first form that matches counts.
+# Each table maps its forms to the reason for refusing them, if there is one. The first form that matches counts.
 ONE_REPLICA = {
     "VERB {0} …": "",
     "{0} VERB …": "",
@@ -77,12 +78,13 @@ KEY_AND_VALUE = {
 TWO_REPLICAS = {
     "VERB {0} {1} …": "",
     "VERB [from] {0} to|-> {1}! …": "",
-    "{0} VERB [to] {1} …": "",
+    "{0} VERB to {1} …": "",
+    "{0} VERB {1}? …": "",
     "{0} VERB to {1}! what it has received": "",
 }
 WHO_SENDS = "it does not say who sends to whom; write an arrow, as in {0} -> {1}"
 NO_DIRECTION = "it is not clear who sends to whom; write {0} -> {1}, or {0} <-> {1} for both directions"  # an error
-AT_ONCE = 'it arrives at once; write an arrow where it should arrive, and add "from step 2" if it was sent after step 2'
+AT_ONCE = 'it would arrive at once; write an arrow where it arrives, and add "from step 2" if it was sent after step 2'
 MERGE = {
     "ONLY_SEND {0} {1}": AT_ONCE,
     "ONLY_SEND {0} to {1}!": AT_ONCE,
@@ -94,9 +96,9 @@ MERGE = {
     f"{{1}} TAKE|VERB [{STATE}] from {{0}}": "",
     f"{{1}}! SYNC|TAKE {{0}} 's [{STATE}]": "",
     "{1} SYNC|TAKE {0} 's ANY": "a merge takes all that a replica has, not one part; if that is meant, write an arrow",
-    "{1} GET {0}": "",
-    "{1} TAKE {0}": "",
-    "{0} SEND {1}": "",
+    "{1} GET {0}?": "",
+    "{1} TAKE {0}?": "",
+    "{0} SEND {1}?": "",
     "{0} SYNC {1}": WHO_SENDS,
     "VERB {0} with|and {1}": NO_DIRECTION,
     "{0} VERB with {1}": NO_DIRECTION,
@@ -121,7 +123,8 @@ END = Token("\n", "mark", start=-2)  # follows the last token of a sentence, wit
 class Trust(IntEnum):
     """How certain it is that a word was meant as a name."""
 
-    GUESS = 0  # any word could stand in its place: `phone syncs later`
+    UNLIKELY = -1  # it stands where an object, an adverb or the number of a line does: `phone pushes later`
+    GUESS = 0  # any word could stand in its place: `add oat milk`
     ACTOR = 1  # it stands where the one who acts does
     CLEAR = 2  # only a replica can stand there, as next to an arrow
     LITERAL = 3  # it is in quotes, or was read as it stands
@@ -182,7 +185,7 @@ def forms_of(kind: str, roles: Sequence[str]) -> Iterator[Form]:
     for form, doubt in table.items():
         whole = form.replace("…", " ".join(place for place in places if place not in form))
         if is_numbered:
-            whole = re.sub(r"\{1\}!?", "{1}!", whole)
+            whole = re.sub(r"\{1\}[!?]?", "{1}!", whole)
         if sorted(re.findall(r"\{\d+\}", whole)) == sorted(places):  # a user's event may have other arguments
             yield Form(kind, roles, whole.replace("VERB ", "VERB [:] ").split(), doubt)
 
@@ -204,7 +207,7 @@ class Sentence:
             return {} if self.tokens[at] is END else None
         wanted = form.parts[part]
         if wanted.startswith("{"):
-            place = int(wanted.strip("{}!"))
+            place = int(wanted.strip("{}!?"))
             for name, after in self.names(form, part, form.roles[place], at):
                 if (rest := self.match(form, part + 1, after)) is not None:
                     return {place: name, **rest}
@@ -233,6 +236,8 @@ class Sentence:
         """Yield each name that can begin at a token, with the place of the token after it."""
         if role in REPLICA_ROLES or role == "outsider":
             trust = Trust.CLEAR if form.parts[part].endswith("!") else Trust.GUESS if part else Trust.ACTOR
+            if form.parts[part].endswith("?"):
+                trust = Trust.UNLIKELY
             yield from self.replicas(at, trust)
             if part == 0 and ":" in self.keywords[:8]:
                 yield from self.before_colon(trust)
@@ -267,7 +272,7 @@ class Sentence:
         if token.sort == "mark" or token.keyword in NO_NAMES:
             return
         following = self.tokens[at + 1]
-        if trust == Trust.GUESS and token.keyword in ("on", "at", "in", "by"):
+        if trust <= Trust.GUESS and token.keyword in ("on", "at", "in", "by"):
             return
         name = Name(token.text, Trust.LITERAL if token.sort == "quoted" else trust)
         yield name, at + 1

@@ -13,7 +13,7 @@ from ..base.words import listed, short
 from . import tables
 from .amounts import COUNTING, is_delete, single_steps
 from .dates import Calendar
-from .doubts import VAGUE, Step
+from .doubts import Step
 from .events import COUNT_ROLES, EVENTS, REPLICA_ROLES, AmbiguousMerge, Grammar, keyed, with_common
 from .forms import (
     AT_ONCE,
@@ -21,7 +21,6 @@ from .forms import (
     NO_NAMES,
     SYNONYMS,
     VERBS,
-    WHICH_ITEM,
     Form,
     Name,
     Sentence,
@@ -44,7 +43,6 @@ OUR_REMARK = re.compile(  # in our own output for an operation-based class, a pu
 OUR_VIEW = re.compile(r"(?:.*: )?(?:\S+ shows|.+ and \S+ show|Should be:) .+")
 OUR_VERDICT = re.compile(r".*: (?:The screens are right|Correct for this data type|Still wrong)")
 OUR_EXPLANATION = re.compile(rf"Because |The tombstone of |There is no tombstone|{OUR_VERDICT.pattern}")
-NO_NOUNS = VAGUE | NO_NAMES | {*"first next last later once instead offline online locally concurrently".split()}
 LONGEST = 500  # most tokens in a sentence; a name such as x=1 has several
 POSITION = re.compile(r"\d{1,8}")  # a longer number is a time
 NEXT_TO_AN_ARROW = Form("merge", ("source",), ("{0}!",))
@@ -142,7 +140,8 @@ class Reader:
         if kind == "merge" and _hides_direction(record, verb_column, verb, columns):
             doubt = 'its columns do not say who sends to whom; name them "from" and "to"'
         unused = cells.important(lacks_amount=kind in COUNTING and amount is None)
-        step = Step([kind, *arguments], doubt=doubt, unused=unused)
+        label = tables.number_of(record)
+        step = Step([kind, *arguments], doubt=doubt, unused=unused, label=label)
         return step if amount is None else step._replace(amount=amount)
 
     def events(self, line: str) -> list[list]:
@@ -170,13 +169,13 @@ class Reader:
 
     def statement(self, line: str) -> list[Step]:
         """Read a line, or a part of one between semicolons, with the decoration around it."""
-        text, time, trouble, maybe_name = undecorated(line)
-        steps = self.row_or_sentences(text, time)
+        text, time, trouble, maybe_name, label = undecorated(line)
+        steps = [step._replace(label=label) for step in self.row_or_sentences(text, time)]
         if not steps and maybe_name:
             steps = [step.guessed() for step in self.row_or_sentences(maybe_name + text, time)]
         elif trouble:
             doubt = f"it is marked {trouble}; if the step failed, put # before it, and otherwise remove the mark"
-            steps = [step._replace(doubt=doubt) for step in steps]
+            steps = [step._replace(doubt=doubt, has_result=False) for step in steps]
         return steps
 
     def row_or_sentences(self, text: str, time: str) -> list[Step]:
@@ -190,14 +189,12 @@ class Reader:
             steps = self.row(text, tokens, time) or self.sentences(text, tokens, time)
         else:
             steps = self.sentences(text, tokens, time) or self.row(text, tokens, time)
-        if any(_takes_item_for_article(step, text) for step in steps):
-            return []
         if not call:
             return steps
-        receiver, _method, _arguments = call.groups()
+        receiver, method, _arguments = call.groups()
         if receiver:
             steps = [_with_doubt_about_ack(step) for step in steps]
-        return [as_call(step) for step in steps]
+        return [as_call(step, method) for step in steps]
 
     def row(self, text: str, tokens: Sequence[Token], time: str) -> list[Step]:
         """Read a row of a table without a header, in which a cell can have several words: `add,phone,oat milk`."""
@@ -235,13 +232,14 @@ class Reader:
             has_view = any(token.keyword in ("show", "shows") for token in part)
             if steps and (has_view or OUR_VERDICT.match(written)):
                 in_result = True
+                steps[-1] = steps[-1]._replace(has_result=True)
             if found:
                 steps += [step.written_as(written) for step in found]
                 check_count(steps)
             elif not in_result:
                 return []
             elif not is_explanation and not self._is_view(part, steps[-1]):
-                skipped = f"{short(written)} after it is not understood, and was skipped; correct or remove that"
+                skipped = f"{short(written)} after it is not understood; correct or remove that"
                 doubts = filter(None, [steps[-1].doubt, skipped])
                 steps[-1] = steps[-1]._replace(doubt="; also, ".join(doubts))
         return steps
@@ -303,7 +301,7 @@ class Reader:
         return [self.with_position(step, tokens) for step in steps] or self.arrows(rest)
 
     def with_position(self, step: Step, tokens: Sequence[Token]) -> Step:
-        """Return a step with a doubt if its event ignores a number that may be a position: `inserts y at 0`.
+        """Return a step with a remark or a doubt if it ignores a number that may be a position: `inserts y at 0`.
 
         Raises ScheduleError for `deletes 2 at 0`, where the 2 can be a position, an amount or a letter.
         """
@@ -311,10 +309,11 @@ class Reader:
         *before, at, number = (token.keyword for token in tokens)
         if at != "at" or not POSITION.fullmatch(number) or "timestamp" in roles:
             return step
-        doubt = ""
         if any(role.endswith("element") for role in roles):
-            doubt = f'"at {number}" is ignored, because this data type has neither positions nor times; leave it out'
-        elif "text position" in roles and "at" not in before:
+            remark = f'"at {number}" is ignored, because this data type has neither positions nor times; leave it out'
+            return step._replace(remark=remark)
+        doubt = ""
+        if "text position" in roles and "at" not in before:
             doubt = "it is not clear which number is the position"
             if is_delete(roles):
                 raise ScheduleError(f'{doubt}; write it as in "phone deletes 2 characters at position 0"')
@@ -497,21 +496,13 @@ def as_merge(source: Name, destination: Name, text: str) -> Step:
     return Step(event, trust, text=text)
 
 
-def as_call(step: Step) -> Step:
+def as_call(step: Step, method: str) -> Step:
     """Return a step that was written as code, where quotes do not confirm a replica: `phone.get("title")`."""
     if step.kind != "merge" or Trust.ACTOR not in step.trust:
         return step
-    lowered = [Trust.GUESS if trust == Trust.LITERAL else trust for trust in step.trust]
+    argument = Trust.GUESS if method == "merge" else Trust.UNLIKELY
+    lowered = [argument if trust in (Trust.LITERAL, Trust.UNLIKELY) else trust for trust in step.trust]
     return step._replace(trust=lowered)
-
-
-def _takes_item_for_article(step: Step, text: str) -> bool:
-    """Return whether `a` was read as an article where it cannot be one: `ana adds a, b` or `ana adds a again`."""
-    if WHICH_ITEM not in step.doubt:
-        return False
-    item = step.event[2]
-    is_no_noun = step.trust[1] != Trust.LITERAL and item.lower() in NO_NOUNS
-    return is_no_noun or bool(re.search(rf"""\ban?\s*[,|]\s*["'`]?{re.escape(item)}""", text, re.IGNORECASE))
 
 
 def _with_doubt_about_ack(step: Step) -> Step:

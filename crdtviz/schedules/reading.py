@@ -23,7 +23,7 @@ from .events import (
     with_delta_step,
 )
 from .formats import Parsed, Reading, parse_with_doubts, unreadable
-from .refusals import NotUnderstood, how_to_write, left_out, refuse
+from .refusals import NotUnderstood, how_to_write, left_out, refuse, refuse_guesses
 from .samples import NamesByRole, present_names, sample_step
 from .spelling import as_listed, check_names
 
@@ -47,8 +47,8 @@ def read_schedule(
     grammar: the events of the data type, such as `FAMILIES["or_set"].events`.
     has_clocks: whether the run will have wrong clocks. If not, the output of a run that had one gets a warning.
 
-    Raises ScheduleError for any other input, with a line of its message for each bad event. Issues a ScheduleWarning
-    for each line that may have been misread.
+    Raises ScheduleError for any other input and for a step whose meaning is in doubt, with a line of its message for
+    each bad event. Issues a ScheduleWarning for a step that is clear, but may have a mistake.
 
     The project's page docs/schedules.md describes the formats. In more detail:
 
@@ -60,7 +60,7 @@ def read_schedule(
       increment is its amount, as in `increment,a,5`; write a time as `at 9:05`, or in a column with a header.
     - In CSV and TSV, a cell with letters is taken literally, even a space, a `#` or a line break. Put quotes around a
       cell that has one letter and spaces, and around spaces in a TSV without a header.
-    - A row that begins with `#` is a comment. Below a header, it gets a warning if the `#` may be part of its first
+    - A row that begins with `#` is a comment. Below a header, it is refused if the `#` may be part of its first
       cell, as in `#DIV/0!`. A space after the `#` avoids that.
     - A time can be written as `1.2E+01`, if no digit is missing.
     - Dates count in seconds, or in a finer unit if one of them needs it. Unix times of 13, 16 or 19 digits count in
@@ -74,6 +74,7 @@ def read_schedule(
         raise ScheduleError(f"the grammar must be {expected}, not {short(grammar)}")
     names = check_replicas(replicas)
     parsed, doubts, _ = as_reading(schedule, grammar)
+    refuse_guesses([doubt for doubt in doubts if not doubt.replica])  # an unlisted replica is refused below
     checked = check_events(parsed, frozenset(names), grammar)
     for doubt in doubts:
         is_settled = doubt.replica or (doubt.clock and has_clocks)
@@ -138,8 +139,8 @@ def named_replicas(schedule: Any, grammar: Grammar) -> list[str]:
     """List the replicas of a schedule (as for `read_schedule`), in order of first appearance.
 
     Our own JSON output lists them itself. Malformed events are skipped: `read_schedule` reports them. Raises
-    ScheduleError for text that cannot be parsed, or in which a replica seems to be spelled in two ways. Issues a
-    ScheduleWarning for each word that may not be meant as a replica.
+    ScheduleError for text that cannot be parsed, whose meaning is in doubt, or in which a replica seems to be spelled
+    in two ways. Issues a ScheduleWarning for a replica that may be a mistake.
     """
     (events, given, lines, _), doubts, _ = readable(schedule, grammar)
     if given:
@@ -155,6 +156,7 @@ def named_replicas(schedule: Any, grammar: Grammar) -> list[str]:
         uses.setdefault(name, []).append(number)
     if isinstance(schedule, (str, Reading)) and len(uses) <= NAMES:
         check_names(events, uses, idle, lines, grammar=grammar)
+    refuse_guesses(doubts)
     for doubt in doubts:
         if doubt.replica:
             warn(doubt.message)
@@ -169,8 +171,7 @@ def replicas_or_named(
     """Return the given replicas, or else those that the schedule names. Raises ScheduleError if there are none."""
     if replicas is not None:
         return replicas
-    for doubt in names_after_reset(schedule, grammar):  # for a list of events; a text is checked when it is parsed
-        warn(doubt.message)
+    refuse_guesses(names_after_reset(schedule, grammar))  # for a list of events; a text is checked when it is parsed
     if names := named_replicas(schedule, grammar):
         return names
     check_events(as_reading(schedule, grammar).parsed, None, grammar)  # reports malformed events
@@ -222,7 +223,7 @@ def check_event(
                 raise located(where, Message(text, f"unknown replica {value}"))
         if role == "step sent" and value >= number:
             raise located(where, f"step {value} has not happened yet; name an earlier step, or 0 for the start")
-        if role == "outsider" and replicas and value in replicas:
+        if role == "outsider" and replicas and as_listed(value, replicas) in replicas:
             raise located(where, f"{short(value)} is a member; an observer needs a name of its own")
     return kind, *arguments
 

@@ -11,6 +11,7 @@ from contextlib import suppress
 
 from ..base.errors import ScheduleError, located
 from ..base.words import amount, short
+from .doubts import Doubt
 from .events import Grammar, with_common
 from .phrases import Reader
 from .samples import NamesByRole, sample_step
@@ -62,6 +63,11 @@ def refuse(problems: Sequence[ScheduleError]) -> None:
     error = problems[0]
     error.args, error.lines = ("\n".join(lines),), lines
     raise error
+
+
+def refuse_guesses(doubts: Sequence[Doubt]) -> None:
+    """Raise ScheduleError for the doubts about what a step means, if there are any."""
+    refuse([located(doubt.place, doubt.reason) for doubt in doubts if not doubt.natural])
 
 
 def check_separated(code: str, reader: Reader) -> None:
@@ -127,7 +133,7 @@ def without_a_step(words: Sequence[str]) -> str:
     """Begin the advice on a line if some of its words are about what needs no step; or return ""."""
     for pattern, what in NO_STEPS.items():
         if re.search(pattern, " ".join(words)):
-            return f"{what} needs no step, so leave it out or put # before it; otherwise, "
+            return f"{what} needs no step, so put # before it; otherwise, "
     return ""
 
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import csv
 import re
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from typing import Any
 
 from ..base.errors import ScheduleError
@@ -33,9 +33,15 @@ COLUMNS = {
 }
 KNOWN_COLUMNS = {*" ".join((EVENT, *COLUMNS.values())).split()}
 UNDIRECTED = {*REPLICA.split(), *ITEM.split()}  # these do not say whether a replica sends or receives
-HARMLESS = {*COLUMNS["timestamp"].split(), *REPLICA.split(), *"# n no nr number step seq index line comment".split()}
+_NUMBERING = "# no nr step seq"
+HARMLESS = f"{COLUMNS['timestamp']} {REPLICA} {_NUMBERING} n number index line comment".split()
 IDENTIFIER = re.compile(r"(?i:(?:^|[^a-z])(?:uu)?id)$|[a-z]I[dD]$")  # id, request_id, requestId
-ALL_IS_WELL = {*"ok success succeeded done completed info debug".split()}
+ALL_IS_WELL = {*"ok okay success successful succeeded done complete completed passed info debug".split()}
+_SUCCESS = {  # the names of columns, and the values that mean success only there
+    "|".join(ALL_IS_WELL): "true|yes|1",
+    "errors?|err|failed|failure": "false|no|none|null|0|-",
+    "(?:http)?status(?:code)?|result|outcome": "20[014](?: ok)?|true",
+}
 
 
 def column(name: Any) -> str:
@@ -47,9 +53,23 @@ def column(name: Any) -> str:
 
 def may_matter(name: str, value: Any) -> bool:
     """Return whether a value that an event does not use may change its meaning, as `status: failed` does."""
-    if column(name).lower().rstrip(".") in HARMLESS or str(value).lower() in ALL_IS_WELL:
+    written = str(value).lower()
+    if column(name).lower().rstrip(".") in HARMLESS or written in ALL_IS_WELL:
         return False
+    letters = re.sub(r"[^a-z]", "", name.lower())
+    for names, values in _SUCCESS.items():
+        if re.fullmatch(names, letters) and re.fullmatch(values, written):
+            return False
     return column(name) in KNOWN_COLUMNS or not IDENTIFIER.search(name)
+
+
+def number_of(record: Mapping[str, Any]) -> str:
+    """Return the number that a row or an object gives its step, or ""."""
+    for name, value in record.items():
+        plain = column(name).lower().rstrip(".")
+        if plain in _NUMBERING.split():
+            return str(value)
+    return ""
 
 
 def columns(line: str, separator: str) -> list[str]:

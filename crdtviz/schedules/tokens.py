@@ -31,6 +31,7 @@ MARK = re.compile(  # what can stand before an event: a bullet, a number, a word
     rf"|\[?(?:debug|info|notice|(?P<trouble>warn(?:ing)?|error))(?:\]:?|:|{NO_ARROW}))\s*",
     re.IGNORECASE,
 )
+_LABEL = re.compile(r"(?:step\s+|\()?0?(\d{1,9})[.):]?\s*", re.IGNORECASE)  # a MARK that numbers its line
 EMPHASIS = re.compile(r"""("[^"]*"|`[^`]*`|(?<!\w)'[^']*')|(?<![\w*])(\*\*?)([^\s*](?:[^*]*[^\s*])?)\2(?![\w*])""")
 WRAPPED = re.compile(r"""`+([^`]*)`+|"([^"]*)"|\(([^()]*)\)|\[([^\[\]]*)\]""")  # a whole line
 TAGGED = re.compile(r"[\[<]([^\[\]<>]+)[\]>]:?\s+")  # [phone] add milk
@@ -79,6 +80,7 @@ class Line(NamedTuple):
     time: str = ""  # the time that stood in front of it
     trouble: str = ""  # a word in front of it, such as ERROR, which suggests that the step failed
     maybe_name: str = ""  # the last marks before the text, if they can be a name after all, as in `1 adds milk`
+    label: str = ""  # the number that stood in front of it
 
 
 def plain_text(text: str) -> str:
@@ -98,11 +100,14 @@ def undecorated(line: str) -> Line:
     """Remove emphasis, what stands before the event, the full stop after it, and brackets or quotes around it."""
     line = EMPHASIS.sub(lambda found: found[1] or found[3], line).strip()
     start, name_start, time, trouble = 0, len(line), "", ""
+    label = ""
     while found := IN_FRONT.match(line, start) or MARK.match(line, start):
         if found.re is IN_FRONT:
             time = found[1]
         else:
             trouble = found["trouble"] or trouble
+        if number := _LABEL.fullmatch(found[0]):
+            label = number[1]
         if found[0][0].isalnum() or not found[0][-1].isspace():  # a bullet is no name
             name_start = start
         start = found.end()
@@ -111,7 +116,7 @@ def undecorated(line: str) -> Line:
         text = text.removesuffix(".")
     if found := WRAPPED.fullmatch(text):
         text = "".join(filter(None, found.groups()))
-    return Line(text.strip(), time, trouble, line[name_start:start])
+    return Line(text.strip(), time, trouble, line[name_start:start], label)
 
 
 def as_sentence(text: str) -> str:

@@ -12,10 +12,11 @@ from ..base.errors import ScheduleError, bounded
 from ..base.words import short
 from ..pictures.arguments import STEPS, check_picture
 from ..runs.arrows import own_or_typed
-from ..schedules.doubts import Doubt
+from ..schedules.doubts import VAGUE, Doubt, unsettled
 from ..schedules.events import EVENTS, Event
 from ..schedules.formats import TEXT, Reading, parse_with_doubts, without_comment
 from ..schedules.reading import check_events, named_replicas, read_schedule
+from ..schedules.refusals import refuse_guesses
 from ..schedules.spelling import as_listed, same_name
 from ..schedules.writing import show_schedule, show_step
 from ..types import Family
@@ -41,9 +42,22 @@ def split_steps(steps: str) -> list[str]:
     return parts
 
 
-def _parse(steps: str, family: Family) -> Reading:
+def _parse(steps: str, known: Sequence[str], family: Family) -> Reading:
+    """Parse a line. Raises ScheduleError if the meaning of a step is in doubt."""
     lines = "\n".join(split_steps(steps))
-    return parse_with_doubts(own_or_typed(lines, family), family.events)
+    reading = parse_with_doubts(own_or_typed(lines, family), family.events)
+    refuse_guesses(unsettled(reading.doubts, known))
+    return reading
+
+
+def _looks_like(name: str, other: str) -> bool:
+    """Return whether a new name may be a typing error for another, as "Mai" and "Miaa" are for "mia"."""
+    name, other = name.lower(), other.lower()
+    if same_name(name, other, idle=False):
+        return True
+    if not name.isalpha() or len(other) < 3:
+        return False
+    return name[0] == other[0] and set(name) == set(other)
 
 
 def _taking_part(
@@ -53,20 +67,23 @@ def _taking_part(
 ) -> list[str]:
     """Return the `known` and the new replicas, or only the new ones if the events name no others.
 
-    Raises ScheduleError for a misspelled name.
+    Raises ScheduleError for a misspelled name, and for a word such as "everyone".
     """
     named = named_replicas(events, family.events)
-    new = []
+    new: list[str] = []
     for name in named:
-        if name in known:
+        present = [*known, *new]
+        if name in present:
             continue
-        similar = [other for other in known if same_name(name, other, idle=False)]
+        if name.lower() in VAGUE:
+            raise ScheduleError(f"{short(name)} does not look like a name; name one replica in its place")
+        similar = [other for other in present if _looks_like(name, other)]
         if not similar:
             new.append(name)
-        elif as_listed(name, known) not in known:
+        elif as_listed(name, present) not in present:
             remedy = "correct the spelling, or give a new replica a clearly different name"
             raise ScheduleError(f"{short(name)} looks like {short(similar[0])}; {remedy}")
-    if new and new == named:
+    if new and all(as_listed(name, new) in new for name in named):
         return new
     return [*known, *new]
 
@@ -82,15 +99,12 @@ def read_steps(
     New names are added to the `known` replicas, or replace them if the steps name none of these. Examples in messages
     can have the names of the `earlier` steps.
     """
-    reading = _parse(steps, family)
+    reading = _parse(steps, known, family)
     events = check_events(reading.parsed, None, family.events, earlier=earlier)
     names = _taking_part(events, known, family)
     events, replicas = read_schedule(events, names, family.events)
     check_picture(events, replicas)
-    items = {family.item(event) for event in events}
-    accepted = set(replicas) - items.difference(known)  # "pills" in `ben gets pills` stays doubtful
-    doubts = [doubt for doubt in reading.doubts if as_listed(doubt.replica, replicas) not in accepted]
-    return Typed(events, replicas, doubts)
+    return Typed(events, replicas, unsettled(reading.doubts, replicas))
 
 
 def write_steps(events: Sequence[Event], family: Family, wording: str = "") -> str:
@@ -99,7 +113,7 @@ def write_steps(events: Sequence[Event], family: Family, wording: str = "") -> s
     known = named_replicas(events, family.events)
     for steps in (wording, with_arrows):
         with suppress(ScheduleError):
-            parsed = _parse(steps, family).parsed
+            parsed = _parse(steps, known, family).parsed
             replicas = _taking_part(parsed.events, known, family)
             if check_events(parsed, frozenset(replicas), family.events) == list(events):
                 return steps

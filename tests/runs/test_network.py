@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import pytest
 
-from crdtviz import FAMILIES, Player, ScheduleError, ScheduleWarning, Trace, read_schedule, show_schedule, shrink
+from crdtviz import FAMILIES, Player, ScheduleError, Trace, read_schedule, show_schedule, shrink
 from crdtviz.models import GcFixed, covers
 from crdtviz.runs.verdicts import verdict
 from crdtviz.search.trial import Subject, Trial
@@ -50,9 +50,9 @@ def test_an_impossible_or_unclear_delivery_is_named(line):
         Trace("or_set", "fixed", f"add a x\n{line}", NAMES)
 
 
-def test_send_and_receive_still_mean_a_merge():
-    with pytest.warns(ScheduleWarning, match="send a b"):
-        assert Trace("or_set", "fixed", "send a b\nb receives a", NAMES).schedule == [("merge", "a", "b")] * 2
+def test_a_send_and_its_receive_are_not_taken_for_two_merges():
+    with pytest.raises(ScheduleError, match="send a b"):
+        Trace("or_set", "fixed", "send a b\nb receives a", NAMES)
 
 
 def test_a_mistake_in_the_merge_of_a_late_state_is_explained():

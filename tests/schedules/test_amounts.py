@@ -67,6 +67,29 @@ def test_the_number_of_a_step_counts_single_steps():
 
 
 @pytest.mark.parametrize(
+    ("family", "text", "said"),
+    [
+        ("or_set", "1. a <-> b\n2. a adds milk\n3. a removes milk\n4. a -> b from step 2", "line 4 … step 3"),
+        ("or_set", "Step 1: a adds x; a adds y\nStep 2: a -> b from step 1", "line 2 … step 2"),
+        ("or_set", "01) a adds x\n    a adds y\n02) deliver a b 1", "line 3 … step 2"),
+        ("or_set", "0. a adds x\n1. a adds y\n2. a -> b from step 1", "line 3 … step 2"),
+        ("or_set", "1. a adds x\n# 2. a adds y\n3. a adds z\n4. a <-> b\n5. a -> b from step 3", "line 5 … step 2"),
+        ("counter", "1. a increments by 10\n2. a decrements\n3. a -> b from step 2", "line 3 … step 11"),
+        ("counter", "step,op,from,to,amount,sent\n1,inc,a,,5,\n2,deliver,a,b,,1", "line 3 … step 5"),
+        ("counter", '["1. a increments by 3", "2. a -> b from step 1"]', "event 4 … step 3"),
+    ],
+)
+def test_a_step_number_is_refused_if_the_writer_counts_in_another_way(family, text, said):
+    assert says(refusal(text, family), said)
+
+
+@pytest.mark.parametrize("sent", [0, 1])
+def test_a_step_number_is_clear_if_both_ways_of_counting_agree(sent):
+    events, messages = read(f"1. a adds milk\n2. a <-> b\n3. a -> b from step {sent}")
+    assert events[-1] == ["deliver", "a", "b", sent] and not messages
+
+
+@pytest.mark.parametrize(
     ("family", "text"),
     [
         ("counter", "a increments by 1000000000"),
@@ -92,6 +115,20 @@ def test_an_amount_that_is_no_positive_integer_is_refused(amount):
 
 
 @pytest.mark.parametrize(
+    ("family", "text"),
+    [
+        ("counter", "op;replica;amount\nincrement;a;1.000"),
+        ("counter", "a increments\na increments by 1.000"),
+        ("text", "op;replica;position\ndelete;a;1.000"),
+        ("lww_element_set", "op;replica;item;time\nadd;a;x;1.000"),
+        ("lww_element_set", "a adds x at 999\na removes x at 1.000"),
+    ],
+)
+def test_a_number_that_may_be_one_or_a_thousand_is_refused(family, text):
+    assert says(refusal(text, family), "line 2 … 1.000 … point")
+
+
+@pytest.mark.parametrize(
     "line",
     ["a deletes 2 at 0", 'a deletes "1" at 0', "delete a 3 at 1", "a removed '7'", "delete a 0 2", "a deletes 2 chars"],
 )
@@ -105,9 +142,8 @@ def test_a_position_that_is_clear_can_have_a_time(line):
 
 
 @pytest.mark.parametrize("line", ["a inserts 2 x at 0", "a inserts space at 0", "a types 3 characters"])
-def test_an_insert_that_may_be_a_description_gets_a_warning(line):
-    _, messages = read(line, "text")
-    assert messages and all(line in message for message in messages)
+def test_an_insert_that_may_be_a_description_is_refused(line):
+    assert line in refusal(line, "text")
 
 
 @pytest.mark.parametrize("separator", ",;\t")

@@ -53,6 +53,11 @@ def test_replicas_that_differ_only_in_case_stay_apart_and_a_third_spelling_is_re
         Trace("or_set", "fixed", "ANA -> ana", ["ana", "Ana"])
 
 
+def test_a_member_is_no_observer_with_other_capitals():
+    with pytest.raises(ScheduleError, match="event 2.*member"):
+        Trace("tombstone_gc", "fixed", "add Ana x; observe Ana ben", REPLICAS)
+
+
 def test_a_recorded_call_needs_the_exact_name_because_the_replica_receives_it():
     story = Recording("tombstone_gc", "fixed", REPLICAS)
     with pytest.raises(ScheduleError, match="Ben"):
@@ -86,3 +91,39 @@ def test_a_playground_uses_the_names_of_those_who_take_part():
     playground.story.value = TYPED
     assert playground.draft.read() == (MEANT, tuple(REPLICAS))
     assert not re.search("[⚠✗]", playground.says.value)
+
+
+@pytest.mark.parametrize(
+    ("steps", "said"),
+    [
+        ("Noah merges her state", "Step 1 … state"),
+        ("Noha merges Mia", "Noha … noah"),
+        ("Mai -> Noah", "Mai … mia"),
+        ("Cleo writes Zoo; celo -> mia", "celo … Cleo"),
+        ("mia -> everyone", "everyone"),
+    ],
+)
+def test_a_mistake_adds_nobody_to_a_walkthrough_or_a_playground(steps, said):
+    walkthrough = Walkthrough("mv_register", "write mia Beach", ["mia", "noah"])
+    walkthrough.steps.value = steps
+    assert says(walkthrough.says.value, f"✗ … {said}")
+    assert walkthrough.player.schedule == [("write", "mia", "Beach")]
+    playground = Playground("mv_register", "write mia Beach", ["mia", "noah"])
+    playground.story.value = steps
+    assert not playground.good and playground.draft.listed() == ["mia", "noah"]
+
+
+@pytest.mark.parametrize(
+    ("steps", "replicas"),
+    [("Cleo writes Zoo; cleo -> mia", ["mia", "noah", "Cleo"]), ("Cleo writes Zoo; cleo -> pia", ["Cleo", "pia"])],
+)
+def test_a_new_replica_of_a_walkthrough_is_one_person_whatever_its_capitals(steps, replicas):
+    walkthrough = Walkthrough("mv_register", "write mia Beach", ["mia", "noah"])
+    walkthrough.steps.value = steps
+    assert list(walkthrough.player.lanes) == replicas
+    assert walkthrough.player.schedule[-1][1] == "Cleo"
+
+
+def test_a_playground_does_not_start_with_one_replica_in_two_spellings():
+    assert not Playground("mv_register", "Cleo writes Zoo; cleo -> mia").good
+    assert Playground("mv_register", [("write", "Cleo", "Zoo"), ("merge", "cleo", "mia")]).good

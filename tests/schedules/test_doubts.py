@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from crdtviz import FAMILIES, Player, ScheduleWarning, show_schedule
+from crdtviz import FAMILIES, Player, ScheduleError, ScheduleWarning, show_schedule
 from crdtviz.cli.entry import main
 from crdtviz.widgets.playground.playground import Playground
 from crdtviz.widgets.typed_steps import read_steps
@@ -40,57 +40,105 @@ def test_what_people_type_is_read_quietly_or_rejected(case):
 @pytest.mark.parametrize(
     ("line", "said"),
     [
-        ("phone pushes later", 'phone -> later … "later" … nowhere else'),
-        ("phone pushes later\nphone pushes later", '"later" … nowhere else'),
         ("Add oat milk\nRemove oat milk", '"oat" … nowhere else'),
         ("add bread, eggs", '"bread" … nowhere else'),
         ("user deletes milk", 'rem user milk … "user" … nowhere else'),
+        ("rem user milk\nphone adds tea", '"user" … nowhere else'),
+        ("phone pulls from cloud", '"cloud" … nowhere else'),
+        ("phone.merge(tablet)", '"tablet" … nowhere else'),
+        ("Sync phone tablet", '"tablet" … nowhere else'),
+        ("phone adds server", '"server" … replica'),
+        ("phone adds tablet\nphone -> tablet", '"tablet" … element'),
+        ("phone adds seaweed", '"seaweed" … ended'),
+        ("phone adds Milk", '"Milk" … "milk"'),
+        ("phone deletes tea", '"tea" … never added'),
+    ],
+)
+def test_a_natural_reading_is_used_with_a_warning(line, said):
+    events, [message] = read(START + line)
+    assert events and says(message, f"event … line … {said}")
+
+
+@pytest.mark.parametrize(
+    ("line", "said"),
+    [
+        ("phone pushes later", 'phone -> later … "later" … nowhere else'),
+        ("phone pushes later\nphone pushes later", '"later" … nowhere else'),
+        ("phone merges her state", '"state" … nowhere else'),
+        ("Sync phone failed", '"failed" … nowhere else'),
+        ("Sync phone later", '"later" … nowhere else'),
         ("9:05 add milk", '"9:05" … nowhere else'),
         ("milk -> server", '"milk" … element'),
-        ("phone adds server", '"server" … replica'),
+        ("phone creates server", '"server" … replica'),
         ("my phone: add tea\nmy phone: add eggs", '"my phone" … "phone"'),
         ("my old phone: add tea\nmy old phone: add eggs", '"my old phone" … same replica as "phone"'),
         ("1 adds tea", '"1 adds tea" … "1" … nowhere else'),
-        ("rem user milk\nphone adds tea", '"user" … nowhere else'),
         ("ERROR 1. phone -> server", "ERROR"),
         ("my phone -> your phone", '"phone" … itself'),
         ("nobody merges phone's copy", '"nobody" … name'),
         ("phone adds something", '"something" … name'),
         ("phone -> server?", '"server?" … marks'),
+        ("phone: add Wait...", '"Wait..." … marks'),
         ("phone add item=tea", '"item=tea" … marks'),
         ("phone: add queued", '"queued" … ended'),
-        ("phone adds Milk", '"Milk" … "milk"'),
-        ("phone deletes tea", '"tea" … never added'),
         ("phone syncs server", "phone -> server … who sends"),
+        ("phone sync fails", "phone -> fails … who sends"),
         ("server gets phone's removal", "phone -> server … not one part"),
         ("ERROR phone -> server", "phone -> server … ERROR"),
-        ("phone deletes milk:", "phone deletes milk … skipped"),
+        ("phone deletes milk:", "phone deletes milk … heading"),
+        ("3. phone syncs server. server shows milk.", "who sends"),
+        ("ERROR 3. phone adds tea. phone shows milk, tea.", "ERROR"),
+        ("phone removes it. phone shows nothing.", '"it" … name'),
     ],
 )
-def test_a_doubt_says_how_the_line_was_read_and_why_that_may_be_wrong(line, said):
-    events, [message] = read(START + line)
-    assert events and says(message, f"line 3 … {said}")
+def test_a_step_whose_meaning_is_in_doubt_is_refused_with_the_reason(line, said):
+    assert says(refusal(START + line), f"line 3 … {said}")
+
+
+def test_a_warning_about_a_name_does_not_hide_a_later_guess():
+    assert says(refusal(f"{START}phone adds server\nphone deletes server"), 'line 4 … "server"')
+
+
+def test_all_doubtful_steps_are_named_at_once():
+    assert says(refusal(f"{START}phone pushes later\nphone syncs server"), "line 3 … line 4")
 
 
 @pytest.mark.parametrize(
     ("family", "text", "said"),
     [
         ("or_set", "phone adds milk\nuser deletes milk", 'line 2 … "user"'),
+        ("mv_register", "ana writes failed", '"failed" … ended'),
+        ("or_set", "add milk to phone", '"phone" … nowhere else'),
+        ("or_set", "phone adds tea\nphone -> server\nadd oat milk", 'line 3 … "oat"'),
+        ("text", "a types b at 0\na -> b", 'line 2 … "b"'),
+        ("text", "a types a at 0", 'line 1 … "a"'),
+        ("text", "a inserts ! at 0", 'line 1 … "!"'),
+    ],
+)
+def test_a_name_that_may_be_a_mistake_gets_a_warning(family, text, said):
+    events, [message] = read(text, family)
+    assert events and says(message, said)
+
+
+@pytest.mark.parametrize(
+    ("family", "text", "said"),
+    [
         ("lww_map", "phone edits shopping list at 5", "line 1 … set phone shopping list 5 … key"),
         ("lww_map", "merge phone server\nset title final at 4", 'line 2 … "at" … "title"'),
         ("lww_map", "rem title at 4", 'event 1 … "at" … element … "title"'),
         ("lww_element_set", "add milk at 4", 'event 1 … "at" … element … "milk"'),
-        ("mv_register", "ana writes failed", '"failed" … ended'),
+        ("mv_register", "tablet write failed", '"failed" … ended'),
         ("or_set", '1 adds "it"', '"1" … nowhere else'),
-        ("or_set", "add milk to phone", '"phone" … nowhere else'),
+        ("or_set", "op,from,to,status\nsync,a,b,ok\nsync,a,b,failed", 'line 3 … "status": "failed"'),
+        ("or_set", "op,from,to,status\nsync,a,b,200\nsync,a,b,500", 'line 3 … "status": "500"'),
+        ("or_set", '{"op": "add", "device": "a", "item": "x", "error": true}', '"error": True'),
         ("or_set", "op,from,to,way\nsync,a,b,down\nsync,a,b,up\nsync,a,b,down", 'line 3 … "way": "up"'),
-        ("or_set", '{"op": "add", "device": "a", "item": "x", "noteId": "y"}', 'this was read … "noteId"'),
-        ("or_set", "phone adds tea\nphone -> server\nadd oat milk", 'line 3 … "oat"'),
+        ("or_set", '{"op": "add", "device": "a", "item": "x", "noteId": "y"}', 'event 1 … "noteId"'),
         ("lww_map", "phone saves draft as title at 5", "line 1 … key"),
         ("lww_map", "phone sets title to the end at 5", "line 1 … set phone title end 5 … left out"),
         ("or_set", '["phone adds milk", "phone deletes it"]', 'event 2 … "phone deletes it"'),
-        ("or_set", "phone -> server\n```\nphone adds milk\nmerge server phone\n```", "line 1 … skipped"),
-        ("or_set", "add phone tea\nop,device,item\nadd,phone,milk", "line 1 … skipped"),
+        ("or_set", "phone -> server\n```\nphone adds milk\nmerge server phone\n```", "line 1 … remark"),
+        ("or_set", "add phone tea\nop,device,item\nadd,phone,milk", "line 1 … heading"),
         ("or_set", "device,op,item\nphone,sync,server", 'line 2 … phone -> server … "from" and "to"'),
         ("or_set", '{"op": "sync", "device": "a", "peer": "b"}', 'event 1 … a -> b … "from" and "to"'),
         ("or_set", "op,from,to,direction\nsync,a,b,up\nsync,a,b,down\nsync,a,b,up", 'line 3 … "direction": "down"'),
@@ -102,9 +150,16 @@ def test_a_doubt_says_how_the_line_was_read_and_why_that_may_be_wrong(line, said
         ("or_set", '{"op": "add", "device": "a", "item": "x", "valid": false}', '"valid": False'),
     ],
 )
-def test_what_is_ignored_or_left_open_is_named(family, text, said):
-    events, [message] = read(text, family)
-    assert events and says(message, said)
+def test_what_would_be_ignored_or_is_left_open_is_refused(family, text, said):
+    assert says(refusal(text, family), said)
+
+
+@pytest.mark.parametrize(
+    ("column", "value"),
+    [("status", "Successful"), ("success", "TRUE"), ("ok", "1"), ("error", "none"), ("HTTP status", "200")],
+)
+def test_a_column_whose_values_all_mean_success_is_ignored(column, value):
+    assert read(f"op,from,to,{column}\nsync,a,b,{value}") == ([["merge", "a", "b"]], [])
 
 
 @pytest.mark.parametrize(
@@ -144,39 +199,66 @@ def test_every_documented_form_is_quiet(form):
 
 
 def test_a_listed_replica_is_not_in_doubt_but_an_element_still_is():
-    _, [message] = read(f"{START}phone pushes backup\nphone deletes it", replicas=["phone", "server", "backup"])
-    assert says(message, 'line 4 … "it"')
+    replicas = ["phone", "server", "backup"]
+    assert read(f"{START}phone pushes backup", replicas=replicas)[1] == []
+    message = refusal(f"{START}phone pushes backup\nphone deletes it", replicas=replicas)
+    assert says(message, 'line 4 … "it"') and "backup" not in message
 
 
 def test_a_python_warning_points_to_the_line_of_the_caller():
     with pytest.warns(ScheduleWarning, match="line 3") as caught:
-        Player("or_set", f"{START}phone adds something", ["phone", "server"])
+        Player("or_set", f"{START}phone removes tea", ["phone", "server"])
     assert {warning.filename for warning in caught} == {__file__}
 
 
 def test_the_command_line_warns_on_standard_error_and_keeps_its_output_clean(tmp_path, capsys):
-    (file := tmp_path / "report.txt").write_text(f"{START}phone pushes later", encoding="utf-8")
+    (file := tmp_path / "report.txt").write_text(f"{START}phone pulls from cloud", encoding="utf-8")
     assert main(["run", "or_set", "fixed", str(file), "--json"]) == 0
     output, errors = capsys.readouterr()
-    assert json.loads(output)["schedule"][-1] == ["merge", "phone", "later"]
-    assert says(errors, 'warning … line 3 … "later"') and len(errors.splitlines()) == 1
-    assert main(["run", "or_set", "fixed", str(file), "--replicas", "phone,server,later"]) == 0
+    assert json.loads(output)["schedule"][-1] == ["merge", "cloud", "phone"]
+    assert says(errors, 'warning … line 3 … "cloud"') and len(errors.splitlines()) == 1
+    assert main(["run", "or_set", "fixed", str(file), "--replicas", "phone,server,cloud"]) == 0
     assert capsys.readouterr().err == ""
+
+
+@pytest.mark.parametrize("replicas", [[], ["--replicas", "phone,server"]])
+def test_the_command_line_prints_no_result_for_a_doubtful_step(tmp_path, capsys, replicas):
+    file = tmp_path / "report.txt"
+    file.write_text(f"{START}ERROR phone -> server", encoding="utf-8")
+    assert main(["run", "or_set", "fixed", str(file), "--json", *replicas]) == 2
+    output, errors = capsys.readouterr()
+    assert not output and says(errors, "line 3 … ERROR")
+
+
+@pytest.mark.parametrize("text", [f"{START}phone sync fails", f"{START}phone merges her state", "ana syncs ben"])
+def test_the_playground_refuses_a_doubtful_step_and_keeps_the_text(text):
+    edited = Playground("or_set", "add ana tea")
+    edited.story.value = text
+    for playground in (edited, Playground("or_set", text)):
+        assert not playground.good and playground.text == text
+        assert playground.says.value.count("could be read") == 1
+        assert playground.draft.listed() == ["ana", "ben"]
+
+
+def test_the_playground_reads_a_doubtful_name_once_it_takes_part():
+    playground = Playground("or_set", "ana adds tea\nana pushes backup")
+    playground.names.value = "ana, ben, backup"
+    assert playground.good and playground.draft.events[-1] == ("merge", "ana", "backup")
 
 
 def test_the_playground_warns_and_keeps_the_doubtful_line_as_a_comment():
     playground = Playground("or_set", "add ana tea")
-    playground.story.value = f"{START}phone sync fails"
-    assert says(playground.says.value, "line 3 … phone -&gt; fails")
-    assert says(playground.story.value, "phone -> fails … # phone sync fails")
+    playground.story.value = f"{START}phone deletes tea"
+    assert says(playground.says.value, "⚠ … line 3 … rem phone tea")
+    assert says(playground.story.value, "rem phone tea … # phone deletes tea")
     assert says(Playground("or_set", "ana adds <b>").says.value, "line 1 … &lt;b&gt; … marks")
 
 
 def test_the_playground_warns_when_only_another_data_type_can_read_the_text():
     playground = Playground("mv_register", "write ana tea")
-    playground.story.value = "ana adds something"
+    playground.story.value = "ana removes milk"
     playground.kind.value = "or_set"
-    assert says(playground.says.value, "line 1 … something")
+    assert says(playground.says.value, "⚠ … line 1 … milk")
 
 
 @pytest.mark.parametrize("separator", ",;\t")
@@ -190,8 +272,7 @@ def test_the_playground_warns_when_only_another_data_type_can_read_the_text():
     ],
 )
 def test_a_row_that_looks_like_a_comment_is_named(table, row, separator):
-    events, (message,) = read(f"{table}\n{row}".replace(",", separator))
-    assert events == [["add", "kiosk", "map"]]
+    message = refusal(f"{table}\n{row}".replace(",", separator))
     assert says(message, f"line 3 … {row[:3]} … comment")
 
 
@@ -211,10 +292,8 @@ def test_a_purge_may_name_what_it_drops(line):
 
 
 @pytest.mark.parametrize(("line", "item"), [("phone deletes a record", "record"), ("phone removed an egg", "egg")])
-def test_an_item_with_an_indefinite_article_is_read_with_a_warning(line, item):
-    events, (message,) = read(f"add phone {item}\n{line}")
-    assert events[-1] == ["rem", "phone", item]
-    assert line in message
+def test_an_item_with_an_indefinite_article_is_refused(line, item):
+    assert says(refusal(f"add phone {item}\n{line}"), f"{line} … article")
 
 
 @pytest.mark.parametrize(("cell", "time"), [("3E+00", 3), ("1.20e+01", 12), ("1.7E+09", None), ("2.5E+00", None)])
@@ -258,15 +337,17 @@ RENAMED = [["increment", "ben"], ["reset", "ben"], ["increment", "ben\u2032"]]
     "schedule", [RENAMED, json.dumps(RENAMED), show_schedule(RENAMED), "ana -> ben; reset ben; ana -> ben\u2032"]
 )
 def test_a_step_with_the_name_after_a_reset_is_told_to_keep_the_old_name(schedule):
-    with pytest.warns(ScheduleWarning, match='write "ben"'):
+    with pytest.raises(ScheduleError, match='write "ben"'):
         Player("counter", schedule)
+    assert Player("counter", schedule, ["ana", "ben", "ben\u2032"])
 
 
 def test_a_walkthrough_doubts_a_name_with_a_prime_only_after_a_reset():
     def doubts(steps):
         return read_steps(steps, ["ben"], FAMILIES["counter"], []).doubts
 
-    assert doubts("reset ben; increment ben\u2032")
+    with pytest.raises(ScheduleError, match='write "ben"'):
+        doubts("reset ben; increment ben\u2032")
     assert not doubts("increment ben; increment ben\u2032")
 
 
@@ -344,11 +425,11 @@ def test_a_misspelled_replica_gets_no_advice_on_deltas(line):
     assert "delta" not in refusal(f"add ana pills\n{line}", "causal_context", ["ana", "ben"])
 
 
-def test_a_walkthrough_doubts_a_new_replica_only_if_it_is_also_an_element():
+def test_a_walkthrough_refuses_a_step_that_gets_an_item():
     def doubts(step, known=("ana", "ben")):
         return read_steps(f"add ana pills; {step}", known, FAMILIES["causal_context"], []).doubts
 
-    (doubt,) = doubts("ben gets pills")
-    assert "delta ana ben 1" in doubt.message
-    assert not doubts("ben gets cleo")
+    with pytest.raises(ScheduleError, match="delta ana ben 1"):
+        doubts("ben gets pills")
+    assert not doubts("ben gets cleo's list")
     assert not doubts("ben gets pills", known=("ana", "ben", "pills"))

@@ -50,7 +50,7 @@ def test_every_form_reads_back(form):
         "Insert phone milk\nCopy phone tablet\nDeleted tablet milk",
         "phone adds milk\ntablet reads phone's list\ntablet removes milk",
         "phone adds milk\ntablet merges phone\ntablet deletes milk",
-        "add milk to phone\nsend phone to tablet\nremove milk from tablet",
+        "add milk to phone\nsync phone to tablet\nremove milk from tablet",
         "Steps to reproduce:\n1. on phone: add milk\n2. then phone syncs to tablet\n3. tablet removes milk.",
         "phone: add milk\nphone -> tablet\ntablet: remove milk",
         "phone: add milk  # first\ntablet <- phone // then\n\ntablet: remove milk",
@@ -60,7 +60,7 @@ def test_every_form_reads_back(form):
         "1. phone adds milk. phone shows milk.\n2. tablet merges phone's copy. tablet shows milk.\n"
         "3. tablet removes milk. broken: tablet shows milk. Should be: nothing. Because …",
         "phone adds milk; tablet merges phone's copy; tablet removes milk.",
-        "My test\n\nTime,Device,Action,Item\n10:05,phone,Add,milk\n10:06,phone,Sync,tablet\n10:07,tablet,Remove,milk",
+        "My test\n\nTime,Device,Action,Item\n10:05,phone,Add,milk\n10:06,phone,Push,tablet\n10:07,tablet,Remove,milk",
         "op;from;to;key\nadd;phone;;milk\nmerge;phone;tablet;\nrem;tablet;;milk",
         "|action|who|what|\n|---|---|---|\n| add | phone | milk |\n| merge | phone | tablet |\n| rem | tablet | milk |",
         '[{"type": "ADD", "device": "phone", "item": "milk"}, {"type": "sync", "from": "phone", "to": "tablet"}, '
@@ -156,7 +156,7 @@ def test_ordinary_words_are_no_devices_and_nothing_is_guessed(text):
 )
 def test_tense_and_wording_never_change_the_direction(sentences):
     for text in sentences.split("|"):
-        assert read(text) == [("merge", "server", "phone")], text
+        assert read_schedule(text, ["phone", "server"], OR)[0] == [("merge", "server", "phone")], text
 
 
 @pytest.mark.slow
@@ -191,7 +191,7 @@ def test_text_in_quotes_is_never_changed(name):
         ("mv_register", "42 is written to ana", "write ana 42"),
         ("or_set", "node 1 adds tea\nana;add;oat milk", "add 'node 1' tea\nadd ana 'oat milk'"),
         ("or_set", "Add ana tea\nadd ana 'ben'\"'\"'s'", 'add ana tea\nadd ana "ben\'s"'),
-        ("or_set", "Add copy milk\ncopy: add Wait...", "add copy milk\nadd copy 'Wait...'"),
+        ("or_set", "Add copy milk\nAdd copy tea", "add copy milk\nadd copy tea"),
         ("or_set", 'ana adds "a ""big"" one"\nana adds cafe\u0301', "add ana 'a \"big\" one'\nadd ana café"),
         ("lww_map", "set the title to x on ana at 5\ntitle was changed to x by ana ts=5", "set ana title x 5\n" * 2),
         ("lww_map", "ana: set title: x 5\nset title on ana to x at t=5", "set ana title x 5\n" * 2),

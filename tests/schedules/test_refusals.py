@@ -167,8 +167,8 @@ def test_a_missing_semicolon_is_named(family, gap):
     ],
 )
 def test_no_step_is_skipped_without_a_message(gap, before, skipped):
-    events, [message] = read(gap.join(["ana adds milk", *before, skipped, "ana -> ben"]))
-    assert len(events) == 2 and says(message, f'"{skipped}" … skipped')
+    message = refusal(gap.join(["ana adds milk", *before, skipped, "ana -> ben"]))
+    assert says(message, f'"{skipped}" … not understood')
 
 
 @pytest.mark.parametrize(
@@ -237,7 +237,8 @@ def test_a_refusal_does_not_blame_an_event_that_nobody_wrote(family, line, unwri
 )
 def test_a_position_or_a_read_is_not_taken_silently(family, text, said):
     events, [message] = read(text, family)
-    assert events and says(message, said)
+    assert says(message, said)
+    assert bool(events) == ("position" in said)  # a read is refused
 
 
 @pytest.mark.parametrize(
@@ -321,10 +322,8 @@ def test_what_a_model_leaves_out_is_said_instead_of_all_forms(lines, reason):
 
 
 @pytest.mark.parametrize("line", ["send mia noah", "send mia to noah"])
-def test_a_state_that_is_sent_is_said_to_arrive_at_once(line):
-    events, [warning] = read(f"add mia tea\nadd noah jam\n{line}")
-    assert events[-1] == ["merge", "mia", "noah"]
-    assert "at once" in warning
+def test_a_state_that_is_sent_must_say_when_it_arrives(line):
+    assert says(refusal(f"add mia tea\nadd noah jam\n{line}"), "mia -> noah … at once")
     events, warnings = read(f"add mia tea\nadd noah jam\n{line} from step 1\nnoah -> mia")
     assert events[2] == ["deliver", "mia", "noah", 1]
     assert not warnings

@@ -20,7 +20,8 @@ def assert_reads_back(schedule, grammar):
     replicas = {"someone"}
     for kind, *arguments in schedule:
         replicas |= {name for role, name in zip(grammar[kind], arguments) if role not in (*COUNTS, "outsider")}
-    if not any(event[0] == "observe" and event[1] in replicas for event in schedule):
+    members = {name.casefold() for name in replicas}
+    if not any(event[0] == "observe" and event[1].casefold() in members for event in schedule):
         assert read_schedule(show_schedule(schedule), sorted(replicas), grammar)[0] == [*single_letters(schedule)]
 
 
@@ -65,3 +66,20 @@ def test_what_a_run_prints_reads_back(family, schedule, name):
     player = Player(family, [*single_letters(with_name)])
     events, _ = read_schedule(str(player), ["old phone", "b"], FAMILIES[family].events)
     assert events == player.schedule
+
+
+@pytest.mark.filterwarnings("ignore::crdtviz.ScheduleWarning")
+@pytest.mark.parametrize("name", ["everyone", "failed", "hello!", "b", "space", "(x)", "add", "later"])
+@pytest.mark.parametrize(
+    ("family", "schedule"),
+    [
+        ("tombstone_gc", [("add", "b", "X"), ("merge", "b", "c"), ("rem", "c", "X"), ("purge", "c")]),
+        ("or_set", [("add", "c", "y"), ("merge", "X", "c"), ("reset", "X")]),
+        ("mv_register", [("write", "b", "X"), ("write", "c", "y"), ("merge", "b", "c")]),
+        ("lww_map", [("set", "b", "X", "X", 1), ("merge", "b", "c")]),
+    ],
+)
+def test_what_a_run_prints_is_not_refused_for_a_name_that_would_be_doubtful_elsewhere(family, schedule, name):
+    with_name = [tuple(name if part == "X" else part for part in event) for event in schedule]
+    printed = str(Player(family, with_name))
+    assert Player(family, printed).schedule == with_name

@@ -2,7 +2,7 @@
 
 import pytest
 
-from crdtviz import BreakIt, Player, Playground, ScheduleError, ScheduleWarning, Trace, hunt
+from crdtviz import BreakIt, Player, Playground, ScheduleError, Trace, hunt
 from tests import says
 
 
@@ -69,5 +69,5 @@ def test_the_playground_recognizes_a_counter_by_its_methods():
 
 @pytest.mark.parametrize("column", ["n", "number", "value"])
 def test_what_may_be_an_amount_in_a_log_is_not_ignored_silently(column):
-    with pytest.warns(ScheduleWarning, match=f'"{column}".*ignored'):
+    with pytest.raises(ScheduleError, match=f'"{column}".*ignored'):
         Trace("counter", "fixed", f"op,device,{column}\ninc,a,5", ["a"])

@@ -221,5 +221,5 @@ def test_the_example_in_that_message_works_for_the_data_type_of_the_replica(name
 
 
 def test_a_call_of_ack_does_not_silently_reverse_who_acknowledges():
-    with pytest.warns(crdtviz.ScheduleWarning, match="ack phone door"):
+    with pytest.raises(crdtviz.ScheduleError, match="ack phone door"):
         Player("tombstone_gc", 'door.add("tom"); phone.merge(door); door.ack(phone)', ["door", "phone"])

@@ -10,10 +10,11 @@ from typing import Any
 from ...base.errors import ScheduleError
 from ...base.words import isolate, series, short
 from ...runs.arrows import own_or_typed
+from ...schedules.doubts import unsettled
 from ...schedules.events import EVENTS, REPLICA_ROLES, Event, with_common
-from ...schedules.formats import COMMENT, is_json, own_lines, parse_with_doubts, split_words, without_comment
-from ...schedules.reading import check_event, named_replicas, parse_text, read_schedule
-from ...schedules.refusals import refuse
+from ...schedules.formats import COMMENT, Reading, is_json, own_lines, parse_with_doubts, split_words, without_comment
+from ...schedules.reading import check_event, named_replicas, parse_text, read_schedule, readable
+from ...schedules.refusals import refuse, refuse_guesses
 from ...schedules.samples import present_names
 from ...schedules.spelling import as_listed
 from ...schedules.writing import show_event
@@ -31,15 +32,16 @@ def as_json(events: Sequence) -> str:
     return f"[{lines}]"
 
 
-def tidied(text: str, family: Family) -> str:
+def tidied(text: str, listed: Sequence[str], family: Family) -> str:
     """Return a schedule that follows another format in our own; what is no event becomes a comment.
 
     A line that may have been misread is kept as a comment next to its event.
-    A text that cannot be read as a schedule of this data type comes back unchanged.
+    A text that cannot be read with this data type and the `listed` replicas comes back unchanged.
     """
     text = own_or_typed(text, family)
     try:
         (events, _, numbers, _), doubts, _ = parse_with_doubts(text, family.events)
+        refuse_guesses(unsettled(doubts, listed))
         replicas = named_replicas(events, family.events)
         read_schedule(events, replicas or ["a"], family.events)
     except ScheduleError:
@@ -64,8 +66,22 @@ def misread(text: str, replicas: Sequence[str], family: Family) -> str:
         doubts = parse_with_doubts(own_or_typed(text, family), family.events).doubts
     except ScheduleError:  # `read` reports it
         return ""
-    unsettled = [doubt for doubt in doubts if as_listed(doubt.replica, replicas) not in replicas]
-    return "\n".join(f"⚠ {isolate(doubt.message)}." for doubt in unsettled)
+    doubts = unsettled(doubts, replicas)
+    if not all(doubt.natural for doubt in doubts):  # `read` refuses the schedule
+        return ""
+    return "\n".join(f"⚠ {isolate(doubt.message)}." for doubt in doubts)
+
+
+def _certain(text: str, listed: Sequence[str], family: Family) -> Reading:
+    """Parse a schedule, and leave its warnings to `misread`. Raises ScheduleError if its meaning is in doubt."""
+    reading = readable(text, family.events)
+    refuse_guesses(unsettled(reading.doubts, listed))
+    return reading._replace(doubts=[])
+
+
+def named_in(text: str, listed: Sequence[str], family: Family) -> list[str]:
+    """Return the replicas that a schedule names. Raises ScheduleError if a step or a spelling is in doubt."""
+    return named_replicas(_certain(text, listed, family), family.events)
 
 
 def kind_of(event: Any) -> str:
@@ -206,7 +222,7 @@ def read(text: str, replicas: Sequence[str], family: Family) -> tuple[list[Event
     """
     if not replicas:
         raise Mismatch("Nobody takes part", "write a name under “Who takes part”, for example ana")
-    events = parse_text(text, family.events)
+    events = _certain(text, replicas, family).parsed.events
     problems = []
     known = frozenset(replicas)
     listed = events[:EVENTS] if isinstance(events, list) else []  # `read_schedule` reports anything else

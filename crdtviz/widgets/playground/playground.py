@@ -22,7 +22,7 @@ from ...runs.possible import following, latest
 from ...runs.trace import Trace
 from ...schedules.events import Event, keyed
 from ...schedules.formats import is_json
-from ...schedules.reading import check_replicas, named_replicas, parse_text
+from ...schedules.reading import check_replicas, named_replicas
 from ...schedules.spelling import as_listed
 from ...schedules.writing import quoted, show_event, show_schedule
 from ...search.found import Found
@@ -39,7 +39,7 @@ from ..panel import close, paragraphs
 from ..phones import Phones
 from ..typed_steps import shifted
 from .draft import Draft
-from .edits import as_json, left_out, misread, rename, replicas_in, tidied, translate
+from .edits import as_json, left_out, misread, named_in, rename, replicas_in, tidied, translate
 from .evidence import Evidence
 from .fits import data_type_of, fits, judged
 from .form import LOAD, TOOLS, Form
@@ -64,12 +64,15 @@ def in_line(replicas: Sequence[str]) -> str:
     return ", ".join(map(quoted, replicas))
 
 
-def _default_replicas(schedule: str, family: Family) -> Sequence[str]:
+def _default_replicas(schedule: str | Sequence[Event], family: Family) -> Sequence[str]:
     """Return the replicas that a schedule names, but at least two, so that there can be merges."""
     names = []
     with suppress(ScheduleError):  # the playground shows the error
-        events = parse_text(own_or_typed(schedule, family), family.events)
-        names = list(check_replicas(named_replicas(events, family.events)))
+        if isinstance(schedule, str):
+            named = named_in(own_or_typed(schedule, family), [], family)
+        else:
+            named = named_replicas(schedule, family.events)
+        names = list(check_replicas(named))
     if set(names) <= set(DEFAULT_REPLICAS):
         return DEFAULT_REPLICAS
     if len(names) == 1:
@@ -141,7 +144,8 @@ class Playground(Form):
                 raise ScheduleError("a playground shows one class or rule of your own; compare several in a Player")
             data_type = family
             family, schedule = schedule, ""
-        schedule = show_schedule(schedule)
+        given = schedule
+        schedule = show_schedule(given)
         self.versions: list[str | type] = ["broken", "attempt", "fixed"]
         if callable(family):
             if schedule and not data_type and len(schedule.split()) == 1:  # no schedule has only one word
@@ -153,7 +157,7 @@ class Playground(Form):
         kind: Any = data_type or family
         self._keeps_names = replicas is not None or bool(elements)  # the user's class may accept no other names
         if replicas is None:
-            replicas = _default_replicas(schedule, find(kind))
+            replicas = _default_replicas(given, find(kind))
         replicas = check_replicas(replicas)
         self._evidence: Evidence | None = None  # only for the user's own class
         if isinstance(family, type):
@@ -161,7 +165,7 @@ class Playground(Form):
             self._evidence = Evidence()
         self.simple = simple
         self._elements = check_replicas(elements, "elements") if elements else ()
-        self.start = tidied(schedule, find(kind))
+        self.start = tidied(schedule, replicas, find(kind))
         if simple:
             check_picture(Trace(kind, "fixed", self.start or [], replicas).schedule, replicas)
         story = with_arrows(self.start, find(kind))
@@ -403,7 +407,7 @@ class Playground(Form):
         self.change(report="")
         family, warnings = self.draft.family, [self.tidy()]
         self._spell_as_listed()
-        replicas = named_replicas(self.text, family.events)
+        replicas = named_in(self.text, self.draft.listed(), family)
         if len(replicas) > 1 and not set(replicas) & set(self.draft.listed()):
             self.take_part(replicas)
         with suppress(ScheduleError):  # `show` reports it
@@ -412,11 +416,9 @@ class Playground(Form):
         return "\n".join(filter(None, warnings))
 
     def _spell_as_listed(self) -> None:
-        """Write names such as "Ana" as under "Who takes part", unless the schedule has only replicas of its own."""
+        """Write names such as "Ana" as under "Who takes part"."""
         listed = self.draft.listed()
         names = {str(name) for name in replicas_in(self.text)}
-        if len(names) > 1 and names.isdisjoint(listed):
-            return
         spellings = {name: as_listed(name, listed) for name in names}
         if names != set(spellings.values()):
             self.text = rename(self.text, spellings)
@@ -428,8 +430,9 @@ class Playground(Form):
     def tidy(self) -> str:
         """Write the schedule in our format, and say which of its lines may have been misread."""
         text, family = self.draft.story, self.draft.family
-        self.text = tidied(text, family)
-        return misread(text, self.draft.listed(), family)
+        listed = self.draft.listed()
+        self.text = tidied(text, listed, family)
+        return misread(text, listed, family)
 
     def load(self) -> None:
         """Load the schedule of the chosen report."""
