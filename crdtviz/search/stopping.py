@@ -93,7 +93,8 @@ def within_limits(
         return known()
     if growth := growth_before(result.error):
         what = f"The search reached its time limit while it repeated some steps, and {growth}"
-        return known(error=f"{what}: look for data that each repetition adds.")
+        advice = Message(" If the data stops growing later, give the search more seconds.", "slow")
+        return known(error=combined(f"{what}: look for data that each repetition adds.", advice))
     return known(error=Message(SLOW, "slow"))
 
 

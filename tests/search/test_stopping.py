@@ -247,7 +247,10 @@ class TestTimeLimitInRepeatedMerges:
     def test_a_state_that_was_still_growing_is_reported_with_the_repetitions(self, search):
         error = search(each=1, merges=100)
         assert says(error, "growing … 64 repetitions")
-        assert "more seconds" not in error
+
+    def test_a_class_whose_growth_may_still_end_is_given_more_time_too(self, search):
+        error = search(each=1, merges=100)
+        assert "more seconds" in error
 
     def test_a_class_that_is_only_slow_is_given_more_time(self, search):
         error = search(each=0, merges=6)
