@@ -171,7 +171,7 @@ def divergence(trace: Trace, k: int, names: Sequence[str]) -> str:
     if len(set(texts)) == 1:  # they only read the same
         place = next(place for place, view in enumerate(views) if view != views[0])
         texts[0], texts[place] = contrast(views[0], views[place])
-    shows = " and ".join(f"{name} shows {text}" for name, text in zip(names, texts))
+    shows = "; ".join(f"{name} shows {text}" for name, text in zip(names, texts))
     return f"{series(names)} received the same updates, but {shows}."
 
 

@@ -290,9 +290,9 @@ def test_a_find_says_what_is_wrong_at_its_end():
     assert says(hunt("or_set", "broken", "own").result, "b's x … tag 1 … a's x")
     agrees = hunt("or_set", ShowsWhatTwoHave, "agrees", replicas=("c", "a", "b"))
     assert agrees.schedule == (("add", "c", "x"), ("merge", "c", "a"))
-    assert says(agrees.result, "c and a … c shows nothing and a shows x")
+    assert says(agrees.result, "c and a … c shows nothing; a shows x")
     trace = Trace("or_set", ShowsWhatTwoHave, "add a x\nmerge a b", ["c", "a", "b"])
-    assert says(mistake(trace, "agrees"), "a and b … a shows nothing and b shows x")
+    assert says(mistake(trace, "agrees"), "a and b … a shows nothing; b shows x")
 
 
 def test_a_hunt_counts_the_schedules_that_it_tries():

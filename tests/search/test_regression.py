@@ -60,7 +60,7 @@ def sets(tmp_path, monkeypatch):
     [
         ("Forgets", "shows", "# 1. a adds x. a shows x. … Should be"),
         slow("Raises", "shows", "# 2. a removes x. … KeyError: 'x'"),
-        slow("ShowsItsName", "agrees", "a shows x of a and b shows x of b"),
+        slow("ShowsItsName", "agrees", "a shows x of a; b shows x of b"),
     ],
 )
 def test_a_counterexample_fails_until_the_class_is_fixed(sets, name, law, said):
