@@ -28,6 +28,7 @@ LOSSY = (
     "Let __getstate__ return all that a replica stores, also updates that still wait for earlier ones, "
     "and let __setstate__ restore it."
 )
+READABLE = 20  # steps; a longer counterexample keeps its values, because each new one needs another run
 LOOP_SECONDS = 1  # for an infinite loop on live objects, where it will probably not end either
 
 
@@ -59,7 +60,7 @@ def report(
         if law == subject.law:
             check_copies(subject, case, found.error)
         clearest = schedule
-        if exhaustive and not found.error:
+        if len(schedule) <= READABLE and not found.error:
             clearest = with_distinct_values(family, version, *case, elements, law)
         trace = subject.trace(Case(clearest, replicas))
         if trace.judge and law == "shows" and not found.error:

@@ -25,17 +25,24 @@ def with_distinct_values(
     elements: Sequence[str],
     law: str = "shows",
 ) -> tuple[Event, ...]:
-    """Let each write of a schedule write another value, which is easier to follow, if it still fails then."""
-    values, schedule = endless(elements), tuple(schedule)
+    """Give each write that repeats a value a new one, which is easier to follow, if the schedule still fails then."""
     writes = find(family).writes
+    events = tuple(schedule)
+    for place, event in enumerate(schedule):
+        earlier = [other[2] for other in events[:place] if other[0] in writes]
+        if event[0] not in writes or event[2] not in earlier:
+            continue
+        used = {other[2] for other in events if other[0] in writes}
+        value = next(value for value in endless(elements) if value not in used)
+        write = *event[:2], value
+        changed = *events[:place], write, *events[place + 1 :]
+        if _fails_at_the_end(Trace(family, version, changed, replicas), law):
+            events = changed
+    return events
 
-    def with_new_value(event: Event) -> Event:
-        return (*event[:2], next(values)) if event[0] in writes else event
 
-    distinct = tuple(map(with_new_value, schedule))
-    if distinct != schedule and Trace(family, version, distinct, replicas).fails(law):
-        return distinct
-    return schedule
+def _fails_at_the_end(trace: Trace, law: str) -> bool:
+    return trace.fails(law) if law in STORAGE_LAWS else trace.violates(law, len(trace))
 
 
 def endless(names: Sequence[str]) -> Iterator[str]:

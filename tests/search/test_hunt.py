@@ -12,6 +12,7 @@ import yaml
 
 from crdtviz import Family, Found, ScheduleError, Trace, hunt, read_schedule, seek, shrink
 from crdtviz.base.copies import Freezer
+from crdtviz.models import MvFixed
 from crdtviz.runs.laws import LAWS
 from crdtviz.runs.network import Network
 from crdtviz.runs.possible import clock, following, ticks
@@ -293,6 +294,18 @@ def test_a_find_says_what_is_wrong_at_its_end():
     assert says(agrees.result, "c and a … c shows nothing; a shows x")
     trace = Trace("or_set", ShowsWhatTwoHave, "add a x\nmerge a b", ["c", "a", "b"])
     assert says(mistake(trace, "agrees"), "a and b … a shows nothing; b shows x")
+
+
+def test_writes_get_different_values_as_far_as_the_fault_survives_that():
+    class MergesEqualValues(MvFixed):
+        def view(self):
+            values = super().view()
+            return sorted(set(values)) if len(values) == 3 else values
+
+    found = hunt("mv_register", MergesEqualValues, replicas=["a", "b", "c"], elements=["Park"], max_events=5)
+    values = [event[2] for event in found.schedule if event[0] == "write"]
+    assert len(values) == 3 and len(set(values)) == 2
+    assert Trace("mv_register", MergesEqualValues, *found.case).wrong(-1)
 
 
 def test_a_hunt_counts_the_schedules_that_it_tries():
