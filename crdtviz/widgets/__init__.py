@@ -10,8 +10,8 @@ The others are extras:
 `break_it` and `vectors` are games, `editors` are text fields to type into, `playground/` builds and edits schedules,
 and `source` shows code. They share `phones` and `solved`. `report` is the page with the result of an exercise;
 `reasons`, `counterexamples` and `stories` provide its parts. `symptoms` examines a wrong rule, and `watchdog` notices
-an endless loop in it. `variables` lists its values at an error. `remove_check` tests problem 2 of lesson 04, and
-`acknowledgements` is the table of lesson 05.
+an endless loop in it. `variables` lists its values at an error. `repair_check` and `remove_check` test problem 2 of
+lessons 01, 03 and 04, and `acknowledgements` is the table of lesson 05.
 
 The front end, in `templates/` here and in `pictures/player/`, relies on these facts about the clients:
 

@@ -18,6 +18,7 @@ from ..runs.prints import under_heading
 from ..types.displays import NO_RETURN
 from .reasons import crash, endless
 from .remove_check import check_remove
+from .repair_check import REPAIRS, check_repair
 from .report import Report
 from .solved import solved
 
@@ -126,22 +127,27 @@ def _is_missing_name(error: BaseException, check: Check) -> bool:
 class Exercise:
     """Check a learner's answer to a small exercise, and explain the first mistake.
 
-    name: "numbers" or "covers" from lesson 03, or "remove" for problem 2 of lesson 04.
+    name: "numbers" or "covers" from lesson 03; or "one-pair", "one-vector" or "remove" for problem 2 of lesson 01, 03
+        or 04.
     answer: a table {name: number} for "numbers"; a function of two such tables for "covers". The function is tried
         on some chosen pairs, and then on all pairs of small vectors. No entry is 0. For "remove", a subclass of
-        DeltaFixed with its own `rem`.
-    seconds: the time limit for each call of the function, or for each run of the class.
+        DeltaFixed with its own `rem`. For the other two problems, a whole class.
+    seconds: the time limit for each call of the function, or for each run of a class for "remove".
 
     For example, `Exercise("numbers", {"mia": 0, "noah": 1})`. A notebook shows the result: whether it is `solved`,
     and the `reason`. `said` has the result as a list of sentences. Raises ScheduleError for an unknown exercise.
     """
 
     def __init__(self, name: str, answer: Callable | dict, seconds: float = 5):
-        pick(name, [*EXERCISES, "remove"], "exercise")
-        if name == "remove":
-            self.report = check_remove(answer, seconds)
-        else:
+        pick(name, [*EXERCISES, *REPAIRS, "remove"], "exercise")
+        if name in EXERCISES:
             self.report = self._run_checks(name, answer, seconds)
+        elif not isinstance(answer, type):
+            self.report = Report(reason="Pass the class itself, without parentheses after its name.")
+        elif name in REPAIRS:
+            self.report = check_repair(REPAIRS[name], answer)
+        else:
+            self.report = check_remove(answer, seconds)
         self.solved = self.report.solved
         self.reason = self.report.reason
         if self.solved:

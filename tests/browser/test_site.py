@@ -226,6 +226,16 @@ def test_the_check_of_lesson_04_works(chromium, address):
             learner.see(verdict)
 
 
+def test_the_check_of_lesson_01_works(chromium, address):
+    with closing(Chromium(chromium)) as window:
+        learner = Visitor(window)
+        window.goto(f"{address}live/notebooks/index.html?path=01_lww_element_set.ipynb#repair")
+        learner.wait(READY)
+        code = 'from crdtviz import Exercise\nfrom crdtviz.models import LwwFixed\nExercise("one-pair", LwwFixed)'
+        assert window.run(RUN % ('"repair"', json.dumps(code)))
+        learner.see("stores too much")
+
+
 class RunningLesson(Visitor):
     """A learner in lesson 08, once Python is ready. They pressed Ctrl+Enter in the exercise as soon as it appeared."""
 

@@ -18,6 +18,7 @@ IN_COMMAND = re.compile(r'echo "(.*?)"')
 IN_TEXT = re.compile(r"`([^`\n]*; [^`\n]*)`")
 # the design that each lesson's problem 2 gives as code, or in lesson 04 its answer
 DESIGNS = {"01": "OnePair", "02": "OwnTombstones", "03": "OneVector", "04": "NumberedRemoves", "05": "PassesAcksOn"}
+REPAIRS = {"01": "OrderedPair", "03": "TaggedValues"}  # the answers to problem 2(b)
 # the cells of the exercises, with the arguments for Learner.solved_code
 EXERCISES = {
     "01": {"cell-10": {}},
@@ -39,12 +40,6 @@ def answer(lesson, problem):
 def steps_of(text, where=IN_COMMAND):
     """Return the steps of the first schedule in a text."""
     return where.findall(text)[0].split("; ")
-
-
-def code_to_paste(path: Path) -> str:
-    """Return the lines that a lesson offers for testing a design in a new cell, or ""."""
-    text = Sources(path).get("design-check", "")
-    return "".join(re.findall(r"```py\n(.*?)```", text, re.DOTALL))
 
 
 def recording_of(path: Path, steps: list[str]) -> str:
@@ -85,8 +80,9 @@ def worked(path: Path) -> nbformat.NotebookNode:
         cells["design"].source = _completed(cells["design"].source, solution)
     else:
         cells["design"].source = recording_of(path, steps_of(answer(lesson, 2)))
-    if pasted := code_to_paste(path):
-        notebook.cells.append(nbformat.v4.new_code_cell(pasted, id="own-check"))
+    if lesson in REPAIRS:
+        solution = f"from tests.notebooks.designs import {REPAIRS[lesson]} as Repair"
+        cells["repair"].source = _completed(cells["repair"].source, solution)
     return notebook
 
 

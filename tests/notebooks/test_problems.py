@@ -15,7 +15,7 @@ from crdtviz.runs.verdicts import verdict
 from crdtviz.search.random_runs import random_schedules
 from tests import REPOSITORY
 from tests.notebooks import designs
-from tests.notebooks.answers import DESIGNS, IN_TEXT, PAGE, answer, code_to_paste, recording_of, steps_of
+from tests.notebooks.answers import DESIGNS, IN_TEXT, PAGE, answer, recording_of, steps_of
 from tests.notebooks.cells import Sources, variables
 from tests.notebooks.late_messages import in_any_order, in_order, no_ack_overtakes, tom_comes_back
 from tests.notebooks.lessons import LESSONS, prose
@@ -112,23 +112,20 @@ def test_the_commands_of_the_answers_use_the_designs_of_the_lessons(path):
 
 
 @each_lesson
-def test_at_most_three_lines_have_to_be_pasted(path):
+def test_no_problem_needs_a_new_cell(path):
+    """The web site has no way to add one."""
     problems = prose(path).partition("### Problems")[2].partition("### Break it")[0]
     assert "Problem 2" in problems
-    for code in re.findall(r"```py\w*\n(.*?)```", problems, flags=re.DOTALL):
-        assert len(code.splitlines()) <= 3
+    assert "```" not in problems
 
 
 @pytest.mark.parametrize("path", [LESSONS[0], LESSONS[2]], ids=lambda path: path.stem)
-def test_the_lines_to_paste_reject_the_colleagues_design(path):
-    assert not execute(f"{Sources(path)['design']}\n{code_to_paste(path)}").solved
-
-
-@pytest.mark.slow
-@pytest.mark.parametrize(("path", "repair"), [(LESSONS[0], "OrderedPair"), (LESSONS[2], "TaggedValues")])
-def test_the_lines_to_paste_accept_the_repair(path, repair):
-    repaired = f"from tests.notebooks.designs import {repair} as {DESIGNS[path.stem[:2]]}"
-    assert execute(f"{repaired}\n{code_to_paste(path)}").solved
+def test_the_cell_for_the_repair_begins_with_the_colleagues_design(path):
+    family, names = FAMILIES[path.stem[3:]], ["a", "b", "c"]
+    starter = variables(Sources(path)["repair"])["Repair"]
+    design = getattr(designs, DESIGNS[path.stem[:2]])
+    for schedule in islice(random_schedules(family, names, "xy"), 10):
+        assert Trace(family, starter, schedule, names).screens == Trace(family, design, schedule, names).screens
 
 
 # 01 Last-writer-wins set
