@@ -13,14 +13,18 @@ from typing import Any, NamedTuple
 
 from ..base.guard import Case, Result, guarded, users_call
 from ..base.tracebacks import describe, loop_line
+from ..base.values import written
 from ..models.causal_context import DeltaFixed, DeltaSet
 from ..runs.prints import prints
+from ..runs.storage import containers
 from ..runs.trace import Trace
 from ..runs.wording import items
 from ..schedules.events import Event
 from ..schedules.writing import sentence
 from ..search.random_runs import random_schedules
+from ..search.reliance import GLOBAL, outside_sources
 from ..search.shrink import blind, reductions
+from ..search.trial import Subject
 from ..types.causal_context import FAMILY
 from ..types.subclasses import overridden
 from .reasons import crash, endless
@@ -52,7 +56,11 @@ _GROUPS = [
 _RUNS = 100  # for each group
 
 _UNCHANGED = "Problem 1 still ends with equal contexts and different lists. Change `rem`, and run the cell again."
-_SOLVED = "Your `rem` met the requirements of part (a) in every test. At the end of problem 1:"
+_OUTSIDE = "Your `rem` must not keep data outside its replica, because separate phones would not share that data."
+_SOLVED = (
+    "Your `rem` met the requirements of part (a) in every test. "
+    "At the end of problem 1, the lists still differ, but now the contexts do too:"
+)
 _TRIED = (
     "In each small case, a note is added three times. Two replicas each get some of these deltas and remove the note, "
     "and a new replica gets any subset of the five deltas. "
@@ -76,22 +84,23 @@ class _Answer(NamedTuple):
         return guarded(users_call, examined, seconds=self.seconds, quiet=True)
 
 
-def check_remove(design: Any, seconds: float) -> Report:
+def check_remove(design: type, seconds: float) -> Report:
     """Return the verdict on a subclass of DeltaFixed. `seconds` is the time limit for each run."""
-    if not isinstance(design, type):
-        return Report(reason='Pass the class itself, as in `Exercise("remove", NewRemove)`.')
     changed = overridden(design, DeltaSet) | overridden(design, DeltaFixed)
     if others := sorted(changed - {"rem"}):
         return Report(reason=f"Only `rem` may change, so inherit `{others[0]}` from `DeltaFixed`.")
 
     answer = _Answer(design, seconds)
     problem = _trace(DeltaFixed, _PROBLEM_1)
+    class_data = _class_data(design)
     result = answer.run(problem.schedule, _end_of_problem_1)
     if result.failed:
         return _failure(answer, problem.schedule, _broken_requirement, result)
     end = result.value
     if end == _end_of_problem_1(problem):  # as after "Run All Cells", where a counterexample would answer problem 1
         return Report(reason=_UNCHANGED, printed=_printed(design, problem.schedule))
+    if evidence := _data_outside(answer, class_data):
+        return Report(reason=_OUTSIDE, remarks=[evidence])
 
     for schedule, examine in _tests(answer, problem.schedule):
         result = answer.run(schedule, examine)
@@ -119,7 +128,8 @@ def _broken_requirement(trace: Trace) -> list[str]:
         _source, name = trace.parties(step)
         replica = trace.worlds[step][name]
         if new_fields := sorted(vars(replica).keys() - fields):
-            return ["A state must not get new fields.", f"After step {step}, {name} has the field `{new_fields[0]}`."]
+            evidence = f"After step {step}, {name} has a field with the name `{new_fields[0]}`."
+            return ["A state must not get new fields.", evidence]
 
         seen, right = trace.screens[step][name]
         if seen != right:
@@ -143,6 +153,30 @@ def _broken_requirement(trace: Trace) -> list[str]:
                 harm = f"If {author} later adds a note with the number {number}, {name} will treat it as removed."
                 return [requirement, _evidence(trace, step), harm]
     return []
+
+
+def _class_data(design: type) -> dict[str, str]:
+    """Return the attributes of a class and its mutable default arguments as text, each by its description."""
+    data = dict(containers(design))
+    for name, held in vars(design).items():
+        if not name.startswith("__"):
+            data[f"the class attribute `{name}`"] = held
+    return {place: written(held).text for place, held in data.items()}
+
+
+def _data_outside(answer: _Answer, class_data: dict[str, str]) -> str:
+    """Return the evidence that a design remembers something outside its replicas, such as a counter; or "".
+
+    class_data: what the class held before its first run.
+    """
+    for place, text in _class_data(answer.design).items():
+        if text != class_data.get(place):
+            return f"It changes {place}."
+    subject = Subject(FAMILY, answer.design, "shows")
+    names, notes = _GROUPS[0]
+    result = guarded(users_call, outside_sources, subject, names, notes, seconds=answer.seconds, quiet=True)
+    remarks = result.value or []
+    return next((remark for remark in remarks if GLOBAL in remark), "")
 
 
 def _cancelled_add(trace: Trace) -> list[str]:

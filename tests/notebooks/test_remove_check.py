@@ -1,5 +1,7 @@
 """The check of problem 2 of lesson 04 tests the stated requirements, and says what is wrong."""
 
+from itertools import count
+
 import pytest
 
 from crdtviz import Exercise, Trace
@@ -101,6 +103,43 @@ def test_a_remove_that_marks_only_its_last_two_dots_leads_to_equal_contexts_with
     states = [world[other] for world in trace.worlds for other in trace.replicas]
     with_its_context = [state for state in states if (state.vector, state.cloud) == (last.vector, last.cloud)]
     assert any(state.view() != last.view() for state in with_its_context)
+
+
+@pytest.mark.parametrize("place", ["class", "table", "default", "iterator", "global"])
+def test_marks_that_are_numbered_outside_the_replica_are_rejected(place):
+    iterator = count(1)
+    variables = {"removes": 0}
+
+    class NumbersOutside(removes.ExtraDots):
+        counter = 0
+        table = {}  # noqa: RUF012
+
+        def extra(self, element, removed, default=[]):  # noqa: B006
+            if place == "class":
+                number = NumbersOutside.counter = NumbersOutside.counter + 1
+            elif place == "table":
+                number = self.table.setdefault(frozenset(removed), len(self.table) + 1)
+            elif place == "default":
+                default.append(element)
+                number = len(default)
+            elif place == "iterator":
+                number = next(iterator)
+            else:
+                number = variables["removes"] = variables["removes"] + 1
+            return {("removed", number)}
+
+    assert says(verdict(NumbersOutside), "✗ … outside its replica")
+
+
+def test_a_counter_on_the_class_is_named_even_if_no_dot_depends_on_it():
+    class Counts(NumberedRemoves):
+        calls = 0
+
+        def rem(self, element):
+            Counts.calls += 1
+            return super().rem(element)
+
+    assert says(verdict(Counts), "✗ … outside its replica … `calls`")
 
 
 def test_a_change_to_another_method_is_rejected():
