@@ -17,6 +17,8 @@ The front end, in `templates/` here and in `pictures/player/`, relies on these f
 
 - Widgets run no scripts, and are not saved. A reloaded page restores them, but forgets display ids, so whatever changes
   later belongs in a widget.
+- A text widget sends no cursor. While the kernel is busy, it keeps only its latest value, so the messages of two
+  widgets can overtake each other.
 - An untrusted notebook loses styles and scripts, but keeps `hidden`. That is why a player is hidden until its style
   shows it.
 - JupyterLab takes the arrow keys unless an input has `data-lm-suppress-shortcuts`. The form removes that attribute for

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 from collections.abc import Callable, Sequence
 from time import monotonic
 from typing import Any
@@ -24,25 +25,25 @@ WRITERS = "ana", "ben"
 LETTERS = 80  # the most that can be typed, so that the trees stay readable
 LATE = 1  # in seconds: how long after a send an earlier key press can still arrive
 
+_Entry = tuple[str, int]  # the text of a field after a change, and the number of letters after its cursor
 
-def edits(name: str, old: str, new: str, cursor: int) -> list[Event]:
+
+def edits(name: str, old: str, new: str, after_cursor: int) -> list[Event]:
     """Return the deletes and inserts that turn one text into another.
 
-    A widget does not report its cursor, and a t typed before "tea" looks like a t typed after its t. If both are
-    possible, the letters go to `cursor`, where the previous edit ended. That keeps a word in one piece.
-
-    If three or more letters become one, the whole text was replaced. If two become one, that may be a Backspace.
+    A t typed before "tea" gives the same text as a t typed after its t. The number of letters after the cursor tells
+    them apart. If it fits no possible place, the first one is chosen.
     """
-    if len(new) == 1 and len(old) > 2:
-        return [*edits(name, old, "", cursor), ("insert", name, 0, new)]
+    shorter = min(len(old), len(new))
     start = common_start(old, new)
-    if len(new) > len(old) and new.endswith(old[cursor:]):
-        start = min(start, cursor)
-    old, new = old[start:], new[start:]
     same_end = common_start(old[::-1], new[::-1])
-    events: list[Event] = [("delete", name, start)] * (len(old) - same_end)
-    for position, letter in enumerate(new[: len(new) - same_end], start):
-        events.append(("insert", name, position, letter))
+    if shorter - start <= after_cursor <= same_end:
+        same_end = after_cursor
+    start = min(start, shorter - same_end)
+    deleted = len(old) - start - same_end
+    events: list[Event] = [("delete", name, start)] * deleted
+    for position in range(start, len(new) - same_end):
+        events.append(("insert", name, position, new[position]))
     return events
 
 
@@ -62,9 +63,9 @@ class Editors(Panel):
     version: "broken", "attempt", "fixed", your own function `place`, or a subclass of `crdtviz.models.Text`.
     text: what both see at the start.
 
-    There is room for 80 characters, including deleted ones. The widget sees only the text of a field, not its cursor,
-    so a character typed next to an equal one may be recorded on its other side. If the kernel takes more than a second
-    to answer, wait for it before you press Send.
+    There is room for 80 characters, including deleted ones. Where the cell's script cannot reach the fields, as in
+    Google Colab, the cursor is guessed, so a character typed next to an equal one may be recorded on its other side.
+    If the kernel takes more than a second to answer, wait for it before you press Send.
     """
 
     def __init__(self, version: str | Callable = "fixed", text: str = ""):
@@ -72,6 +73,7 @@ class Editors(Panel):
             raise ScheduleError(f"the editors need a text of at most {LETTERS} letters to start with")
         self.version, self.text = text_class(version), text
         self.fields: dict[str, w.Text] = {}
+        self._logs: dict[str, w.Text] = {}  # hidden; cursors.js fills them
         self.buttons: dict[str, w.Button] = {}
         self.trees: dict[str, w.HTML] = {}
         columns = [self.column(*WRITERS), self.column(*reversed(WRITERS))]
@@ -81,7 +83,8 @@ class Editors(Panel):
         style = css("page", "phones", "touch", "editors")
         sheet = w.HTML(f"<style>{style}</style>", layout={"display": "none"})
         below = w.HBox([self.again, self.says]).add_class("bar")
-        super().__init__([sheet, w.HBox(columns).add_class("editors"), below])
+        editors = w.HBox(columns).add_class("editors")
+        super().__init__([sheet, editors, below, *self._logs.values()])
         touchable(self)
         self.restart()
 
@@ -89,6 +92,9 @@ class Editors(Panel):
         """Return the field, the button and the tree of a writer."""
         field = self.fields[name] = w.Text(description=name)
         field.observe(lambda _: self.typed(name), "value")
+        log = self._logs[name] = w.Text("[]", layout={"display": "none"})
+        log.add_class("crdtviz-log")
+        log.observe(lambda change: self._read_log(name, change), "value")
         button = self.buttons[name] = w.Button(description=f"Send to {other}")
         button.on_click(lambda _: self.send(name, other))
         self.trees[name] = w.HTML()
@@ -100,7 +106,8 @@ class Editors(Panel):
         """Give both writers the first text again."""
         self.new_run()
         self.late_until = 0.0
-        self.cursors = dict.fromkeys(WRITERS, len(self.text))
+        self._after_cursor = dict.fromkeys(WRITERS, 0)  # in letters, after each writer's last edit
+        self._logged: dict[str, str] = {}  # what a field contains according to its log, if that is in use
         self.problem = ""  # an error in the rule, after which the editors stop
         self.too_long: set[str] = set()  # the writers whose text is over the limit
         inserts = edits(WRITERS[0], "", self.text, 0)
@@ -131,31 +138,60 @@ class Editors(Panel):
         self.late_until = monotonic() + LATE
 
     def typed(self, name: str) -> None:
-        """Apply what has changed in a field. A text that has no room stays there, until it is shortened."""
+        """Apply what has changed in a field, unless its log does that. Assume that the cursor has not been moved."""
+        if name in self._logged:
+            self._fill(name)
+            return
+        old = self.view(name)
         new = self.fields[name].value
-        if self.problem or (new == self.view(name) and name not in self.too_long):
+        if new == old and name not in self.too_long:
             return  # `show` has filled the field
-        past = self.run.schedule
-        step, events = self.typed_after(name, new)
-        inserts = [event for event in past + events if event[0] == "insert"]
-        if len(inserts) > LETTERS:
+        if len(new) == 1 and len(old) > 2:  # all was replaced; if two letters become one, that may be a Backspace
+            self._apply(name, [("", 0), (new, 0)])
+        else:
+            self._apply(name, [(new, self._after_cursor[name])])
+
+    def _read_log(self, name: str, change: Any) -> None:
+        """Apply the entries that were added to the log of a field."""
+        known = len(json.loads(change.old))
+        entries = json.loads(change.new)[known:]
+        if entries:
+            self._logged[name], _ = entries[-1]
+            self._apply(name, entries)
+
+    def _apply(self, name: str, entries: Sequence[_Entry]) -> None:
+        """Apply the changes of a field. A text that has no room stays there, until it is shortened."""
+        if self.problem:
+            return
+        step, events = self.typed_after(name, entries)
+        if not self._has_room(events):  # the last text may have been shortened enough
+            step, events = self.typed_after(name, entries[-1:])
+        if not self._has_room(events):
             self.too_long.add(name)
             self.show()
             return
         self.too_long.discard(name)
+        text, _ = entries[-1]
         for kind, _, position, *_ in events:
-            self.cursors[name] = position + 1 if kind == "insert" else position
+            cursor = position + 1 if kind == "insert" else position
+            self._after_cursor[name] = len(text) - cursor
+        past = self.run.schedule
         if step < len(past):
             self.new_run()
             events = past[:step] + events + past[step:]
         self.play(events)
 
+    def _has_room(self, events: list[Event]) -> bool:
+        """Return whether the trees have room for the letters of further edits."""
+        kinds = [event[0] for event in self.run.schedule + events]
+        return kinds.count("insert") <= LETTERS
+
     def typed_after(
         self,
         name: str,
-        text: str,
+        entries: Sequence[_Entry],
     ) -> tuple[int, list[Event]]:
-        """Return after which step a writer has typed a text, and its edits.
+        """Return after which step a writer has typed some texts, and their edits.
 
         While the kernel is busy, the browser holds back key presses, and a click on a button can overtake them. The
         late text then lacks the letters that were sent, although nobody has deleted them. Just after a send, the text
@@ -165,10 +201,13 @@ class Editors(Panel):
         if monotonic() < self.late_until:
             while self.run.parties(steps[-1])[0]:  # it has a source, so it is a send
                 steps.append(steps[-1] - 1)
-        choices = {}
+        choices: dict[int, list[Event]] = {}
         for step in steps:
             old = self.view(name, step)
-            choices[step] = edits(name, old, text, self.cursors[name])
+            choices[step] = []
+            for new, after_cursor in entries:
+                choices[step] += edits(name, old, new, after_cursor)
+                old = new
         return min(choices.items(), key=lambda choice: len(choice[1]))
 
     def play(self, events: Sequence[Event]) -> None:
@@ -187,11 +226,21 @@ class Editors(Panel):
         for name, field in self.fields.items():
             field.disabled = bool(self.problem)
             self.buttons[name].disabled = bool(self.problem or self.too_long)
-            if not self.problem and name not in self.too_long:
-                field.value = self.view(name)
+            self._fill(name)
             rows = tree(self.run.worlds[-2:], name, explain=False)
             self.trees[name].value = str(WIRES.stores([("", rows)]))
         self.says.value = paragraphs([self.status()])
+
+    def _fill(self, name: str) -> None:
+        """Put the text of a replica into its field, unless that would overwrite something that was typed."""
+        if self.problem or name in self.too_long:
+            return
+        field = self.fields[name]
+        if name in self._logged:
+            if field.value != self._logged[name]:
+                return  # the field and its log arrive separately, and one of them is still on its way
+            self._logged[name] = self.view(name)
+        field.value = self.view(name)
 
     def status(self) -> str:
         """Say what has stopped the editors, or else whether the writers have the same edits and the same text."""

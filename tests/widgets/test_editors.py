@@ -1,7 +1,10 @@
 """Editors turn what is typed into operations, lose none of it, and draw the tree of letters."""
 
+import json
+import random
 import re
 from html import unescape
+from itertools import permutations
 
 import pytest
 from hypothesis import given
@@ -23,6 +26,30 @@ def type_at(editors, name, position, letters):
     field = editors.fields[name]
     for at, letter in enumerate(letters, position):
         field.value = field.value[:at] + letter + field.value[at:]
+
+
+class Browser:
+    """A field in a browser that runs the script. The kernel gets its text and its log only when they are delivered."""
+
+    def __init__(self, editors, name, cursor):
+        self.field, self.log = editors.fields[name], editors._logs[name]
+        self.before, self.after = self.field.value[:cursor], self.field.value[cursor:]
+        self.entries = json.loads(self.log.value)
+
+    def edit(self, typed="", backspaces=0, deletes=0):
+        self.before = self.before[: len(self.before) - backspaces] + typed
+        self.after = self.after[deletes:]
+        self.entries.append([self.before + self.after, len(self.after)])
+
+    def deliver_log(self):
+        self.log.value = json.dumps(self.entries)
+
+    def deliver_text(self):
+        self.field.value = self.before + self.after
+
+    def deliver(self):
+        self.deliver_log()
+        self.deliver_text()
 
 
 def exchange(editors):
@@ -52,6 +79,84 @@ def test_a_word_stays_in_one_piece_although_one_of_its_letters_is_also_the_next_
     type_at(editors, "ben", 0, "mint ")
     assert exchange(editors) == ["mint hot tea"] * 2
     assert tree_read_by_rows(editors, "ana") == "mint hot tea"
+
+
+def type_word(browser, word, chance):
+    """Type a word with some slips that are corrected. A busy kernel gets several keys at once, in either message."""
+    for letter in word:
+        browser.edit(letter)
+        if chance.random() < 0.2:
+            browser.edit(chance.choice("ab"))
+            browser.edit(backspaces=1)
+        if browser.log.value == "[]":
+            browser.deliver_log()  # nothing holds back the first message
+        for deliver in chance.sample([browser.deliver_log, browser.deliver_text], chance.randint(0, 2)):
+            deliver()
+    browser.deliver()
+
+
+@pytest.mark.parametrize("seed", range(40))
+def test_random_words_with_repeated_letters_stay_in_one_piece(seed):
+    chance = random.Random(seed)
+    text, anas, bens = ("".join(chance.choices("ab", k=chance.randint(2, 5))) for _ in range(3))
+    cursor = chance.randint(0, len(text))
+    editors = Editors("fixed", text)
+    type_word(Browser(editors, "ana", cursor), anas, chance)
+    type_word(Browser(editors, "ben", cursor), bens, chance)
+    assert exchange(editors) == [text[:cursor] + bens + anas + text[cursor:]] * 2
+
+
+@pytest.mark.parametrize(("key", "text"), [("backspaces", "a-aa"), ("deletes", "aa-a")])
+def test_among_equal_letters_the_one_at_the_cursor_is_deleted(key, text):
+    editors = Editors("fixed", "aaaa")
+    ana, ben = Browser(editors, "ana", 2), Browser(editors, "ben", 2)
+    ana.edit(**{key: 1})
+    ben.edit("-")
+    ana.deliver()
+    ben.deliver()
+    assert exchange(editors) == [text] * 2
+
+
+@pytest.mark.parametrize("order", list(permutations(["log", "text", "send"])), ids="-".join)
+def test_a_late_key_and_a_send_can_arrive_in_any_order(order, monkeypatch):
+    monkeypatch.setattr("crdtviz.widgets.editors.LATE", 60)
+    editors = Editors("fixed", "tea")
+    type_at(editors, "ana", 0, "hot ")
+    ben = Browser(editors, "ben", 3)
+    ben.edit("s")
+    ben.deliver()
+    ben.edit("!")
+    messages = {"log": ben.deliver_log, "text": ben.deliver_text, "send": editors.buttons["ana"].click}
+    for name in order:
+        messages[name]()
+    assert texts(editors) == ["hot tea", "hot teas!"]
+
+
+def test_a_log_that_is_ahead_of_its_field_or_behind_it_does_not_change_the_field():
+    editors = Editors()
+    ana = Browser(editors, "ana", 0)
+    ana.edit("a")
+    ana.deliver_log()
+    assert texts(editors) == ["", ""]
+    ana.edit("b")
+    ana.deliver_text()
+    assert texts(editors) == ["ab", ""]
+
+
+def test_a_paste_that_is_too_long_and_is_shortened_at_once_is_accepted():
+    editors = Editors()
+    ana = Browser(editors, "ana", 0)
+    ana.edit("x" * (LETTERS + 1))
+    ana.edit(backspaces=1)
+    ana.deliver()
+    assert exchange(editors) == ["x" * LETTERS] * 2
+
+
+def test_without_the_script_a_word_can_begin_like_the_one_after_it():
+    editors = Editors("fixed", "tea")
+    type_at(editors, "ana", 0, "two ")
+    type_at(editors, "ben", 0, "the ")
+    assert exchange(editors) == ["the two tea"] * 2
 
 
 def test_the_status_tells_unsent_edits_from_texts_that_have_diverged():

@@ -1,6 +1,6 @@
 // The script of a panel that is not a walkthrough: its button "run the cell", the keys of its controls, scrolling, and
 // the mark of a game that was won.
-/* global jupyter, keepAsTyped, handleKeysInTextFields, CellRunner, onRedraw */
+/* global jupyter, keepAsTyped, handleKeysInTextFields, CellRunner, onRedraw, logCursors */
 const stored = document.currentScript?.previousElementSibling;
 const area = jupyter.areaOf(stored);
 const CLASS_CHANGES = {attributeFilter: ["class"]};
@@ -58,6 +58,7 @@ if (area) {
   handleKeysOnFolds(signal);
   scrollToVerdict(signal);
   keepWin(signal);
+  logCursors(area, signal);
   onRedraw(area, signal, () => area.querySelectorAll("textarea, [type=text]").forEach(keepAsTyped));
   if (jupyter.canRunCell(area)) {
     const runner = new CellRunner(area, stored);
