@@ -107,8 +107,8 @@ def draw_merge_graph(
     A step "goes sideways" if neither the old nor the new state includes the other, and brings "nothing new" if each
     includes the other.
 
-    A subclass that replaces only the rule is drawn like our versions. The states of a class with its own storage cannot
-    be compared, so there is one box for each combination of received updates and view.
+    A class with our fields is drawn like our versions, whichever methods it replaces. The states of any other class
+    cannot be compared, so there is one box for each combination of received updates and view.
 
     Returns the Axes; `get_label()` is its alt text. If a graph has more than 20 states or 30 steps, the picture says so
     and shows the timeline instead: for one version, with a letter for each state.

@@ -20,6 +20,7 @@ from ..base.limits import captured
 from ..base.words import series, short, shown, steps
 from ..models.common import fields_of
 from ..runs.run import Run
+from ..runs.states import has_our_fields
 from ..runs.trace import Trace
 from ..runs.world import call_parts, new_world, next_delta
 from ..schedules.events import EVENTS, Event
@@ -237,7 +238,7 @@ class Recording:
 
     def _other_data(self, trace: Trace) -> str:
         """Say where a replay's data first differs from that of the replicas, or return ""."""
-        if not trace.is_known:  # no picture explains its data
+        if not has_our_fields(trace):  # no picture draws the data of the replay
             return ""
         present = len(trace), self._present_data()
         for step, recorded in [*enumerate(self._data), present]:

@@ -233,6 +233,8 @@ def _versions(traces: Sequence[Trace], states: bool | str) -> list[VersionStates
 
 def _graph_of(trace: Trace) -> StateGraph | None:
     """Return the graph of a trace if its data can be compared with that of the fixed version."""
+    if not trace.is_known:  # no cause is known, so draw its fields, which show where it differs from another version
+        return None
     if isinstance(trace, Replay) and trace.other_data:  # its causes would be about data that the replicas never had
         return None
     graph = StateGraph(trace)

@@ -3,13 +3,19 @@
 from __future__ import annotations
 
 from functools import cache
+from itertools import product
 from typing import Any
 
 from ..base.errors import ScheduleError
 from ..base.words import shown
 from ..models.common import fields_of
 from ..types import Family
+from ..types.notation import Notation
+from ..types.operations import sends_operations
+from ..types.subclasses import kind_of
+from .causes import remembered
 from .trace import Trace
+from .world import as_version
 
 LETTERS = "∅ABCDEFGHIJKLMNOPQRSTUVWXYZ"  # ∅ is the start; after Z come numbers
 
@@ -17,23 +23,56 @@ LETTERS = "∅ABCDEFGHIJKLMNOPQRSTUVWXYZ"  # ∅ is the start; after Z come numb
 def states(trace: Trace) -> list[dict[str, str]]:
     """Return the letter of each replica's state after 0, 1, … events, as {replica: letter}.
 
-    Raises ScheduleError for your own class, because it is not known which of its states are equal.
+    Raises ScheduleError for a class with other fields than ours, because it is not known which of its states are equal.
     """
-    if not trace.is_known:
+    if not has_our_fields(trace):
         raise ScheduleError(f"the states of {trace.name} cannot be compared; draw its timeline instead")
     numbers: dict[frozenset, int] = {}  # of the different states
     letters: list[dict[str, str]] = []
     latest: dict[str, str] = {}
-    before: dict = {}
-    for world in trace.worlds:
+    for k, world in enumerate(trace.worlds):
         for name in trace.replicas:
-            if world[name] is not before.get(name):  # otherwise, nothing happened there
+            if may_have_changed(trace, k, name):
                 state = frozenset(state_of(world[name], trace.family).items())
                 number = numbers.setdefault(state, len(numbers))
                 latest[name] = LETTERS[number] if number < len(LETTERS) else str(number)
         letters.append(latest.copy())
-        before = world
     return letters
+
+
+def may_have_changed(trace: Trace, k: int, name: str) -> bool:
+    """Return whether a replica takes part in step k. Otherwise, it is the same object as before. The start counts."""
+    if k == 0:
+        return True
+    before, after = trace.worlds[k - 1 : k + 1]
+    return after[name] is not before[name]
+
+
+@remembered
+def has_our_fields(trace: Trace) -> bool:
+    """Return whether a version keeps its data as the fixed one does, whichever methods it has replaced."""
+    if trace.is_known:
+        return True
+    if not isinstance(trace.family.stores, Notation) or sends_operations(trace.version):
+        return False
+    moments = product(range(len(trace.worlds)), trace.replicas)
+    changes = [(k, name) for k, name in moments if may_have_changed(trace, k, name)]
+    try:
+        return all(_is_readable(trace, k, name) for k, name in changes)
+    except Exception:  # a field is missing, or has another type
+        return False
+
+
+def _is_readable(trace: Trace, k: int, name: str) -> bool:
+    """Return whether the fields of a replica mean what ours do. May raise an exception if they do not."""
+    family = trace.family
+    replica = as_version(trace.worlds[k][name], family.fixed)
+    if not _fields_of_new(family.fixed) <= fields_of(replica).keys():
+        return False
+    view = family.view(replica)  # this fails for most data of another form
+    if kind_of(family, trace.version).has_our_storage:
+        return True
+    return view in trace.screens[k][name]  # what it shows, or what it should show
 
 
 def state_of(replica: Any, family: Family) -> dict[str, str]:

@@ -20,9 +20,9 @@ class Kind(Enum):
 
     @property
     def is_explained(self) -> bool:
-        """Whether it gets causes, hints and graphs of its stored data. All of these look for the mistake in the rule.
+        """Whether it gets causes and hints, which look for the mistake in the rule.
 
-        Any other class is judged by its views, and drawn by its fields.
+        Any other class is judged by its views. Its merge graph depends on its data; see `runs/states.py`.
         """
         return self in (Kind.ONLY_RULE, Kind.RULE_AND_MORE)
 

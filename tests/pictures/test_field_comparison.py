@@ -7,7 +7,7 @@ from uuid import UUID, uuid4
 
 import pytest
 
-from crdtviz import FAMILIES, Recording, Trace
+from crdtviz import FAMILIES, Recording, ScheduleWarning, Trace
 from crdtviz.models import LwwFixed, OrFixed
 from crdtviz.pictures.field_comparison import FieldComparison
 from crdtviz.pictures.timeline_states import StateTimeline
@@ -214,7 +214,9 @@ def test_no_step_is_named_for_a_field_that_was_set_by_hand():
     a.add("x")
     a.note = 1
     a.rem("x")
-    assert not StateTimeline([story.replay(), Trace("or_set", version, story.schedule)], "fields").first_differences
+    with pytest.warns(ScheduleWarning):
+        replay = story.replay()
+    assert not StateTimeline([replay, Trace("or_set", version, story.schedule)], "fields").first_differences
 
 
 def test_a_version_with_repeatable_tags_gets_its_first_difference():

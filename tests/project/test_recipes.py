@@ -31,7 +31,7 @@ def test_an_own_lesson_passes_with_other_html_and_fails_with_another_result(tmp_
     done = nbval(path, folder=tmp_path)
     assert done.returncode == 0, done.stdout
 
-    (walkthrough,) = [cell for cell in older.cells if "Walkthrough(" in cell.source]
+    walkthrough = next(cell for cell in older.cells if "Walkthrough(" in cell.source)
     walkthrough.source = MODEL_BUG + walkthrough.source
     nbformat.write(older, path)
     report = nbval(path, folder=tmp_path).stdout

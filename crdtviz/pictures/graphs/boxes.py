@@ -56,8 +56,7 @@ def stored_rows(graph: StateGraph, number: int) -> list[Row]:
 def replica_rows(graph: StateGraph, k: int, name: str) -> list[Row]:
     """Return the same for a replica after k steps. Replicas with equal states can have their rows in other orders."""
     if graph.notation:
-        rows = graph.notation.rows(graph.trace.worlds[k], name)
-        return list(rows) or [[EMPTY]]
+        return graph.rows(k, name) or [[EMPTY]]
     lines = [[detail(line)] for line in graph.stored(k, name)]
     return view_rows(graph.trace.view(k, name)) + lines
 

@@ -224,10 +224,12 @@ def right_screens(graph: StateGraph, k: int, diagnosis: Diagnosis) -> str:
     trace = graph.trace
     if graph.exact and not trace.violations[k] and (purged := _purged_elements(trace, k)):
         return f"Step {k} rightly goes down: every current member has acknowledged the removal of {items(purged)}."
-    if diagnosis.converged and (graph.exact or have_same_updates(trace, k)):
-        agreement = "have converged" if graph.exact else "have received the same updates"
-        return f"The screens are right, and the replicas {agreement}."
-    if len(set(graph.places[k].values())) > 1:
+    in_one_box = len(set(graph.places[k].values())) == 1
+    if diagnosis.converged and graph.exact and in_one_box:
+        return "The screens are right, and the replicas have converged."
+    if diagnosis.converged and have_same_updates(trace, k):
+        return "The screens are right, and the replicas have received the same updates."
+    if not in_one_box:
         return "Each screen is right for what that replica has received."
     return "The screens are right."
 

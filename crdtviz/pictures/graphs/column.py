@@ -99,13 +99,16 @@ class Column:
         rows = stored_rows if self.explain else plain_rows
         return tuple(map(tuple, rows(self.graph, state)))
 
-    def missed_rows(self, right: Node) -> FrozenRows:
+    def missed_rows(self, fault: Fault) -> FrozenRows:
         """Return the rows of a state that a replica missed, without data that this version could not have stored."""
+        assert fault.right
+        right = fault.right
         if comparable(self.graph) or not self.graph.exact:
             return tuple(map(tuple, stored_rows(*right)))
         (items,) = shown_rows(*right)
         notation = self.graph.notation
-        if notation and notation.withheld:
+        is_rule_at_fault = any(self.graph.trace.violations[: fault.move.step + 1])
+        if notation and notation.withheld and is_rule_at_fault:
             items.append(detail(notation.withheld))
         return (tuple(items),)
 

@@ -80,7 +80,7 @@ class Drawing:
         for fault in column.faults.values():
             if fault.right:
                 place = grid.places[fault.right]
-                self.missed[place] = content_of(column.missed_rows(fault.right))
+                self.missed[place] = content_of(column.missed_rows(fault))
                 if fault.missing_fields:
                     self.marked.add(place)
         self.dot = next(filter(grid.is_empty_start, self.contents), None)

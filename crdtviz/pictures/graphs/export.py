@@ -44,12 +44,12 @@ def merge_graph(trace: Trace | Recorded, *, nodes: str = "events") -> networkx.D
     direction: "up", "down", "sideways" (neither state includes the other), "equivalent" (each does) or "same".
     up: whether the direction is "up".
 
-    What your own class stores cannot be compared. A node then stands for the updates that a replica has received and
+    States with other fields than ours cannot be compared. A node then stands for the updates that a replica has and
     what it shows; `stores`, `includes`, `direction` and `up` are None, and `graph.graph["note"]` says why.
 
     With nodes="events", a node is (replica, k): the state of a replica after event k, if the event changed it or
-    happened there; k = 0 is the initial state. Your own class raises ScheduleError. The attribute `event` of an edge
-    describes the event, and nodes have:
+    happened there; k = 0 is the initial state. A class with other fields raises ScheduleError. The attribute `event`
+    of an edge describes the event, and nodes have:
 
     letter: nodes with the same letter have equal states; ∅ is the initial state.
     shows: what the replica shows, as text.

@@ -10,11 +10,12 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 from ...base.copies import Freezer
 from ...base.words import shown
 from ...models.common import fields_of
-from ...runs.states import attribute_text, state_of
+from ...runs.states import attribute_text, has_our_fields, state_of
 from ...runs.trace import Trace
 from ...runs.world import as_version
 from ...types import Family
-from ...types.notation import Notation
+from ...types.notation import Notation, Row
+from ...types.replica import World
 
 if TYPE_CHECKING:
     import networkx as nx
@@ -45,8 +46,8 @@ class Move(NamedTuple):
 class StateGraph:
     """The merge graph of a trace. States are numbered in the order in which they first occur.
 
-    exact: whether stored data was compared. That is impossible for a user's own class: there, a state is the updates
-        that a replica has received together with what it shows, and it includes the states with fewer updates.
+    exact: whether stored data was compared. That is impossible for a class with other fields: there, a state is the
+        updates that a replica has received together with what it shows, and it includes the states with fewer updates.
         With `exact=False`, the states of any version are found in this way.
     states, numbers: the different states, and their numbers.
     contents: for each of them, a value that is equal for equal states, also in the graphs of different versions.
@@ -57,7 +58,7 @@ class StateGraph:
 
     def __init__(self, trace: Trace, *, exact: bool = True):
         self.trace = trace
-        self.exact = exact and trace.is_known
+        self.exact = exact and has_our_fields(trace)
         if self.exact:
             try:
                 self.compare_stored_data()
@@ -92,6 +93,9 @@ class StateGraph:
     def compare_stored_data(self) -> None:
         """Find the states from what replicas store. Raises an exception if the fixed version cannot merge them."""
         self.collect()
+        if not self.trace.is_known:
+            for state in self.states:
+                self.rows(state.step, state.replica)  # raises an exception if the notation does not fit
         self.freezer = Freezer()
         replicas = [self.trace.worlds[state.step][state.replica] for state in self.states]
         self.frozen = [*map(self.freezer.freeze, replicas)]
@@ -116,6 +120,21 @@ class StateGraph:
         self.contents = list(numbers)
         self.numbers = range(len(numbers))
 
+    def _world(self, k: int) -> World:
+        """Return the replicas after k steps. A class that is not explained may lack methods that the notation calls."""
+        trace = self.trace
+        if trace.is_known:
+            return trace.worlds[k]
+        world = trace.worlds[k].copy()
+        for name in trace.replicas:
+            world[name] = as_version(world[name], trace.family.fixed)
+        return world
+
+    def rows(self, k: int, name: str) -> list[Row]:
+        """Return the state of a replica after k steps in the `notation`."""
+        assert self.notation
+        return list(self.notation.rows(self._world(k), name))
+
     def stored(self, k: int, name: str) -> list[str]:
         """Return the data of a replica that merges copy, as lines of text; if that is unknown, the updates it has."""
         if not self.exact:
@@ -131,8 +150,7 @@ class StateGraph:
         if not self.notation or not self.notation.evidence:
             return []
         event = self.trace.schedule[k - 1]
-        before, after = self.trace.worlds[k - 1 : k + 1]
-        return self.notation.evidence(event, before, after)
+        return self.notation.evidence(event, self._world(k - 1), self._world(k))
 
     def merged(self, into: int, source: int) -> dict[str, Any]:
         """Return the attributes of a state after it merges another one with the fixed rule."""
