@@ -41,9 +41,10 @@ class Levels:
     def lowest_rows(self, drawn: Sequence[Hashable]) -> list[int]:
         """Return the lowest possible row of each drawn state, from 0. The other states take no room."""
         groups = [self.groups[state] for state in drawn]
-        closure = nx.transitive_closure_dag(self.order)  # a path can lead through a group that is not drawn
-        generations = nx.topological_generations(closure.subgraph(groups))
+        heights = dict.fromkeys(groups, 1)
         rows: dict[Hashable, int] = {}
-        for row, generation in enumerate(generations):
-            rows |= dict.fromkeys(generation, row)
+        for group in nx.topological_sort(self.order):
+            lower = self.order.predecessors(group)
+            tops = [rows[low] + heights.get(low, 0) for low in lower]
+            rows[group] = max(tops, default=0)
         return [rows[group] for group in groups]

@@ -4,13 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Sized
 from functools import cached_property
-from itertools import pairwise, permutations
+from itertools import pairwise
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from ...base.copies import Freezer
 from ...base.words import shown
 from ...models.common import fields_of
-from ...runs.states import attribute_text, has_our_fields, state_of
+from ...runs.states import attribute_text, has_our_fields, may_have_changed, state_of
 from ...runs.trace import Trace
 from ...runs.world import as_version
 from ...types import Family
@@ -111,6 +111,9 @@ class StateGraph:
         self.places: list[dict[str, int]] = [{} for _ in trace.worlds]
         for k, places in enumerate(self.places):
             for name in trace.replicas:
+                if self._is_untouched(k, name):
+                    places[name] = self.places[k - 1][name]
+                    continue
                 view, data = trace.view(k, name), trace.received[k][name]
                 if self.exact:
                     data = frozenset(state_of(trace.worlds[k][name], trace.family).items())
@@ -119,6 +122,13 @@ class StateGraph:
                     self.states.append(State(view, self.stored(k, name), k, name))
         self.contents = list(numbers)
         self.numbers = range(len(numbers))
+
+    def _is_untouched(self, k: int, name: str) -> bool:
+        """Return whether a replica takes no part in step k, and shows the same afterwards."""
+        if may_have_changed(self.trace, k, name):
+            return False
+        before, after = self.trace.screens[k - 1 : k + 1]
+        return after[name] == before[name]
 
     def _world(self, k: int) -> World:
         """Return the replicas after k steps. A class that is not explained may lack methods that the notation calls."""
@@ -179,13 +189,26 @@ class StateGraph:
         """The states, with an edge up to each other state that includes them. Two states can include each other."""
         import networkx as nx
 
-        order = nx.DiGraph()
-        order.add_nodes_from(self.numbers)
-        for high, low in permutations(self.numbers, 2):
-            if self.adds_nothing(high, low):
-                order.add_edge(low, high)
-        # It may not be transitive yet if the merge of a data type is not a join. None means no self-loops.
-        return nx.transitive_closure(order, reflexive=None)
+        parents = self._included_parents()
+        order = nx.DiGraph(parents).reverse()
+        included: list[set[int]] = []
+        for high in self.numbers:
+            # To save merges: a state includes all that its parents do, and no state whose parents it does not include.
+            lower = {high}.union(*(included[parent] for parent in parents[high]))
+            for low in self.numbers:
+                if low not in lower and parents[low] <= lower and self.adds_nothing(high, low):
+                    order.add_edge(low, high)
+                    lower.add(low)
+            included.append(lower)
+        return nx.transitive_closure(order, reflexive=None)  # None means no self-loops
+
+    def _included_parents(self) -> dict[int, set[int]]:
+        """Return for each state the earlier ones that it was made from, as far as it includes them."""
+        parents: dict[int, set[int]] = {number: set() for number in self.numbers}
+        for _, _, start, end in self.moves + self.inputs:
+            if start < end and self.adds_nothing(end, start):
+                parents[end].add(start)
+        return parents
 
     def includes(self, high: int, low: int) -> bool:
         """Return whether state `high` includes state `low`. Every state includes itself."""

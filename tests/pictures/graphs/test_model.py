@@ -2,6 +2,7 @@
 
 import json
 from dataclasses import replace
+from itertools import permutations
 
 import networkx as nx
 import pytest
@@ -142,3 +143,14 @@ def test_a_graph_can_be_saved_as_its_docstring_says(tmp_path, version, nodes):
 def test_a_merge_that_brings_nothing_new_has_no_arrow_from_its_source():
     graph = graph_of("or_set", "fixed", "add a x; merge a b; add a y; merge b a")
     assert [steps for *_, steps in graph.edges(data="merged") if steps] == []
+
+
+@pytest.mark.parametrize("family", FAMILIES)
+@pytest.mark.parametrize("version", ["broken", "attempt", "fixed"])
+def test_the_order_is_the_same_as_if_every_pair_of_states_were_merged(family, version):
+    for seed in range(3):
+        graph = StateGraph(Trace(family, version, list(at_random(family, 25, seed)), ["c", "a", "b"]))
+        pairs = permutations(graph.numbers, 2)
+        included = nx.DiGraph((low, high) for low, high in pairs if graph.adds_nothing(high, low))
+        closure = nx.transitive_closure(included, reflexive=None)
+        assert set(graph.order.edges) == set(closure.edges)
