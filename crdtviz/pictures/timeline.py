@@ -195,11 +195,13 @@ class Timeline:
     def _time(self, event: Event) -> str:
         """Return the end of an event's short form that has its timestamp, or "" if it has none or there is no room."""
         sign, text = self.label(event)
+        time = self.stamp(event)
+        return time if sign and len(text + time) <= LABEL else ""
+
+    def stamp(self, event: Event) -> str:
+        """Return the time that a replica's clock gives an event, such as " t=3", or "" if the event has no time."""
         timestamp = self.family.roles(stamped(event, self.family)).get("timestamp")
-        if not sign or timestamp is None:
-            return ""
-        time = f" t={timestamp}"
-        return time if len(text + time) <= LABEL else ""
+        return "" if timestamp is None else f" t={timestamp}"
 
     def label(self, event: Event) -> tuple[str, str]:
         """Return the sign and the text of an event. One without a sign has its kind and its element or value."""

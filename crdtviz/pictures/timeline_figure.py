@@ -79,14 +79,23 @@ def boxes_of(traces: list[Trace]) -> Iterator[Box]:
                     yield Box(name, start, start + events, top, top + rows, lines, wrong)
 
 
+def _label(timeline: Timeline, k: int) -> str:
+    """Return the short form of event k. If any clock is wrong, even a long one ends with its timestamp."""
+    label = " ".join(timeline.short(k)).strip()
+    stamp = timeline.stamp(timeline.schedule[k - 1]) if timeline.family.clocks else ""
+    label = label.removesuffix(stamp)
+    if len(label) > 24:
+        label = f"{label[:23]}…"
+    return label + stamp
+
+
 def signs_of(step: dict[str, Any]) -> Iterator[tuple[str, list[tuple]]]:
     """Yield the signs that a step puts on each lane: (replica, [(text, text colour, fill, edge, shape), …])."""
     for mark in step["marks"]:
         lane, flag = mark["lane"], mark["flag"]
         signs: list[tuple] = []
         if lane is step["at"]:
-            does = " ".join(step["does"]).strip()
-            does = isolate(does if len(does) < 25 else f"{does[:23]}…")
+            does = isolate(step["label"])
             signs.append((does, "white", dark(lane["colour"]), "white", "round,pad=0.35,rounding_size=0.8"))
         if flag:
             sign = "✗" if flag == "wrong" else "\u2009!\u2009"
@@ -166,6 +175,8 @@ def draw(traces: list[Trace], letters: Sequence[dict[str, str]], ax: Axes | None
     timeline = Timeline(traces, letters=letters)
     heads = list(_headings(traces[0]))
     steps = [timeline.column(k) for k in range(len(heads))]
+    for k in range(1, len(steps)):
+        steps[k]["label"] = _label(timeline, k)
     signs = {(name, k): here for k, step in enumerate(steps) for name, here in signs_of(step)}
     losses = [(step["at"]["name"], k, way) for k, step in enumerate(steps) for way in step["lost"]]
     boxes = list(boxes_of(traces))

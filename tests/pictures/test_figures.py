@@ -70,6 +70,18 @@ def written(ax):
     return " ".join(text.get_text() for text in ax.texts)
 
 
+@pytest.mark.parametrize("states", [False, True, "fields"])
+@pytest.mark.parametrize("item", ["x", "colour", "the_colour_of_the_kitchen_wall"])
+@pytest.mark.parametrize(("family", "update"), [("lww_map", "set {} {} red {}"), ("lww_element_set", "add {} {} {}")])
+def test_with_a_wrong_clock_each_update_has_its_stamp_once(family, update, item, states):
+    schedule = f"{update.format('ana', item, 10)}; ana -> ben; {update.format('ben', item, 12)}"
+    picture = timeline(Trace(family, "fixed", schedule, clocks={"ben": -5}), states=states)
+    texts = [text.get_text() for text in picture.texts]
+    labels = [text for text in texts if text.startswith(("+", "✎", "1. ", "3. "))]
+    assert [label.split(" t=")[1:] for label in labels] == [["10"], ["7"]]
+    assert "12" in written(picture)
+
+
 def test_an_empty_wrong_view_and_a_tombstone_cannot_be_misread():
     empty = written(timeline(Trace("or_set", "broken", "add a x; add b y; rem a x; a -> b")))
     assert "shows nothing" in empty
