@@ -111,3 +111,10 @@ def shared_exams(monkeypatch, exams):
 def limit_memory(monkeypatch):
     """A function that sets how many bytes a search may use."""
     return lambda size: monkeypatch.setattr("crdtviz.search.exhaustive.MEMORY", size)
+
+
+@pytest.fixture
+def only_matplotlibs_fonts(monkeypatch):
+    """Hide the fonts of this computer from figures, which may or may not have Chinese characters."""
+    bundled = ["cmr10", "DejaVu Sans", "Last Resort High-Efficiency", "STIXGeneral"]
+    monkeypatch.setattr("crdtviz.pictures.lettering.get_font_names", lambda: bundled)

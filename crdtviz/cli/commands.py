@@ -12,7 +12,7 @@ from itertools import islice
 from pathlib import Path
 from typing import Any, BinaryIO
 
-from ..base.errors import ScheduleError, ScheduleWarning, pick
+from ..base.errors import ScheduleError, pick
 from ..base.guard import Outcome, Result, guarded
 from ..base.limits import now
 from ..base.words import amount, short
@@ -313,10 +313,9 @@ def do_draw(options: argparse.Namespace) -> tuple[str, int]:
         player = Player(options.family, schedule, names, versions, clocks=options.clocks, graph=options.graph)
         player.save_html(options.out)
     else:
-        from ..pictures.canvas import MissingCharacters
         from ..pictures.figures import draw_merge_graph, save, timeline
 
-        with warnings_on(options.terminal, MissingCharacters):
+        with warnings_on(options.terminal):
             save(draw_merge_graph(traces) if options.graph else timeline(traces), options.out)
     if options.graph and (message := why_not_drawn([StateGraph(trace) for trace in traces])):
         return f"{message} The picture shows the timeline instead.", 0
@@ -330,7 +329,7 @@ def read(options: argparse.Namespace) -> tuple[list[Event], tuple[str, ...]]:
     """
     text, family = text_of(options.schedule), find(options.family)
     reading = parse_with_doubts(text, family.events)
-    with warnings_on(options.terminal, ScheduleWarning):
+    with warnings_on(options.terminal):
         replicas = replicas_of(options, reading)
         has_clocks = bool(options.clocks or reading.parsed.clocks)
         schedule, names = read_schedule(reading, replicas, family.events, has_clocks=has_clocks)

@@ -10,6 +10,7 @@ from contextlib import contextmanager
 from time import monotonic
 from typing import Any
 
+from ..base.errors import ScheduleWarning
 from ..base.words import amount, plain_spaces, printable
 from ..search.exhaustive import Progress
 
@@ -56,13 +57,13 @@ def progress_bar(stream: Any) -> Iterator[Callable[[int, int], None]]:
 
 
 @contextmanager
-def warnings_on(stream: Any, category: type[Warning]) -> Iterator[None]:
-    """Print the warnings of a category that a block issues, each as one line, unless it ends with an error."""
+def warnings_on(stream: Any) -> Iterator[None]:
+    """Print each ScheduleWarning that a block issues as one line, unless it ends with an error."""
     with warnings.catch_warnings(record=True) as caught:
-        warnings.simplefilter("always", category)
+        warnings.simplefilter("always", ScheduleWarning)
         yield
     for warning in caught:
-        if issubclass(warning.category, category) and stream is not None:
+        if issubclass(warning.category, ScheduleWarning) and stream is not None:
             print(printable(f"crdtviz: warning: {warning.message}"), file=stream)
 
 

@@ -2,20 +2,16 @@
 
 from __future__ import annotations
 
-import re
-import warnings
 from io import BytesIO
 from typing import Any
 
-from matplotlib import rc_context, rcParams
+from matplotlib import rc_context
 from matplotlib.axes import Axes
 from matplotlib.collections import Collection
 from matplotlib.colors import to_hex, to_rgba_array
 from matplotlib.figure import Figure
-from matplotlib.font_manager import FontProperties
 from matplotlib.patches import Patch, Rectangle
 from matplotlib.text import Text
-from matplotlib.textpath import text_to_path
 from matplotlib.transforms import Bbox
 
 from ..base.errors import ScheduleError
@@ -26,11 +22,6 @@ DATES = {".svg": {"Date": None}, ".pdf": {"CreationDate": None}, ".png": None}  
 SCREEN_DPI = 96  # pixels per inch in a page
 MARGIN = 0.05  # in inches, around a figure that had to grow
 MOST_PIXELS = 20_000_000  # a larger figure gets no palette, because that would need too much memory
-NO_GLYPH = r"Glyph (\d+) .*missing"  # matplotlib's warning, for each use of a character that the font lacks
-
-
-class MissingCharacters(UserWarning):
-    """Warns that a picture has boxes in place of characters that its font lacks."""
 
 
 def canvas(ax: Axes | None, right: float, bottom: float, per_inch: int) -> tuple[Axes, float]:
@@ -55,25 +46,12 @@ def canvas(ax: Axes | None, right: float, bottom: float, per_inch: int) -> tuple
     return ax, ax.get_window_extent().height / ax.figure.dpi * 72 / bottom
 
 
-def font_families() -> list[str]:
-    """Return the fonts of matplotlib's settings, and then its own, which has signs such as ✓ that others lack."""
-    return [*rcParams["font.family"], "DejaVu Sans"]
-
-
-def text_width(text: str, font: FontProperties) -> float:
-    """Return the width of a line of text, in points."""
-    with warnings.catch_warnings():
-        warnings.filterwarnings("ignore", NO_GLYPH)  # `image` warns once for the whole picture
-        return text_to_path.get_text_width_height_descent(text, font, False)[0]
-
-
 def image(figure: Figure, ending: str = ".png", *, dpi: int = 200) -> bytes:
     """Return a figure as the content of an image file; equal figures give equal bytes."""
     settings: Any = {"svg.hashsalt": "crdtviz", "svg.fonttype": "path", "pdf.fonttype": 42}
     # with either of these, saving would give a layout engine to a figure that has none
     settings |= {"figure.autolayout": False, "figure.constrained_layout.use": False}
-    with rc_context(settings), warnings.catch_warnings(record=True) as caught:
-        warnings.filterwarnings("always", NO_GLYPH)
+    with rc_context(settings):
         file = BytesIO()
         kind = ending.removeprefix(".")
         area = _larger_area(figure)
@@ -81,7 +59,6 @@ def image(figure: Figure, ending: str = ".png", *, dpi: int = 200) -> bytes:
         figure.savefig(file, format=kind, dpi=dpi, metadata=metadata, bbox_inches=area)
     if figure.canvas.manager is None:  # in a window of pyplot's, a text needs its renderer to react to the mouse
         _release_buffer(figure)
-    pass_on(caught)
     return file.getvalue()
 
 
@@ -131,19 +108,3 @@ def _larger_area(figure: Figure) -> Bbox | None:
     area = Bbox.union([figure.bbox_inches, figure.get_tightbbox()])
     growth = max(area.width - figure.get_figwidth(), area.height - figure.get_figheight())
     return area.padded(MARGIN) if growth > MARGIN else None
-
-
-def pass_on(caught: list[warnings.WarningMessage]) -> None:
-    """Repeat matplotlib's warnings, with a single one for all characters that the font lacks."""
-    missing = set()
-    for warning in caught:
-        if found := re.match(NO_GLYPH, str(warning.message)):
-            missing.add(chr(int(found[1])))
-        else:
-            warnings.warn_explicit(warning.message, warning.category, warning.filename, warning.lineno)
-    if missing:
-        message = (
-            f"the picture shows boxes in place of {short(''.join(sorted(missing)))}, which its font lacks; "
-            "use other names, write an .html page instead, or add a font to matplotlib's setting font.family"
-        )
-        warnings.warn(message, MissingCharacters, stacklevel=4)  # at the call of `save`

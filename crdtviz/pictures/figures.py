@@ -64,6 +64,9 @@ def timeline(
     If a field holds an object during the whole run, as in an adapter, the fields of that object are drawn instead.
     Of a subclass of list, set or dict, only the entries are drawn.
 
+    Characters that matplotlib's font lacks, such as Chinese ones, are taken from another installed font. If there is
+    none, each such word is drawn as a number, such as ⟨1⟩, and a ScheduleWarning says what the numbers stand for.
+
     A notebook shows a new figure only if the call is the last line of its cell. Anywhere else, as in a loop, write
     `display(timeline(story))`. pyplot does not know that figure: for `plt.show` or `plt.savefig`, pass `ax=plt.gca()`.
 

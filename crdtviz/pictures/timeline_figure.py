@@ -9,15 +9,15 @@ from textwrap import wrap
 from typing import Any, NamedTuple
 
 from matplotlib.axes import Axes
-from matplotlib.font_manager import FontProperties
 
 from ..base.words import isolate, shown
 from ..runs.trace import Trace
 from ..types.notation import Tombstone
-from .canvas import canvas, font_families, note_own_artists, text_width
+from .canvas import canvas, note_own_artists
 from .colours import WRONG
 from .graphs.painter import dark
 from .graphs.shapes import Point
+from .lettering import Lettering
 from .timeline import Timeline, neighbours
 
 SIZE, LEADING, GAP = 9, 12.5, 6  # font size, line height and space between items, in points
@@ -42,10 +42,9 @@ def wrapped(text: str) -> list[str]:
     return [isolate(line) for line in wrap(text, min(max(14, longest), 20))]
 
 
-def width(lines: list[str]) -> float:
+def _width(lettering: Lettering, lines: list[str]) -> float:
     """Return the width of the longest line in bold, with a margin for glyphs that are rounded up to whole pixels."""
-    font = FontProperties(family=font_families(), size=SIZE, weight="bold")
-    return max((1.08 * text_width(line, font) for line in lines), default=0)
+    return max((1.08 * lettering.width(line, SIZE, "bold") for line in lines), default=0)
 
 
 def _box_text(trace: Trace, k: int, name: str) -> str:
@@ -113,12 +112,14 @@ def plan(
     signs: dict,
     boxes: list[Box],
     *,
+    lettering: Lettering,
     losses: Collection[tuple[str, int, str]] = (),
 ) -> tuple[list[float], dict]:
     """Make room for every text. Return the x of the columns and the end and, by replica, the y of its lane and rows.
 
     losses: the lost messages, as (sender, step, "up" or "down").
     """
+    width = partial(_width, lettering)
     room, rows = [width([head]) for head in heads], range(len(traces))
     heights = {(name, row): LEADING + GAP for name in traces[0].replicas for row in rows}
     for box in boxes:
@@ -180,9 +181,10 @@ def draw(traces: list[Trace], letters: Sequence[dict[str, str]], ax: Axes | None
     signs = {(name, k): here for k, step in enumerate(steps) for name, here in signs_of(step)}
     losses = [(step["at"]["name"], k, way) for k, step in enumerate(steps) for way in step["lost"]]
     boxes = list(boxes_of(traces))
-    x, y = plan(traces, heads, signs, boxes, losses=losses)
+    lettering = Lettering()
+    x, y = plan(traces, heads, signs, boxes, lettering=lettering, losses=losses)
 
-    painter = _Painter(ax, x, y, _notes(steps, letters, note))
+    painter = _Painter(ax, x, y, _notes(steps, letters, note), lettering)
     for box in boxes:
         painter.box(box)
     for name, lane in timeline.lanes.items():
@@ -191,6 +193,7 @@ def draw(traces: list[Trace], letters: Sequence[dict[str, str]], ax: Axes | None
         painter.column(k, heads[k], step)
     for name, k, way in losses:
         draw_loss(painter.ax, painter.scale, painter.point(k, name), way)
+    lettering.warn_of_placeholders()
     note_own_artists(painter.ax)
     return painter.ax
 
@@ -218,16 +221,34 @@ def _notes(steps: list[dict], letters: Sequence, note: str) -> list[str]:
 class _Painter:
     """Draws the parts of a timeline at the positions from `plan`. At first, its canvas has only the notes."""
 
-    def __init__(self, ax: Axes | None, x: list, y: dict, notes: list):
+    def __init__(
+        self,
+        ax: Axes | None,
+        x: list,
+        y: dict,
+        notes: list,
+        lettering: Lettering,
+    ):
         self.x, self.y = x, y
-        right = max(x[-1], width(notes) + GAP) + GAP
+        self._lettering = lettering
+        right = max(x[-1], _width(lettering, notes) + GAP) + GAP
         *_, last_lane = y.values()
         bottom = last_lane[-1] + (1 + 2 * len(notes)) * GAP
         self.ax, self.scale = canvas(ax, right, bottom, 72)
-        font = FontProperties(family=font_families(), size=SIZE * self.scale)
-        text: Any = self.ax.text
-        self.write = partial(text, color="black", fontproperties=font, parse_math=False, usetex=False)
         self.write(GAP, bottom - GAP / 2, "\n".join(notes), va="bottom")
+
+    def write(
+        self,
+        x: float,
+        y: float,
+        text: str,
+        color: Any = "black",
+        **style: Any,
+    ) -> None:
+        """Draw a text."""
+        drawn, font = self._lettering.prepared(text, SIZE * self.scale)
+        style.update(parse_math=False, usetex=False)
+        self.ax.text(x, y, drawn, color=color, fontproperties=font, **style)
 
     def point(self, k: int, name: str) -> Point:
         """Return where a message leaves or reaches a lane in column k."""
@@ -272,7 +293,7 @@ class _Painter:
                 frame = {"boxstyle": shape, "fc": fill, "ec": edge, "lw": 1.2 * self.scale}
                 style = {"color": ink, "weight": "bold", "bbox": frame}
                 self.write(x, y, text, va="center", zorder=4, **style)
-                x += width([text]) + 1.8 * GAP
+                x += _width(self._lettering, [text]) + 1.8 * GAP
         if step["source"]:
             sent = k if step["sent"] is None else step["sent"]
             start = self.point(sent, step["source"]["name"])

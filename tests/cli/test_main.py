@@ -361,6 +361,7 @@ def test_help_and_version(capsys):
         assert left.value.code == 0 and said in capsys.readouterr().out
 
 
+@pytest.mark.usefixtures("only_matplotlibs_fonts")
 def test_draw_warns_of_characters_that_the_font_lacks(tmp_path, capsys):
     (file := tmp_path / "steps.txt").write_text("add ana 茶", encoding="utf-8")
     assert main(["draw", "or_set", "fixed", "--schedule", str(file), "--out", str(tmp_path / "tea.png")]) == 0

@@ -1,9 +1,11 @@
 """Pictures: what they say is true, can be read, and is the same in every run."""
 
+import re
 import subprocess
 import sys
 import warnings
 from dataclasses import replace
+from functools import partial
 from itertools import combinations, cycle
 
 import pytest
@@ -11,8 +13,7 @@ from matplotlib import cycler, rc_context, style
 from matplotlib.figure import Figure
 from PIL import Image
 
-from crdtviz.base.errors import ScheduleError
-from crdtviz.pictures.canvas import MissingCharacters
+from crdtviz.base.errors import ScheduleError, ScheduleWarning
 from crdtviz.pictures.figures import draw_merge_graph, save, timeline
 from crdtviz.pictures.graphs.export import merge_graph
 from crdtviz.pictures.player import Player
@@ -117,15 +118,29 @@ def test_a_picture_shows_one_schedule():
             timeline(traces)
 
 
-@pytest.mark.parametrize(("draw", "ending"), [(timeline, "svg"), (draw_merge_graph, "png"), slow(timeline, "pdf")])
-def test_one_warning_names_the_characters_that_the_font_lacks(draw, ending, tmp_path):
-    trace = Trace("or_set", "fixed", "add a 牛奶\nadd b é🥛\nadd b שלום", ["a", "b"])
+each_layout = pytest.mark.parametrize("draw", [timeline, partial(timeline, states=True), draw_merge_graph])
+
+
+@each_layout
+@pytest.mark.parametrize("ending", ["svg", slow("png"), slow("pdf")])
+@pytest.mark.usefixtures("only_matplotlibs_fonts")
+def test_words_that_no_font_has_get_different_numbers_and_one_warning_explains_them(draw, ending, tmp_path):
+    trace = Trace("or_set", "fixed", "add a 牛奶\nadd a 鸡蛋\nadd b é🥛\nadd b שלום", ["a", "b"])
     for _ in range(2):  # matplotlib remembers the layout of a text
         with pytest.warns(UserWarning) as caught:
-            save(draw(trace), tmp_path / f"milk.{ending}")
+            picture = draw(trace)
+            save(picture, tmp_path / f"milk.{ending}")
         (warning,) = caught
-        assert warning.category is MissingCharacters and says(str(warning.message), '"奶牛🥛" … .html … font.family')
+        assert warning.category is ScheduleWarning and says(str(warning.message), ".html … install a font")
         assert warning.filename == __file__
+        words = dict(re.findall(r'(⟨\d⟩) for "(.+?)"', str(warning.message)))
+        assert sorted(words.values()) == ["牛奶", "鸡蛋", "🥛"]
+        restored = written(picture)
+        assert not any(word in restored for word in words.values())
+        for placeholder, word in words.items():
+            restored = restored.replace(placeholder, word)
+        assert all(item in restored for item in ("牛奶", "鸡蛋", "é🥛", "שלום"))
+        assert "牛奶" in picture.get_label()
 
 
 @pytest.mark.parametrize("font", ["serif", "STIXGeneral"])
@@ -137,12 +152,28 @@ def test_a_users_font_is_kept_and_no_sign_is_lost(draw, font, tmp_path):
     assert {text.get_family()[0] for text in picture.texts} == {font}
 
 
-def test_a_second_font_supplies_what_the_first_lacks(tmp_path):
-    trace = Trace("or_set", "fixed", "add a Ⓐ", ["a"])
-    with pytest.warns(MissingCharacters):
-        save(timeline(trace), tmp_path / "a.png")
+@each_layout
+@pytest.mark.usefixtures("only_matplotlibs_fonts")
+def test_an_installed_font_supplies_what_the_first_lacks(draw, tmp_path, caplog):
+    with warnings.catch_warnings(action="error"):
+        picture = draw(Trace("or_set", "fixed", "add a Ⓐ", ["a"]))
+        save(picture, tmp_path / "a.png")
+    assert {text.get_family()[-1] for text in picture.texts if "Ⓐ" in text.get_text()} == {"STIXGeneral"}
+    assert not caplog.records
+
+
+@pytest.mark.usefixtures("only_matplotlibs_fonts")
+def test_a_second_font_of_the_user_is_enough(tmp_path):
     with rc_context({"font.family": ["DejaVu Sans", "STIXGeneral"]}), warnings.catch_warnings(action="error"):
-        save(timeline(trace), tmp_path / "a.png")
+        picture = timeline(Trace("or_set", "fixed", "add a Ⓐ", ["a"]))
+        save(picture, tmp_path / "a.png")
+    assert {tuple(text.get_family()) for text in picture.texts} == {("DejaVu Sans", "STIXGeneral", "DejaVu Sans")}
+
+
+@each_layout
+def test_no_other_font_is_used_if_the_default_one_has_all_characters(draw):
+    picture = draw(Trace("or_set", "fixed", "add a чай; add a שלום", ["a"]))
+    assert {text.get_family()[-1] for text in picture.texts} == {"DejaVu Sans"}
 
 
 @pytest.mark.slow

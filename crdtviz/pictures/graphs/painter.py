@@ -8,12 +8,11 @@ from typing import Any
 from matplotlib.artist import Artist
 from matplotlib.axes import Axes
 from matplotlib.colors import to_rgb
-from matplotlib.font_manager import FontProperties
 from matplotlib.patches import FancyBboxPatch, Polygon
 
 from ...base.words import isolate
-from ..canvas import font_families, text_width
 from ..colours import RIGHT, WRONG
+from ..lettering import Lettering
 from .shapes import FONT, Arrow, Rect, Shape, Text
 
 INK, GREY, PALE = "#1b1b1b", "#5b5b5b", "#e9ebee"
@@ -54,21 +53,22 @@ def dark(colour: str) -> list[float]:
 
 def paint(ax: Axes, shapes: Sequence[Shape], scale: float) -> None:
     """Draw shapes on an Axes on which one unit is `scale` points."""
+    lettering = Lettering()
     for shape in shapes:
         if isinstance(shape, Text):
-            paint_text(ax, shape, scale)
+            paint_text(ax, shape, scale, lettering)
         elif isinstance(shape, Rect):
             paint_rect(ax, shape, scale)
         else:
             paint_arrow(ax, shape, scale)
+    lettering.warn_of_placeholders()
 
 
-def paint_text(ax: Axes, shape: Text, scale: float) -> None:
+def paint_text(ax: Axes, shape: Text, scale: float, lettering: Lettering) -> None:
     """Draw a line of text, smaller if the font is wider than the layout expects."""
     weight: Any = "bold" if "bold" in shape.style else "normal"
-    text = isolate(shape.text)
-    font = FontProperties(family=font_families(), size=FONT, weight=weight)
-    natural = text_width(text, font)
+    text, font = lettering.prepared(isolate(shape.text), FONT, weight)
+    natural = lettering.width(text, FONT, weight)
     room = 0.94 * shape.width  # at a low resolution, letters are rounded up to whole pixels
     size = FONT * scale * min(0.87, room / max(natural, 1))
     ink: Any = INKS.get(shape.style.removeprefix("bold").strip(), INK)

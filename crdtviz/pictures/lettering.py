@@ -1,0 +1,98 @@
+"""Choose the fonts for the texts of a figure, and replace characters that no installed font has."""
+
+from __future__ import annotations
+
+import logging
+import re
+import unicodedata
+from functools import cache
+from itertools import groupby
+from typing import Any
+
+from matplotlib import get_cachedir, rcParams
+from matplotlib.font_manager import FontProperties, findfont, get_font, get_font_names
+from matplotlib.textpath import text_to_path
+
+from ..base.errors import warn
+from ..base.words import short
+
+UNUSABLE = re.compile("Last ?Resort|Color Emoji|Blank")  # these fonts have only boxes, or nothing that can be drawn
+MOST_NAMED = 10  # of the replaced words, in a warning
+
+
+class Lettering:
+    """The texts of one picture. A word that no font has gets a number, so that different names look different."""
+
+    def __init__(self) -> None:
+        self._families = [*rcParams["font.family"], "DejaVu Sans"]  # it has signs such as ✓ that others lack
+        self._placeholders: dict[str, str] = {}
+        self._is_drawable = cache(self._find_font)
+        self.width = cache(self._width)  # a timeline repeats most of its lines
+
+    def prepared(
+        self,
+        text: str,
+        size: float,
+        weight: Any = None,
+    ) -> tuple[str, FontProperties]:
+        """Return a text as it is drawn, and its font."""
+        drawn = ""
+        for is_drawable, characters in groupby(text, self._is_drawable):
+            word = "".join(characters)
+            drawn += word if is_drawable else self._placeholder(word)
+        return drawn, FontProperties(family=[*self._families], size=size, weight=weight)
+
+    def warn_of_placeholders(self) -> None:
+        """Say which words were replaced, if any."""
+        if not self._placeholders:
+            return
+        pairs = [f"{placeholder} for {short(word)}" for word, placeholder in self._placeholders.items()]
+        if len(pairs) > MOST_NAMED:
+            pairs[MOST_NAMED:] = ["…"]
+        warn(
+            f"matplotlib knows no font for some characters, so the picture shows {', '.join(pairs)}; write an "
+            f".html page instead, or install a font, delete fontlist-*.json in {get_cachedir()} and restart Python"
+        )
+
+    def _width(self, text: str, size: float, weight: str) -> float:
+        """Return the width of a line of text, in points."""
+        drawn, font = self.prepared(text, size, weight)
+        return text_to_path.get_text_width_height_descent(drawn, font, False)[0]
+
+    def _placeholder(self, word: str) -> str:
+        number = len(self._placeholders) + 1
+        return self._placeholders.setdefault(word, f"⟨{number}⟩")
+
+    def _find_font(self, character: str) -> bool:
+        """Return whether a character can be drawn. If that takes another installed font, use that one from now on."""
+        if character == "\n" or unicodedata.category(character) == "Cf":  # these only control the layout
+            return True
+        if any(_has(family, character) for family in self._families):
+            return True
+        logging.getLogger("matplotlib.font_manager").addFilter(_is_not_about_weight)
+        for family in _installed_families():
+            if _has(family, character):
+                self._families.append(family)
+                return True
+        return False
+
+
+def _installed_families() -> list[str]:
+    """Return the names of the usable fonts in a fixed order, beginning with those that are called sans-serif."""
+    usable = [name for name in get_font_names() if not UNUSABLE.search(name)]
+    return sorted(usable, key=lambda name: ("Sans" not in name, name))
+
+
+def _has(family: str, character: str) -> bool:
+    """Return whether a font has a character in both of the weights that pictures use."""
+    weights: Any = "normal", "bold"
+    for weight in weights:
+        file = findfont(FontProperties(family=[family], weight=weight))
+        if not get_font(file).get_char_index(ord(character)):
+            return False
+    return True
+
+
+def _is_not_about_weight(record: logging.LogRecord) -> bool:
+    """Many fonts have only one weight. matplotlib uses that one, but would report it for each size of text."""
+    return "Failed to find font weight" not in str(record.msg)
