@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 from io import BytesIO
+from math import sqrt
 from typing import Any
 
 from matplotlib import rc_context
 from matplotlib.axes import Axes
+from matplotlib.backends.backend_agg import RendererAgg
 from matplotlib.collections import Collection
 from matplotlib.colors import to_hex, to_rgba_array
 from matplotlib.figure import Figure
@@ -22,15 +24,23 @@ DATES = {".svg": {"Date": None}, ".pdf": {"CreationDate": None}, ".png": None}  
 SCREEN_DPI = 96  # pixels per inch in a page
 MARGIN = 0.05  # in inches, around a figure that had to grow
 MOST_PIXELS = 20_000_000  # a larger figure gets no palette, because that would need too much memory
+LARGEST_IMAGE = 100_000_000  # in pixels, each of which needs 4 bytes
+LONGEST_SIDE = 65_000  # in pixels; browsers and older versions of matplotlib allow little more
+LOWEST_DPI = 50  # with fewer dots per inch, the text cannot be read
+MAKE_SMALLER = "use shorter names, fewer steps or fewer versions, or write an .html page"
 
 
 def canvas(ax: Axes | None, right: float, bottom: float, per_inch: int) -> tuple[Axes, float]:
     """Prepare an Axes, or a new figure, for a picture of a size. Return it, and how many points one unit is there."""
     if ax is not None and not isinstance(ax, Axes):
         raise ScheduleError(f"ax must be one matplotlib Axes, not {short(ax)}; put several traces into one list")
+    width, height = right / per_inch, bottom / per_inch
+    if _highest_dpi(width, height) < LOWEST_DPI:
+        problem = f"the picture is too large for a figure ({width:,.0f} by {height:,.0f} inches)"
+        raise ScheduleError(f"{problem}; {MAKE_SMALLER}")
     if not ax:
         no_layout: Any = "none"  # matplotlib's type hints lack this value
-        figure = Figure((right / per_inch, bottom / per_inch), facecolor="white", layout=no_layout)
+        figure = Figure((width, height), facecolor="white", layout=no_layout)
         ax = figure.add_axes((0, 0, 1, 1))
         ax.title.set_color("black")  # the figure is white, also with a dark style
         # so a notebook displays both without pyplot, at the notebook's text size
@@ -46,6 +56,13 @@ def canvas(ax: Axes | None, right: float, bottom: float, per_inch: int) -> tuple
     return ax, ax.get_window_extent().height / ax.figure.dpi * 72 / bottom
 
 
+def _highest_dpi(width: float, height: float) -> float:
+    """Return the resolution at which an image of a size, in inches, is as large as it may be."""
+    by_area = sqrt(LARGEST_IMAGE / (width * height))
+    by_side = LONGEST_SIDE / max(width, height)
+    return min(by_area, by_side)
+
+
 def image(figure: Figure, ending: str = ".png", *, dpi: int = 200) -> bytes:
     """Return a figure as the content of an image file; equal figures give equal bytes."""
     settings: Any = {"svg.hashsalt": "crdtviz", "svg.fonttype": "path", "pdf.fonttype": 42}
@@ -56,7 +73,9 @@ def image(figure: Figure, ending: str = ".png", *, dpi: int = 200) -> bytes:
         kind = ending.removeprefix(".")
         area = _larger_area(figure)
         metadata = DATES.get(ending)
-        figure.savefig(file, format=kind, dpi=dpi, metadata=metadata, bbox_inches=area)
+        size = (area or figure.bbox_inches).size
+        resolution = min(dpi, _highest_dpi(*size))
+        figure.savefig(file, format=kind, dpi=resolution, metadata=metadata, bbox_inches=area)
     if figure.canvas.manager is None:  # in a window of pyplot's, a text needs its renderer to react to the mouse
         _release_buffer(figure)
     return file.getvalue()
@@ -105,6 +124,8 @@ def _larger_area(figure: Figure) -> Bbox | None:
     """Return the area to save if something sticks out of a figure, as a title above our pictures does; else None."""
     if figure.get_layout_engine():  # it makes room itself
         return None
-    area = Bbox.union([figure.bbox_inches, figure.get_tightbbox()])
+    # the default renderer would allocate all the pixels of the figure
+    measurer = RendererAgg(1, 1, figure.dpi)  # type: ignore[no-untyped-call]
+    area = Bbox.union([figure.bbox_inches, figure.get_tightbbox(measurer)])
     growth = max(area.width - figure.get_figwidth(), area.height - figure.get_figheight())
     return area.padded(MARGIN) if growth > MARGIN else None

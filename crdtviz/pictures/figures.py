@@ -71,7 +71,7 @@ def timeline(
     `display(timeline(story))`. pyplot does not know that figure: for `plt.show` or `plt.savefig`, pass `ax=plt.gca()`.
 
     Returns the Axes; `get_label()` is its alt text, unless you have given it a label. Raises ScheduleError for more
-    than 100 events or 8 replicas.
+    than 100 events or 8 replicas, and for a picture that is too large for a figure, as it can be with very long names.
     """
     checked = figure_traces(traces, ax, versions)
     if states:
@@ -167,7 +167,7 @@ def save(picture: Axes | Figure, file: str | Path) -> None:
         figure is written.
     file: the name or path of the file. It must end in .svg, .pdf or .png; otherwise, ScheduleError is raised.
 
-    Characters that the font lacks, such as Chinese ones and most emoji, are drawn as boxes; a UserWarning names them.
+    A PNG has 200 dots per inch, or fewer if it would have more than 100 million pixels, or 65,000 on one side.
     """
     if not hasattr(picture, "figure"):
         remedy = "pass what timeline or draw_merge_graph returns, or use a Player's save_html"

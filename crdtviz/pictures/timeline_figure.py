@@ -10,10 +10,11 @@ from typing import Any, NamedTuple
 
 from matplotlib.axes import Axes
 
+from ..base.errors import ScheduleError
 from ..base.words import isolate, shown
 from ..runs.trace import Trace
 from ..types.notation import Tombstone
-from .canvas import canvas, note_own_artists
+from .canvas import MAKE_SMALLER, canvas, note_own_artists
 from .colours import WRONG
 from .graphs.painter import dark
 from .graphs.shapes import Point
@@ -22,6 +23,7 @@ from .timeline import Timeline, neighbours
 
 SIZE, LEADING, GAP = 9, 12.5, 6  # font size, line height and space between items, in points
 LOSS = 16  # the room for a lost message, above or below its lane
+MOST_LINES = 20_000  # in all boxes together; matplotlib needs about 15 kB for each
 
 
 class Box(NamedTuple):
@@ -181,6 +183,9 @@ def draw(traces: list[Trace], letters: Sequence[dict[str, str]], ax: Axes | None
     signs = {(name, k): here for k, step in enumerate(steps) for name, here in signs_of(step)}
     losses = [(step["at"]["name"], k, way) for k, step in enumerate(steps) for way in step["lost"]]
     boxes = list(boxes_of(traces))
+    line_count = sum(len(box.lines) for box in boxes)
+    if line_count > MOST_LINES:
+        raise ScheduleError(f"the picture is too large for a figure ({line_count:,} lines of text); {MAKE_SMALLER}")
     lettering = Lettering()
     x, y = plan(traces, heads, signs, boxes, lettering=lettering, losses=losses)
 

@@ -1,11 +1,14 @@
-"""A notebook keeps every figure that it has shown, so a figure must not keep its pixels."""
+"""A figure has a limited number of pixels, and does not keep them, because a notebook keeps every figure."""
 
 import weakref
+from uuid import NAMESPACE_DNS, uuid5
 
 import pytest
 from matplotlib.backends.backend_agg import RendererAgg
 
-from crdtviz import draw_merge_graph, save, timeline
+from crdtviz import ScheduleError, Trace, draw_merge_graph, save, timeline
+from crdtviz.pictures import canvas
+from tests import says
 from tests.cases import everyday, slow
 from tests.pictures.examples import MILK
 
@@ -42,3 +45,65 @@ def test_a_shown_figure_keeps_no_buffer_and_can_still_be_changed_and_saved(kind,
     save(ax, tmp_path / "milk.png")
     assert (tmp_path / "milk.png").read_bytes().startswith(b"\x89PNG")
     assert not any(buffer() for buffer in buffers)
+
+
+@pytest.fixture
+def sizes(monkeypatch):
+    """The width and the height of each renderer that a test creates, in pixels."""
+    created = []
+    create = RendererAgg.__init__
+
+    def note_and_create(renderer, width, height, dpi):
+        created.append((width, height))
+        create(renderer, width, height, dpi)
+
+    monkeypatch.setattr(RendererAgg, "__init__", note_and_create)
+    return created
+
+
+@pytest.mark.parametrize("kind", ["timeline", slow("fields"), slow("graph")])
+def test_a_large_figure_gets_a_lower_resolution_in_a_file_and_in_a_notebook(kind, sizes, monkeypatch, tmp_path):
+    monkeypatch.setattr(canvas, "LARGEST_IMAGE", 200_000)
+    ax = FIGURES[kind]()
+    ax._repr_mimebundle_()
+    ax.set_title("Milk " * 50)  # makes the image wider
+    save(ax, tmp_path / "milk.png")
+    assert max(width * height for width, height in sizes) == pytest.approx(200_000, rel=0.01)
+
+
+def test_no_side_of_an_image_is_longer_than_the_limit(sizes, monkeypatch, tmp_path):
+    monkeypatch.setattr(canvas, "LONGEST_SIDE", 400)
+    save(timeline(MILK), tmp_path / "milk.png")
+    assert max(map(max, sizes)) == pytest.approx(400, abs=1)
+
+
+@pytest.mark.parametrize("ending", ["svg", slow("pdf")])
+def test_a_vector_file_needs_no_pixels(ending, sizes, tmp_path):
+    save(timeline(MILK), tmp_path / f"milk.{ending}")
+    assert all(width * height <= 1 for width, height in sizes)
+
+
+@pytest.mark.parametrize("kind", FIGURES)
+def test_a_figure_that_would_be_unreadable_is_refused_before_it_is_drawn(kind, sizes, monkeypatch):
+    monkeypatch.setattr(canvas, "LARGEST_IMAGE", 10_000)
+    with pytest.raises(ScheduleError) as caught:
+        FIGURES[kind]()
+    assert says(str(caught.value), "too large … shorter names … .html") and not sizes
+
+
+def test_a_timeline_with_too_much_text_is_refused_although_its_size_would_fit():
+    schedule = [("add", "a", f"{number:i<200}") for number in range(70)]
+    with pytest.raises(ScheduleError, match="too large.*lines"):
+        timeline(Trace("or_set", "fixed", schedule))
+
+
+@pytest.mark.slow
+def test_the_most_steps_and_replicas_can_be_drawn_with_uuids_as_names(sizes, tmp_path):
+    names = [str(uuid5(NAMESPACE_DNS, str(number))) for number in range(58)]
+    replicas, items = names[:8], names[8:]
+    schedule = []
+    for number, item in enumerate(items):
+        sender, receiver = replicas[number % 8], replicas[(number + 1) % 8]
+        schedule += [("add", sender, item), ("merge", sender, receiver)]
+    save(timeline(Trace("or_set", "fixed", schedule, replicas)), tmp_path / "long.png")
+    assert max(width * height for width, height in sizes) <= 100_000_000
