@@ -35,6 +35,7 @@ def timeline(
     *,
     states: bool | Literal["fields"] = False,
     versions: Versions | None = None,
+    captions: bool = True,
 ) -> Axes:
     """Draw a timeline: a lane for each replica and, below it, what the replica shows in each version.
 
@@ -50,6 +51,7 @@ def timeline(
         steps, they have only views.
     versions: the versions with which to run the steps instead, such as ["broken", "attempt", "fixed"]. A dictionary
         gives each a label.
+    captions: whether to draw the sentences and the legend below the picture. The alt text is the same without them.
 
     Fields that only hold the replica's name or the members are left out, as are class attributes and the content of
     deltas and operations. So is `TombstoneGc.added`, which only the simulator needs, unless a subclass replaces more
@@ -75,8 +77,8 @@ def timeline(
     """
     checked = figure_traces(traces, ax, versions)
     if states:
-        return _draw_sheet(TimelineSheet(checked, states), ax)
-    axes = draw(checked, (), ax)
+        return _draw_sheet(TimelineSheet(checked, states, captions=captions), ax)
+    axes = draw(checked, (), ax, captions=captions)
     _set_alt_text(axes, alt_text(checked))
     if not ax:
         width = axes.bbox.width / axes.figure.dpi * SCREEN_DPI
@@ -90,6 +92,7 @@ def draw_merge_graph(
     *,
     step: int | None = None,
     versions: Versions | None = None,
+    captions: bool = True,
 ) -> Axes:
     """Draw a merge graph: a box for each different state, above those that it includes, and arrows between them.
 
@@ -98,7 +101,7 @@ def draw_merge_graph(
 
     trace: the run of one version, or a list of runs of the same schedule, which are drawn side by side on one grid.
         You can also pass a Recording or a Player.
-    ax, versions: the matplotlib Axes to draw on, and the versions with which to run the steps, as in `timeline`.
+    ax, versions, captions: as in `timeline`.
     step: the number of the only step to draw, from 1. Each graph then has the states before and after it, the state
         that it merges, and the one to which it should have led. Raises ScheduleError if there is no such step.
 
@@ -120,10 +123,10 @@ def draw_merge_graph(
     graphs = figure_graphs(traces, step)
     if message := why_not_drawn(graphs):
         letters = states(traces[0]) if len(graphs) == 1 and graphs[0].exact else []
-        ax = draw(traces, letters, ax, note=message)
+        ax = draw(traces, letters, ax, note=message, captions=captions)
         _set_alt_text(ax, message)
         return ax
-    return _draw_sheet(Sheet(graphs, step=step), ax)
+    return _draw_sheet(Sheet(graphs, step=step, captions=captions), ax)
 
 
 def _draw_sheet(sheet: Sheet | TimelineSheet, ax: Axes | None) -> Axes:

@@ -173,7 +173,14 @@ def backdrop(colour: str) -> dict[str, Any]:
     return {"boxstyle": "square,pad=0.1", "fc": colour, "lw": 0}
 
 
-def draw(traces: list[Trace], letters: Sequence[dict[str, str]], ax: Axes | None, *, note: str = "") -> Axes:
+def draw(
+    traces: list[Trace],
+    letters: Sequence[dict[str, str]],
+    ax: Axes | None,
+    *,
+    note: str = "",
+    captions: bool = True,
+) -> Axes:
     """Draw a timeline, with the `letters` of the states if there are any, and a note below it. See `figures`."""
     timeline = Timeline(traces, letters=letters)
     heads = list(_headings(traces[0]))
@@ -189,7 +196,10 @@ def draw(traces: list[Trace], letters: Sequence[dict[str, str]], ax: Axes | None
     lettering = Lettering()
     x, y = plan(traces, heads, signs, boxes, lettering=lettering, losses=losses)
 
-    painter = _Painter(ax, x, y, _notes(steps, letters, note), lettering)
+    notes = _legend(steps, letters) if captions else []
+    if note:
+        notes.append(note)
+    painter = _Painter(ax, x, y, notes, lettering)
     for box in boxes:
         painter.box(box)
     for name, lane in timeline.lanes.items():
@@ -211,15 +221,13 @@ def _headings(trace: Trace) -> Iterator[str]:
         yield f"{k}" if time is None else f"{k} (time {time})"
 
 
-def _notes(steps: list[dict], letters: Sequence, note: str) -> list[str]:
-    """Return the lines below a timeline."""
+def _legend(steps: list[dict], letters: Sequence) -> list[str]:
+    """Return the lines that explain the signs of a timeline."""
     notes = []
     if letters:
         notes.append("Same letter: same state")
     if any(mark["flag"] == "fault" for step in steps for mark in step["marks"]):
         notes.append("! a fault that no screen shows yet")
-    if note:
-        notes.append(note)
     return notes
 
 

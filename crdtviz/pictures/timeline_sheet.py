@@ -82,7 +82,13 @@ class TimelineSheet:
     x, y = 0, 0  # its top left corner
     zoom = ZOOM
 
-    def __init__(self, traces: Sequence[Trace], states: bool | str = True):
+    def __init__(
+        self,
+        traces: Sequence[Trace],
+        states: bool | str = True,
+        *,
+        captions: bool = True,
+    ):
         story = StateTimeline(traces, states)
         colours = replica_colours(story.replicas)
         columns = _columns(story.steps, colours)
@@ -94,11 +100,10 @@ class TimelineSheet:
         parts = []
         for band in bands:
             parts += [moved(band, -left, 0), divider]
-        for summary, names in story.summaries.items():
-            parts.append(_summary_shapes(summary, names, room))
-        for sentence in story.first_differences.values():
-            parts.append(paragraph(sentence, room))
-        parts.append(legend_shapes(list(_symbols(story)), room))
+        if captions:
+            parts += _captions(story, room)
+        else:
+            parts.pop()  # the last divider
         self.shapes = moved(_stacked(parts, MARGIN), MARGIN, MARGIN)
         area = extent(self.shapes)
         self.width = ceil(area.right) + MARGIN
@@ -340,6 +345,14 @@ def _before_lanes(text: Text, y: float) -> Text:
 
 
 # Below the bands
+
+
+def _captions(story: StateTimeline, room: float) -> Iterator[list[Shape]]:
+    for summary, names in story.summaries.items():
+        yield _summary_shapes(summary, names, room)
+    for sentence in story.first_differences.values():
+        yield paragraph(sentence, room)
+    yield legend_shapes(list(_symbols(story)), room)
 
 
 def _summary_shapes(summary: Summary, names: Sequence[str], room: float) -> list[Shape]:

@@ -6,6 +6,7 @@ import sys
 import warnings
 from dataclasses import replace
 from functools import partial
+from inspect import signature
 from itertools import combinations, cycle
 
 import pytest
@@ -16,7 +17,7 @@ from PIL import Image
 from crdtviz.base.errors import ScheduleError, ScheduleWarning
 from crdtviz.pictures.figures import draw_merge_graph, save, timeline
 from crdtviz.pictures.graphs.export import merge_graph
-from crdtviz.pictures.player import Player
+from crdtviz.pictures.player import Player, graph, stand_in
 from crdtviz.runs.trace import Trace
 from crdtviz.types import FAMILIES
 from tests import says
@@ -242,3 +243,59 @@ def test_arrows_get_no_markers_from_the_users_settings(draw):
     with rc_context({"axes.prop_cycle": cycler(marker=["*"], color=["red"])}):
         lines = draw(trace).lines
     assert lines and "*" not in [line.get_marker() for line in lines]
+
+
+@pytest.mark.parametrize(
+    ("draw", "options"),
+    [
+        (timeline, {"states": True}),
+        (timeline, {"states": "fields"}),
+        (draw_merge_graph, {}),
+        (draw_merge_graph, {"step": 4}),
+    ],
+)
+def test_without_captions_a_figure_is_the_upper_part_and_has_the_same_alt_text(draw, options):
+    whole = draw(MILK, **options)
+    bare = draw(MILK, captions=False, **options)
+    bottom, _ = bare.get_ylim()
+    kept = {(text.get_position(), text.get_text()) for text in bare.texts}
+    everything = {(text.get_position(), text.get_text()) for text in whole.texts}
+    assert kept < everything and all(y < bottom for (_, y), _ in kept)
+    assert min(y for (_, y), _ in everything - kept) > max(y for (_, y), _ in kept)
+    assert "ignores" in written(whole) and "ignores" not in written(bare)
+    assert bare.figure.get_figheight() < 0.8 * whole.figure.get_figheight()
+    assert bare.get_label() == whole.get_label()
+
+
+def test_without_captions_a_timeline_keeps_the_mark_of_a_hidden_fault_but_not_its_legend():
+    trace = Trace("tombstone_gc", "broken", "add a x; a -> b; rem a x; a -> c; ack c a; purge a")
+    assert "fault" in written(timeline(trace))
+    bare = written(timeline(trace, captions=False))
+    assert "!" in bare and "fault" not in bare
+
+
+def test_without_captions_a_timeline_in_place_of_a_graph_still_says_why():
+    trace = Trace("or_set", "fixed", "add a x; " + "a -> b; " * 30)
+    picture = draw_merge_graph(trace, captions=False)
+    assert picture.get_label() in written(picture)
+
+
+def test_the_timeline_for_a_browser_without_matplotlib_leaves_out_the_captions_too():
+    whole = stand_in.timeline(MILK, states=True)._repr_mimebundle_()
+    bare = stand_in.timeline(MILK, states=True, captions=False)._repr_mimebundle_()
+    assert 0 < str(bare).count("<text") < str(whole).count("<text")
+
+
+@pytest.mark.parametrize(
+    ("ours", "on_site"),
+    [(timeline, stand_in.timeline), (draw_merge_graph, graph.draw_merge_graph)],
+)
+def test_the_web_site_accepts_the_same_arguments_for_a_figure(ours, on_site):
+    assert signature(on_site).parameters.keys() == signature(ours).parameters.keys()
+
+
+def test_a_merge_graph_on_the_web_site_can_leave_out_its_captions():
+    whole = graph.draw_merge_graph(MILK)._repr_mimebundle_()
+    bare = graph.draw_merge_graph(MILK, captions=False)._repr_mimebundle_()
+    assert bare["text/html"].count("<text") < whole["text/html"].count("<text")
+    assert bare["text/plain"] == whole["text/plain"]

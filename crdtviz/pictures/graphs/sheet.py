@@ -22,12 +22,20 @@ class Sheet:
     """The `shapes` of a figure, its `width` and `height`, and `alt`, a text that can take its place.
 
     step: the only step to draw, below a title. By default, the graphs have all steps.
+    captions: whether to draw the captions and the legend.
     """
 
     x, y = 0, 0  # its top left corner
 
-    def __init__(self, graphs: Sequence[StateGraph], *, step: int | None = None):
+    def __init__(
+        self,
+        graphs: Sequence[StateGraph],
+        *,
+        step: int | None = None,
+        captions: bool = True,
+    ):
         schedule = graphs[0].trace.schedule
+        self._has_captions = captions
         self.shapes: list[Shape] = []
         self.comparison = Comparison(graphs, step=step)
         self.zoom = STEP_ZOOM if step else ZOOM
@@ -45,7 +53,8 @@ class Sheet:
         for drawing in self.comparison.drawings:
             bottom = max(bottom, self.add_column(drawing, left, top, width))
             left += width + 2 * MARGIN
-        bottom = self._add_legend(bottom + MARGIN, room)
+        if captions:
+            bottom = self._add_legend(bottom + MARGIN, room)
         self.height = bottom + MARGIN
         self.alt = "\n".join(self.said)
 
@@ -70,6 +79,8 @@ class Sheet:
         remarks = f"{caption.fault} {limitation(graph)}".strip()
         states = amount(len(drawing.column.states), "state")
         self.said.append(f"{graph.trace.name}: {states}. {caption.result} {remarks}".strip())
+        if not self._has_captions:
+            return floor
         ink = "wrong" if caption.status == "bad" else ""
         y = self.write(caption.result, left, floor + MARGIN, width, ink)
         return self.write(remarks, left, y, width)

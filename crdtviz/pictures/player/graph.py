@@ -61,13 +61,20 @@ def _in_page(symbol: Symbol) -> dict[str, Any]:
 class GraphFigure:
     """The figure of `draw_merge_graph` as SVG, for notebooks in a browser that has not loaded matplotlib."""
 
-    def __init__(self, trace: Traces, *, step: int | None = None):
+    def __init__(
+        self,
+        trace: Traces,
+        *,
+        step: int | None = None,
+        captions: bool = True,
+    ):
         self.graphs, self.step = figure_graphs(trace, step), step
+        self.captions = captions
 
     def _repr_mimebundle_(self, **_: Any) -> dict[str, str]:
         if message := why_not_drawn(self.graphs):
             return {"text/plain": message}
-        return svg_output(Sheet(self.graphs, step=self.step))
+        return svg_output(Sheet(self.graphs, step=self.step, captions=self.captions))
 
 
 def svg_output(sheet: Sheet | TimelineSheet) -> dict[str, str]:
@@ -84,11 +91,12 @@ def draw_merge_graph(
     *,
     step: int | None = None,
     versions: Versions | None = None,
+    captions: bool = True,
 ) -> Any:
     """Draw a merge graph as `figures.draw_merge_graph` does, but without matplotlib unless there is an `ax`."""
     traces = figure_traces(trace, ax, versions)
     if ax is None:
-        return GraphFigure(traces, step=step)
+        return GraphFigure(traces, step=step, captions=captions)
     from .. import figures  # if the browser has not loaded matplotlib, the error says what to import
 
-    return figures.draw_merge_graph(traces, ax, step=step)
+    return figures.draw_merge_graph(traces, ax, step=step, captions=captions)

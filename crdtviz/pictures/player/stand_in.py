@@ -36,13 +36,14 @@ def timeline(
     *,
     states: bool | Literal["fields"] = False,
     versions: Versions | None = None,
+    captions: bool = True,
 ) -> Any:
     """Draw a timeline as `figures.timeline` does. Without an `ax`, states are an SVG, and a recording is a player."""
     checked = figure_traces(traces, ax, versions)
     if isinstance(traces, Recorded) and ax is None and not states:
         return TimelinePlayer(traces, versions=versions, end=True, explain="nothing")  # like the figure, no cause
     if states and ax is None:
-        return TimelineFigure(TimelineSheet(checked, states))
+        return TimelineFigure(TimelineSheet(checked, states, captions=captions))
     from .. import figures  # if the browser has not loaded matplotlib, the error says what to import
 
-    return figures.timeline(checked, ax, states=states)
+    return figures.timeline(checked, ax, states=states, captions=captions)
