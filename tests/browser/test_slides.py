@@ -49,6 +49,14 @@ EACH_PRESS = f"""() => {{
   return found;
 }}"""
 
+# Types votes into every slide: the first answer gets a number, and each other answer gets another one.
+VOTE = """([first, other]) => {
+  for (const field of document.querySelectorAll(".answers input")) {
+    field.value = field.parentNode.matches(":first-child") ? first : other;
+    field.dispatchEvent(new Event("input", {bubbles: true}));
+  }
+}"""
+
 
 @pytest.fixture(scope="module")
 def folder(tmp_path_factory):
@@ -93,6 +101,17 @@ def test_a_clicker_leads_through_a_class(projector, folder, name, width, height)
         assert not covered, f"slide {number + 1} never shows its answer"
     assert votes == answers == sum("vote" in entry for entry in CLASSES[name]["slides"]) > 0
     assert {url.partition("#")[0] for url in asked} == {(folder / f"{name}.html").as_uri()}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", CLASSES)
+@pytest.mark.parametrize("votes", [("120", "0"), ("7", "7")], ids=["unanimous", "even"])
+def test_votes_push_nothing_off_a_slide(projector, folder, name, votes):
+    projector.goto((folder / f"{name}.html").as_uri())
+    projector.wait_for_function("fitted.size == slides.length")
+    projector.evaluate(VOTE, votes)
+    assert all(projector.locator(".share").all_text_contents())
+    assert [state["cut"] for state in projector.evaluate(EACH_PRESS) if state["cut"]] == []
 
 
 @pytest.mark.slow
