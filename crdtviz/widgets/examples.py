@@ -20,6 +20,12 @@ OUR_SCHEDULES = {
     "departed member stale report is ignored": "add a x; ack c a; depart c; rem a x; a -> b; ack b a; purge a",
     "observer outside membership is ignored": "add a x; observe obs a; rem a x; a -> b; ack b a; purge a",
 }
+_DIFFERENCES = {  # where our schedule gives another result than the table of cases
+    "gaps stay in the cloud": (
+        "They also use our add, which can reuse a dot that has stayed in the cloud. "
+        "A version can fail here for that reason alone, although it passes the case in the table."
+    ),
+}
 
 
 class Example(NamedTuple):
@@ -70,4 +76,6 @@ def published_examples(data_type: str | Family) -> Iterator[tuple[str, Example]]
             steps = OUR_SCHEDULES[case.case]
             replicas = sorted(named_replicas(steps, family.events))
             remark = f"These steps are ours, because {case.record} gives this case as states."
+            if case.case in _DIFFERENCES:
+                remark += f" {_DIFFERENCES[case.case]}"
             yield f"Our steps for {case.record}: {case.case}", Example(steps, replicas, remark)

@@ -7,8 +7,9 @@ from types import SimpleNamespace
 
 import pytest
 
-from crdtviz import FAMILIES, Player, Playground, ScheduleError, Walkthrough, Workshop
-from crdtviz.records.cases import RECORDS, SOLVES, fixtures
+from crdtviz import FAMILIES, Player, Playground, ScheduleError, Trace, Walkthrough, Workshop
+from crdtviz.records.cases import RECORDS, SOLVES, fixtures, run_cases
+from crdtviz.widgets.examples import published_examples
 from crdtviz.widgets.walkthrough import COUNTEREXAMPLE, EDITED, FIRST, PROMPT, REFUSED, REMOVE
 from tests import says
 from tests.cases import everyday, slow_except
@@ -374,3 +375,14 @@ def test_edits_of_the_same_steps_add_no_examples():
     walkthrough.then.value = ("merge", "mia", "noah")
     walkthrough.steps.value += "; write noah Lake"
     assert walkthrough.example.options == labels
+
+
+@pytest.mark.parametrize("family", ["causal_context", "tombstone_gc"])
+@pytest.mark.parametrize("version", ["broken", "attempt", "fixed"])
+def test_an_example_says_if_a_version_fails_it_but_passes_its_published_case(family, version):
+    cases = run_cases(family, FAMILIES[family].version(version))
+    passes = {case.case: result.value == case.expected for case, result in cases if case.variant == 1}
+    for label, example in published_examples(family):
+        _, _, case = label.partition(": ")
+        if passes[case] and Trace(family, version, example.steps).fails("own"):
+            assert says(example.remark, "our add … passes")
