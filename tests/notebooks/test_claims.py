@@ -710,3 +710,10 @@ def test_broken_stands_for_expiring_tombstones_only_without_an_ack_from_the_abse
     schedule = f"add server x; server -> phone; {ack} rem server x; purge server; phone -> server"
     trace = Trace("tombstone_gc", "broken", schedule)
     assert ("x" in trace.view(len(trace), "server")) == comes_back
+
+
+def test_08_an_initial_text_that_both_insert_appears_twice():
+    inserts = "insert ana 0 h; insert ana 1 i; insert ben 0 h; insert ben 1 i"
+    (result,), (other,) = Trace("text", "fixed", f"{inserts}; ana -> ben; ben -> ana").views(-1)
+    assert result == other
+    assert f"*{result}*" in folded_answer("08", "initial text")
