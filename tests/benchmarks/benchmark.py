@@ -8,6 +8,7 @@ python -m tests.benchmarks.benchmark input   # whether the time to read a line g
 python -m tests.benchmarks.benchmark long    # whether anything piles up in long use
 python -m tests.benchmarks.benchmark mutants # which faults in right classes the search misses
 python -m tests.benchmarks.benchmark site    # what a visit of the web site costs
+python -m tests.benchmarks.benchmark sizes   # how long it takes to run and draw schedules of three sizes
 python -m tests.benchmarks.benchmark tabs    # what it costs to open five lessons in one window
 python -m tests.benchmarks.benchmark timelines  # how long a timeline takes, with and without states
 """
@@ -35,6 +36,7 @@ from tests.benchmarks import (
     long_use,
     mutated_classes,
     open_lessons,
+    sizes,
     timelines,
     visits,
 )
@@ -198,6 +200,7 @@ if __name__ == "__main__":
         "long": long_use.main,
         "mutants": mutated_classes.main,
         "site": visits.main,
+        "sizes": sizes.main,
         "tabs": open_lessons.main,
         "timelines": timelines.main,
     }
