@@ -6,14 +6,15 @@ A dot with a high number causes a loss only after many adds, so the check also l
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Collection, Iterator, Sequence
 from copy import deepcopy
 from itertools import chain, combinations, islice, product
+from types import CodeType, FunctionType
 from typing import Any, NamedTuple
 
 from ..base.guard import Case, Result, guarded, users_call
 from ..base.tracebacks import describe, loop_line
-from ..base.values import written
+from ..base.values import SIMPLE, written
 from ..models.causal_context import DeltaFixed, DeltaSet
 from ..runs.prints import prints
 from ..runs.storage import containers
@@ -92,14 +93,14 @@ def check_remove(design: type, seconds: float) -> Report:
 
     answer = _Answer(design, seconds)
     problem = _trace(DeltaFixed, _PROBLEM_1)
-    class_data = _class_data(design)
+    shared = _shared_data(design)
     result = answer.run(problem.schedule, _end_of_problem_1)
     if result.failed:
         return _failure(answer, problem.schedule, _broken_requirement, result)
     end = result.value
     if end == _end_of_problem_1(problem):  # as after "Run All Cells", where a counterexample would answer problem 1
         return Report(reason=_UNCHANGED, printed=_printed(design, problem.schedule))
-    if evidence := _data_outside(answer, class_data):
+    if evidence := _data_outside(answer, shared):
         return Report(reason=_OUTSIDE, remarks=[evidence])
 
     for schedule, examine in _tests(answer, problem.schedule):
@@ -155,22 +156,43 @@ def _broken_requirement(trace: Trace) -> list[str]:
     return []
 
 
-def _class_data(design: type) -> dict[str, str]:
-    """Return the attributes of a class and its mutable default arguments as text, each by its description."""
+def _shared_data(design: type) -> dict[str, str]:
+    """Return the attributes, default arguments and global variables of a class as text, each by its description."""
     data = dict(containers(design))
     for name, held in vars(design).items():
         if not name.startswith("__"):
             data[f"the class attribute `{name}`"] = held
+        if isinstance(held, FunctionType):
+            data |= _global_data(held)
     return {place: written(held).text for place, held in data.items()}
 
 
-def _data_outside(answer: _Answer, class_data: dict[str, str]) -> str:
+def _global_data(function: FunctionType) -> dict[str, Any]:
+    """Return the collections and simple values that a function or its helpers use, each by its description."""
+    data = {}
+    unvisited = dict(function.__globals__)
+    pending = [function.__code__]
+    while pending:
+        code = pending.pop()
+        pending += [inner for inner in code.co_consts if isinstance(inner, CodeType)]
+        for name in code.co_names:
+            if name not in unvisited:
+                continue
+            held = unvisited.pop(name)
+            if isinstance(held, FunctionType):
+                pending.append(held.__code__)
+            elif isinstance(held, (Collection, *SIMPLE)):  # other objects, such as a logger, may have a cache
+                data[f"the global variable `{name}`"] = held
+    return data
+
+
+def _data_outside(answer: _Answer, before: dict[str, str]) -> str:
     """Return the evidence that a design remembers something outside its replicas, such as a counter; or "".
 
-    class_data: what the class held before its first run.
+    before: its `_shared_data` before its first run.
     """
-    for place, text in _class_data(answer.design).items():
-        if text != class_data.get(place):
+    for place, text in _shared_data(answer.design).items():
+        if text != before.get(place):
             return f"It changes {place}."
     subject = Subject(FAMILY, answer.design, "shows")
     names, notes = _GROUPS[0]

@@ -8,7 +8,7 @@ from crdtviz import Exercise, Trace
 from crdtviz.models import DeltaFixed
 from tests import says
 from tests.notebooks import removes
-from tests.notebooks.cells import Sources
+from tests.notebooks.cells import Sources, variables
 from tests.notebooks.designs import NumberedRemoves
 from tests.notebooks.lessons import LESSONS
 from tools.shared.lessons import execute
@@ -108,7 +108,7 @@ def test_a_remove_that_marks_only_its_last_two_dots_leads_to_equal_contexts_with
 @pytest.mark.parametrize("place", ["class", "table", "default", "iterator", "global"])
 def test_marks_that_are_numbered_outside_the_replica_are_rejected(place):
     iterator = count(1)
-    variables = {"removes": 0}
+    totals = {"removes": 0}
 
     class NumbersOutside(removes.ExtraDots):
         counter = 0
@@ -125,7 +125,7 @@ def test_marks_that_are_numbered_outside_the_replica_are_rejected(place):
             elif place == "iterator":
                 number = next(iterator)
             else:
-                number = variables["removes"] = variables["removes"] + 1
+                number = totals["removes"] = totals["removes"] + 1
             return {("removed", number)}
 
     assert says(verdict(NumbersOutside), "✗ … outside its replica")
@@ -140,6 +140,46 @@ def test_a_counter_on_the_class_is_named_even_if_no_dot_depends_on_it():
             return super().rem(element)
 
     assert says(verdict(Counts), "✗ … outside its replica … `calls`")
+
+
+WITH_GLOBALS = """
+import logging
+from tests.notebooks.designs import NumberedRemoves
+
+log, calls, names, logger = [], 0, {{"ana": "Ana"}}, logging.Logger("removes")
+
+def note(element):
+    log.append(element)
+
+class WithGlobals(NumberedRemoves):
+    def rem(self, element):
+        global calls
+        {}
+        return super().rem(element)
+"""
+
+
+def with_globals(statement):
+    """Return a right design that also runs a statement in each remove."""
+    return variables(WITH_GLOBALS.format(statement))["WithGlobals"]
+
+
+@pytest.mark.parametrize(
+    ("statement", "name"),
+    [
+        ("log.append(element)", "log"),
+        ("note(element)", "log"),
+        ("[log.append(dot) for dot in self.dots]", "log"),
+        ("calls += 1", "calls"),
+    ],
+)
+def test_a_global_variable_is_named_even_if_no_dot_depends_on_it(statement, name):
+    assert says(verdict(with_globals(statement)), f"✗ … outside its replica … `{name}`")
+
+
+@pytest.mark.slow
+def test_a_remove_may_read_a_global_variable_and_use_a_logger():
+    assert Exercise("remove", with_globals("logger.debug(names.get(self.me))")).solved
 
 
 def test_a_change_to_another_method_is_rejected():
