@@ -152,8 +152,11 @@ def _more_than_tags(design: type) -> list[str]:
     two = ["mia", "noah"]
     if size(two, 40) - size(two, 20) >= 20:
         growth = "Your class stores more after each write, although the old values are replaced."
-    elif size(_WRITERS, 2) > 3 * size(_WRITERS[:12], 2):  # with tags, twice the writers need twice the room
-        growth = "With twice as many concurrent writers, your class stores more than three times as much."
+    elif size(_WRITERS, 2) > 3 * size(_WRITERS[:12], 2):
+        growth = (
+            "Twice as many concurrent writers should need about twice the room, but your class needs more than three "
+            "times as much. Check whether each value stores something about every writer."
+        )
     else:
         return []
     example = _after_rounds(design, two, 2)
