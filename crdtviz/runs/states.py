@@ -41,7 +41,7 @@ def states(trace: Trace) -> list[dict[str, str]]:
 
 
 def may_have_changed(trace: Trace, k: int, name: str) -> bool:
-    """Return whether a replica takes part in step k. Otherwise, it is the same object as before. The start counts."""
+    """Return whether step k has made a new copy of a replica, as it does for those that take part. True for k = 0."""
     if k == 0:
         return True
     before, after = trace.worlds[k - 1 : k + 1]

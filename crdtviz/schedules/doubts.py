@@ -66,7 +66,7 @@ class Step(NamedTuple):
         return self._replace(text=self.text or text)
 
     def guessed(self) -> Step:
-        """Return the step with the one who acts as an unlikely name."""
+        """Return a copy of the step in which the word for the acting replica is unlikely to be a name."""
         lowered = [Trust.UNLIKELY if trust == Trust.ACTOR else trust for trust in self.trust]
         return self._replace(trust=lowered)
 
@@ -279,7 +279,7 @@ class Names:
         return ("", True) if mention.role == MAP_VALUE else self.about_an_item(mention)
 
     def about_a_replica(self, mention: Mention) -> tuple[str, bool]:
-        """Do the same for a replica."""
+        """Return the `doubt` about a word that was read as a replica."""
         name, role, trust, step = mention
         if self.first[name].role not in REPLICA_ROLES:
             roles = {use.role for use in self.replicas[name] if use.trust > Trust.GUESS}
@@ -300,7 +300,7 @@ class Names:
         return "occurs nowhere else as a replica", True
 
     def about_an_item(self, mention: Mention) -> tuple[str, bool]:
-        """Do the same for an element or a value."""
+        """Return the `doubt` about a word that was read as an element or a value."""
         name, role, _, step = mention
         if self.first[name].role in REPLICA_ROLES:
             return "is also a replica", role == "letter" or _in_our_words(step)

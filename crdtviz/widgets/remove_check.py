@@ -168,7 +168,7 @@ def _shared_data(design: type) -> dict[str, str]:
 
 
 def _global_data(function: FunctionType) -> dict[str, Any]:
-    """Return the collections and simple values that a function or its helpers use, each by its description."""
+    """Return the global variables that a function or its helpers use, if they hold a collection or a simple value."""
     data = {}
     unvisited = dict(function.__globals__)
     pending = [function.__code__]
@@ -181,7 +181,7 @@ def _global_data(function: FunctionType) -> dict[str, Any]:
             held = unvisited.pop(name)
             if isinstance(held, FunctionType):
                 pending.append(held.__code__)
-            elif isinstance(held, (Collection, *SIMPLE)):  # other objects, such as a logger, may have a cache
+            elif isinstance(held, (Collection, *SIMPLE)):  # a logger, for example, changes its cache when it is used
                 data[f"the global variable `{name}`"] = held
     return data
 

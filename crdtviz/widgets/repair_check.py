@@ -154,8 +154,8 @@ def _more_than_tags(design: type) -> list[str]:
         growth = "Your class stores more after each write, although the old values are replaced."
     elif size(_WRITERS, 2) > 3 * size(_WRITERS[:12], 2):
         growth = (
-            "Twice as many concurrent writers should need about twice the room, but your class needs more than three "
-            "times as much. Check whether each value stores something about every writer."
+            "With twice as many concurrent writers, a replica should store about twice as much. Yours stores more "
+            "than three times as much. Check whether each value stores something about every writer."
         )
     else:
         return []

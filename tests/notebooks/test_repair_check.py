@@ -10,6 +10,7 @@ from tests import says
 from tests.notebooks.cells import Sources
 from tests.notebooks.designs import OnePair, OrderedPair, TaggedValues
 from tests.notebooks.lessons import LESSONS
+from tests.search.classes import right_mv_dotted
 from tools.shared.lessons import execute
 
 
@@ -95,31 +96,6 @@ class KeyedByKind(OrderedPair):
         self.latest[item, is_add] = max(time, self.latest.get((item, is_add), 0))
 
 
-class ValueForEachWriter:
-    """Has no separate tags: the tag of a value is its writer's entry in the vector."""
-
-    def __init__(self, me, members):
-        self.me = me
-        self.vector = dict.fromkeys(members, 0)
-        self.values = {}
-
-    def write(self, value):
-        self.vector[self.me] += 1
-        self.values = {self.me: value}
-
-    def merge(self, source):
-        for name, number in source.vector.items():
-            is_replaced = number >= self.vector[name] and name not in source.values
-            if is_replaced:
-                self.values.pop(name, None)
-            elif number > self.vector[name]:
-                self.values[name] = source.values[name]
-            self.vector[name] = max(number, self.vector[name])
-
-    def view(self):
-        return sorted(self.values.values())
-
-
 class KeepsReplacedTags(TaggedValues):
     def __init__(self, me, members):
         super().__init__(me, members)
@@ -135,7 +111,7 @@ RIGHT = [
     ("one-pair", OneNumber),
     ("one-pair", InOneOfTwoTables),
     ("one-vector", TaggedValues),
-    ("one-vector", ValueForEachWriter),
+    ("one-vector", right_mv_dotted.Subject),  # the tag of a value is its writer's entry in the vector
 ]
 TOO_LARGE = [
     ("one-pair", LwwFixed),
