@@ -10,7 +10,7 @@ from ..base.words import series
 from ..runs.causes import remembered
 from ..runs.storage import extra_run
 from ..runs.trace import Trace
-from .fields import FieldHistory, Row, Table, fields_in_run
+from .fields.rows import FieldHistory, Row, Table, fields_in_run
 from .replicas import Replay, field_history
 
 _EMPTY = [Row("empty", "none")]

@@ -31,7 +31,7 @@ from ..types.family import Version
 from ..types.operations import Logged
 from ..types.replica import World
 from ..types.roles import IMPLICIT, refusal
-from .fields import FieldHistory, Snapshots, fields_in_run, snapshot
+from .fields.rows import FieldHistory, Snapshots, fields_in_run, snapshot
 from .graphs.drawing import MOST_STEPS
 from .player import Player
 from .replicas import Replay

@@ -10,7 +10,7 @@ from ..runs.trace import Trace
 from ..schedules.events import Event
 from ..types import FAMILIES
 from ..types.family import THREE, Version
-from .fields import FieldHistory, fields_in_run
+from .fields.rows import FieldHistory, fields_in_run
 
 
 class Replay(RecordedTrace):

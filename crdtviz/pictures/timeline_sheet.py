@@ -15,7 +15,7 @@ from ..base.words import series
 from ..runs.trace import Trace
 from ..types.notation import initials
 from .colours import replica_colours
-from .fields import GONE, Row, Table
+from .fields.rows import GONE, Row, Table
 from .graphs.boxes import Content, heading, words
 from .graphs.labels import badge, evidence_lines
 from .graphs.legend import BOX, LINE, MISSING_DATA, WRONG_DATA, Symbol, field_symbols, legend_shapes

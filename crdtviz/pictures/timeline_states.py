@@ -18,7 +18,7 @@ from ..runs.wording import items
 from ..types.notation import Position, Rows, detail
 from ..types.roles import gone
 from .field_comparison import FieldComparison
-from .fields import Table, in_words
+from .fields.rows import Table, in_words
 from .graphs.boxes import FrozenRows, replica_rows, stored_rows, view_rows
 from .graphs.captions import step_action
 from .graphs.column import find_fault, wrong_fields

@@ -14,8 +14,8 @@ from typing import Any, NamedTuple
 
 from ..base.guard import Case, Result, guarded, users_call
 from ..base.tracebacks import describe, loop_line
-from ..base.values import SIMPLE, written
 from ..models.causal_context import DeltaFixed, DeltaSet
+from ..pictures.fields.values import SIMPLE, written
 from ..runs.prints import prints
 from ..runs.storage import containers
 from ..runs.trace import Trace

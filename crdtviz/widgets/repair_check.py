@@ -14,8 +14,8 @@ from typing import NamedTuple
 
 from ..base.guard import guarded, users_call
 from ..base.tracebacks import describe
-from ..base.values import written
 from ..base.words import series
+from ..pictures.fields.values import written
 from ..runs.trace import Trace
 from ..schedules.events import Event
 from ..search.shrink import endless

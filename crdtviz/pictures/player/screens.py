@@ -11,7 +11,7 @@ from ...runs.diagnosis import must_only_agree
 from ...runs.trace import Trace
 from ...schedules.events import Event
 from ...types.notation import Tombstone
-from ..fields import GONE, Row, Table
+from ..fields.rows import GONE, Row, Table
 from ..messages import removals
 from ..replicas import field_history
 

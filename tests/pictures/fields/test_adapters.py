@@ -10,7 +10,7 @@ import pytest
 
 from crdtviz import Recording, Trace
 from crdtviz.models import OrFixed
-from crdtviz.pictures.fields import FieldHistory, snapshot
+from crdtviz.pictures.fields.rows import FieldHistory, snapshot
 from crdtviz.pictures.replicas import field_history
 from crdtviz.pictures.timeline_states import StateTimeline
 from crdtviz.types.operations import without_log

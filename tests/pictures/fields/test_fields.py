@@ -19,7 +19,7 @@ import pytest
 
 from crdtviz import Player, Recording, ScheduleWarning, Trace, timeline
 from crdtviz.models import GcFixed
-from crdtviz.pictures.fields import MOST_ROWS, FieldHistory, snapshot
+from crdtviz.pictures.fields.rows import MOST_ROWS, FieldHistory, snapshot
 from crdtviz.pictures.player.screens import storage
 from crdtviz.pictures.replicas import field_history
 from crdtviz.pictures.timeline_states import StateTimeline

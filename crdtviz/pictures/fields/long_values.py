@@ -6,7 +6,7 @@ import re
 from collections.abc import Collection, Iterator
 from zlib import crc32
 
-from ..base.words import printable
+from ...base.words import printable
 
 ID = re.compile(r"[\da-f][\da-f-]{23,}", re.IGNORECASE)  # such as a UUID or a hash; a time or a float is shorter
 _SHORTEST_PREFIX = 6

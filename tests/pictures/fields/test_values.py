@@ -11,7 +11,7 @@ import numpy as np
 import pycrdt
 import pytest
 
-from crdtviz.base.values import written
+from crdtviz.pictures.fields.values import written
 
 
 @dataclass(frozen=True, slots=True)

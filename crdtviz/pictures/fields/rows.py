@@ -8,15 +8,15 @@ from copy import copy
 from difflib import SequenceMatcher
 from typing import Any, NamedTuple
 
-from ..base.values import Entry, Written, consists_of_fields, named_fields, written
-from ..base.words import common_start, series
-from ..models.tombstone_gc import TombstoneGc
-from ..runs.causes import remembered
-from ..runs.trace import Trace
-from ..runs.world import PRIME
-from ..types.operations import without_log
-from ..types.subclasses import overridden
+from ...base.words import common_start, series
+from ...models.tombstone_gc import TombstoneGc
+from ...runs.causes import remembered
+from ...runs.trace import Trace
+from ...runs.world import PRIME
+from ...types.operations import without_log
+from ...types.subclasses import overridden
 from .long_values import ID, unique_length, with_short_ids, without_middle
+from .values import Entry, Written, consists_of_fields, named_fields, written
 
 MOST_ROWS = 8  # for one field
 SHORT = 60  # a vector or a tuple of up to this many characters stays in one row
