@@ -82,7 +82,7 @@ def forever(monkeypatch):
             time.sleep(0.01)
             elapsed += 0.01
 
-    monkeypatch.setattr("crdtviz.base.limits.clock", lambda: elapsed)
+    monkeypatch.setattr("crdtviz.user_code.limits.clock", lambda: elapsed)
     return wait
 
 

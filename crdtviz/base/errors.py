@@ -2,19 +2,21 @@
 
 from __future__ import annotations
 
+import os
 import sys
 import warnings
 from collections.abc import Iterable, Sequence, Sized
 from numbers import Integral, Real
+from pathlib import Path
 from types import FrameType
 from typing import Any
 
 from .messages import combined, message_of
-from .tracebacks import OURS
 from .words import listed, short
 
 CHARACTERS = 200  # most characters in a name
 LARGEST = 2**63 - 1  # other languages and JSON readers cannot hold more
+OURS = str(Path(__file__).parents[1]) + os.sep  # the folder of this package
 
 
 class Place(str):

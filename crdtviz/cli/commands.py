@@ -13,8 +13,6 @@ from pathlib import Path
 from typing import Any, BinaryIO
 
 from ..base.errors import ScheduleError, pick
-from ..base.guard import Outcome, Result, guarded
-from ..base.limits import now
 from ..base.words import amount, short
 from ..homework.score import marks, table
 from ..pictures.graphs.drawing import why_not_drawn
@@ -41,6 +39,8 @@ from ..search.shrink import endless
 from ..search.stopping import Tally
 from ..types import find
 from ..types.family import Version
+from ..user_code.guard import Outcome, Result, guarded
+from ..user_code.limits import now
 from .terminal import progress_bar, progress_line, warnings_on
 
 SECONDS = 20  # for a run, and for a hunt that finds nothing

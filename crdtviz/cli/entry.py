@@ -10,10 +10,10 @@ import argparse
 import sys
 
 from ..base.errors import ScheduleError
-from ..base.guard import guarded
-from ..base.tracebacks import describe
 from ..base.words import plain_spaces, printable
 from ..search.stopping import Tally
+from ..user_code.guard import guarded
+from ..user_code.tracebacks import describe
 from .commands import when
 from .lab import join_values, open_lab
 from .options import parser

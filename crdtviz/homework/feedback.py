@@ -11,9 +11,7 @@ from jinja2 import FileSystemLoader
 from markupsafe import Markup
 
 from ..base.errors import ScheduleError
-from ..base.guard import Case, Outcome, guarded
 from ..base.messages import kinds, message_of, without_kinds
-from ..base.tracebacks import describe
 from ..pictures.arguments import STEPS
 from ..pictures.player import Player
 from ..pictures.player.pages import PAGES
@@ -25,6 +23,8 @@ from ..search.judge import Judge
 from ..search.shrink import shrink
 from ..types import Family, find
 from ..types.playlist import task
+from ..user_code.guard import Case, Outcome, guarded
+from ..user_code.tracebacks import describe
 from .exam import ELEMENTS, NAMES, PARTS, SECONDS, Test, total
 
 TEMPLATES = PAGES.overlay(loader=FileSystemLoader(Path(__file__).parent))

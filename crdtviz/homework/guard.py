@@ -19,10 +19,10 @@ from time import monotonic
 from types import FrameType, FunctionType
 from typing import Any, NoReturn
 
-from ..base.copies import Freezer
-from ..base.tracebacks import describe, users_line
 from ..runs.storage import containers, refill
 from ..types.displays import ITEMS, Display
+from ..user_code.copies import Freezer
+from ..user_code.tracebacks import describe, users_line
 
 LINES = 20_000  # that one call may run; usually there are fewer than a hundred
 MEMORY = 2 << 30  # bytes

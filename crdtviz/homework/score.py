@@ -5,9 +5,7 @@ from __future__ import annotations
 from math import inf
 from typing import Any
 
-from ..base.copies import stored_size
 from ..base.errors import ScheduleError
-from ..base.guard import Case, Outcome, Result, goes_wrong, guarded, users_call
 from ..records.cases import RECORDS, answers
 from ..runs.laws import LAWS
 from ..runs.network import Network
@@ -22,6 +20,8 @@ from ..search.trial import Subject, failure
 from ..types import Family, find
 from ..types.family import Version
 from ..types.operations import without_log
+from ..user_code.copies import stored_size
+from ..user_code.guard import Case, Outcome, Result, goes_wrong, guarded, users_call
 
 SECONDS = 20  # for each stage
 TURN = (  # the steps that are repeated to measure growth

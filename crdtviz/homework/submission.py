@@ -13,11 +13,9 @@ from pathlib import Path
 from types import ModuleType
 from typing import Any, NamedTuple
 
-from ..base import limits, messages
+from ..base import messages
 from ..base.decoding import decoded
 from ..base.errors import ScheduleError
-from ..base.guard import guarded, users_call
-from ..base.tracebacks import describe
 from ..base.words import capitalized, series
 from ..runs.possible import first_schedule
 from ..runs.trace import Trace
@@ -26,6 +24,9 @@ from ..search.loading import package_for
 from ..search.random_runs import until_wrong
 from ..search.user_classes import calls, lacking
 from ..types import Family, find
+from ..user_code import limits
+from ..user_code.guard import guarded, users_call
+from ..user_code.tracebacks import describe
 from . import sandbox
 from .cells import code_cells
 from .classes import Definitions, is_empty

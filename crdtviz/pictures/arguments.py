@@ -11,7 +11,6 @@ from copy import copy
 from typing import Any, NamedTuple, Protocol, runtime_checkable
 
 from ..base.errors import ScheduleError, bounded
-from ..base.guard import Case
 from ..base.words import series, short
 from ..runs.run import LONG
 from ..runs.trace import Trace
@@ -19,6 +18,7 @@ from ..schedules.events import Event
 from ..schedules.reading import read_schedule, replicas_or_named
 from ..types import FAMILIES, Family, find
 from ..types.family import Version, Versions, labelled_versions
+from ..user_code.guard import Case
 from .replicas import Recorded, Replay, as_trace, refuse_beside_recording, refuse_replicas, refuse_version
 
 STEPS, PEOPLE = LONG, 8  # most events and replicas in a picture: drawing time grows with the square

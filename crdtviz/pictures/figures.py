@@ -6,11 +6,11 @@ from base64 import b64encode
 from pathlib import Path
 from typing import Any, Literal
 
-from ..base.browser import loading
 from ..base.errors import ScheduleError
 from ..base.words import short
 from ..runs.states import states
 from ..types.family import Versions
+from ..user_code.browser import loading
 from .arguments import Traces, figure_traces
 from .graphs.drawing import why_not_drawn
 from .graphs.focus import figure_graphs

@@ -14,9 +14,7 @@ from contextlib import contextmanager
 from functools import wraps
 from typing import Any, NamedTuple
 
-from ..base.copies import Freezer
 from ..base.errors import ScheduleError, bounded, located, warn
-from ..base.limits import captured
 from ..base.words import series, short, shown, steps
 from ..models.common import fields_of
 from ..runs.run import Run
@@ -31,6 +29,8 @@ from ..types.family import Version
 from ..types.operations import Logged
 from ..types.replica import World
 from ..types.roles import IMPLICIT, refusal
+from ..user_code.copies import Freezer
+from ..user_code.limits import captured
 from .fields.rows import FieldHistory, Snapshots, fields_in_run, snapshot
 from .graphs.drawing import MOST_STEPS
 from .player import Player

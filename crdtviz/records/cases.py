@@ -7,13 +7,13 @@ from importlib.resources import files
 from typing import Any, NamedTuple
 
 from ..base.errors import pick
-from ..base.guard import Result, guarded, users_call
-from ..base.tracebacks import describe
 from ..runs.trace import Trace
 from ..runs.world import views
 from ..types import Family, find, name_of_type, without_network
 from ..types.family import Version
 from ..types.subclasses import kind_of, overridden
+from ..user_code.guard import Result, guarded, users_call
+from ..user_code.tracebacks import describe
 from .arguments import check_arguments
 
 RECORDS = {  # family -> name of its record, in the order of the lessons

@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Any, NamedTuple
 
-from ..base.guard import Result
 from ..base.words import shown
 from ..runs.wording import contrast, items
 from ..schedules.writing import sentence
+from ..user_code.guard import Result
 from .cases import Fixture, as_answer
 
 MOST = 3  # how many failed tests are shown

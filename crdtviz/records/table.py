@@ -6,10 +6,10 @@ from collections.abc import Sequence
 from typing import NamedTuple
 
 from ..base.errors import ScheduleError, pick
-from ..base.guard import guarded
 from ..pictures.player.pages import PAGES, CellOutput, render
 from ..types import Family, find
 from ..types.family import THREE, Versions, labelled_versions
+from ..user_code.guard import guarded
 from .cases import RECORDS, VARIANTS, name_in_records, run_cases
 from .failed_tests import Difference, differences, expected_answer, steps_of
 

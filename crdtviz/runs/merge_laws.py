@@ -10,10 +10,10 @@ from collections.abc import Iterator
 from itertools import permutations
 from typing import Any, NamedTuple
 
-from ..base.copies import Freezer
-from ..base.guard import guarded, users_call
 from ..base.messages import Message, combined
 from ..models.common import fields_of
+from ..user_code.copies import Freezer
+from ..user_code.guard import guarded, users_call
 from .states import attribute_text, state_of
 from .trace import Trace
 from .wording import contrast, items

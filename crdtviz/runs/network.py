@@ -6,12 +6,12 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from functools import cached_property
 
-from ..base.copies import Freezer
 from ..schedules.events import Event
 from ..types import Family
 from ..types.causal_context import check_delta
 from ..types.replica import World
 from ..types.roles import call_method
+from ..user_code.copies import Freezer
 from .clocks import stamped
 from .world import call_parts, copied, identities, next_delta
 

@@ -7,12 +7,12 @@ from __future__ import annotations
 
 from typing import Any
 
-from ..base.guard import Case, guarded, users_call
-from ..base.limits import captured
 from ..models.common import Printable
 from ..schedules.writing import sentence
 from ..types import Family
 from ..types.operations import original
+from ..user_code.guard import Case, guarded, users_call
+from ..user_code.limits import captured
 from .run import Run
 
 SECONDS = 1  # for the whole schedule

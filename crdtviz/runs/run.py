@@ -9,7 +9,6 @@ from functools import cached_property, partial
 from typing import Any, NamedTuple, Self
 
 from ..base.errors import ScheduleError, located, pick
-from ..base.guard import Case, record_origin
 from ..base.messages import Fact
 from ..schedules.events import Event, event_place
 from ..schedules.writing import plot, sentence
@@ -20,6 +19,7 @@ from ..types.roles import gone, refusal
 from ..types.subclasses import kind_of
 from ..types.text import has_letter_ids, letters_with_ids
 from ..types.text_judge import Mistake, TextJudge
+from ..user_code.guard import Case, record_origin
 from .laws import LAWS, Knowledge, diverged
 from .network import Network
 from .world import as_version, copied, identities, new_world

@@ -10,14 +10,14 @@ from inspect import signature
 from types import FunctionType
 from typing import Any
 
-from ..base.copies import stored_size
-from ..base.guard import Case, guarded
-from ..base.limits import TooLong
-from ..base.surroundings import Use, stopped_clock, uses
-from ..base.tracebacks import describe
 from ..schedules.events import Event
 from ..types import Family
 from ..types.operations import original
+from ..user_code.copies import stored_size
+from ..user_code.guard import Case, guarded
+from ..user_code.limits import TooLong
+from ..user_code.surroundings import Use, stopped_clock, uses
+from ..user_code.tracebacks import describe
 from .run import Run, UsersCode
 from .wording import contrast
 

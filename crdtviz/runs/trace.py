@@ -11,7 +11,6 @@ from math import inf
 from typing import Any, Self
 
 from ..base.errors import check_seconds, located, pick
-from ..base.guard import in_time
 from ..base.words import amount, series
 from ..schedules.events import Event, event_place, with_common
 from ..schedules.reading import read_schedule, replicas_or_named
@@ -19,6 +18,7 @@ from ..schedules.writing import worded
 from ..types import Family, find
 from ..types.family import Version
 from ..types.operations import Logged, sends_operations
+from ..user_code.guard import in_time
 from .causes import ExplainedRun
 from .clocks import stamped, with_clocks
 from .deliveries import arrivals

@@ -5,13 +5,13 @@ from __future__ import annotations
 from collections.abc import Collection, Sequence
 from typing import Any
 
-from ..base.copies import Freezer
 from ..models.common import fields_of
 from ..schedules.events import Event
 from ..types import Family
 from ..types.displays import ITEMS, Display
 from ..types.replica import Replica, World
 from ..types.roles import gone
+from ..user_code.copies import Freezer
 
 PRIME = "\u2032"
 

@@ -10,7 +10,6 @@ from collections.abc import Collection, Iterator, Sequence
 from functools import partial
 from itertools import pairwise
 
-from ..base.guard import Case, Outcome, guarded, users_call
 from ..base.messages import Message, combined, kinds, omitting
 from ..base.words import series
 from ..runs.merge_laws import violated_law
@@ -24,6 +23,7 @@ from ..schedules.writing import sentence
 from ..types import KNOWN, Family, find, name_of_type
 from ..types.operations import Logged
 from ..types.subclasses import kind_of
+from ..user_code.guard import Case, Outcome, guarded, users_call
 from .found import Found
 from .simplify import arguments, circumstances
 from .swarm import Names, more_replicas, short_runs

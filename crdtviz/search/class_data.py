@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any
 
-from ..base.guard import never_fails
 from ..base.messages import Message
 from ..runs.storage import containers, refill
+from ..user_code.guard import never_fails
 
 
 def shared_container(version: type, fails: Callable[[], object]) -> str:

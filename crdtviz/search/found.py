@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from typing import Any, NamedTuple
 
-from ..base.guard import Case, Outcome
 from ..base.words import amount, plain_spaces, printable, steps
 from ..runs.clocks import wrong_clock
 from ..runs.storage import STORAGE_LAWS
@@ -13,6 +12,7 @@ from ..runs.verdicts import divergence, shown_steps, wrong_screens
 from ..schedules.events import Event
 from ..schedules.writing import plot, sentence
 from ..types import name_of_type
+from ..user_code.guard import Case, Outcome
 from .regression import name_of_version, regression_test
 from .trial import Subject
 

@@ -6,9 +6,7 @@ from collections.abc import Collection, Mapping, Sequence
 from functools import partial
 from typing import Any
 
-from ..base.callbacks import with_four_arguments
 from ..base.errors import ScheduleError, check_integer, check_seconds, pick
-from ..base.guard import Outcome
 from ..base.messages import combined
 from ..base.words import amount
 from ..runs.clocks import with_clocks
@@ -18,6 +16,8 @@ from ..types import Family, find
 from ..types.family import Version
 from ..types.operations import Logged
 from ..types.subclasses import kind_of
+from ..user_code.callbacks import with_four_arguments
+from ..user_code.guard import Outcome
 from .exhaustive import Progress, deepest, shortest
 from .found import Found, for_users, nothing_found
 from .reliance import reliance

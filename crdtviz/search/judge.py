@@ -7,10 +7,7 @@ from dataclasses import replace
 from math import inf
 from typing import NamedTuple
 
-from ..base.callbacks import with_four_arguments
 from ..base.errors import check_seconds
-from ..base.guard import Case, Outcome, guarded, users_call
-from ..base.limits import now
 from ..base.messages import Message, combined
 from ..base.words import amount, series
 from ..runs.possible import first_schedule
@@ -21,6 +18,9 @@ from ..types import Family, find
 from ..types.family import Version
 from ..types.operations import Logged
 from ..types.subclasses import kind_of
+from ..user_code.callbacks import with_four_arguments
+from ..user_code.guard import Case, Outcome, guarded, users_call
+from ..user_code.limits import now
 from .exhaustive import Progress, shortest
 from .found import Found, nothing_found
 from .hunt import bounds, check_law, try_all

@@ -15,9 +15,9 @@ from types import ModuleType
 from typing import Any
 
 from ..base.errors import ScheduleError
-from ..base.guard import guarded, users_call
-from ..base.tracebacks import THEIRS, describe
 from ..base.words import listed, short
+from ..user_code.guard import guarded, users_call
+from ..user_code.tracebacks import THEIRS, describe
 
 _folders: set[Path] = set()  # from which files were loaded
 _package_numbers = count(1)

@@ -5,13 +5,13 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from random import Random
 
-from ..base.guard import guarded
 from ..runs.network import Network
 from ..runs.possible import clock, following
 from ..runs.trace import Trace
 from ..runs.world import new_world
 from ..schedules.events import Event
 from ..types import Family
+from ..user_code.guard import guarded
 
 STORIES, LENGTH = 200, 20  # random schedules, and the events in each
 

@@ -9,12 +9,12 @@ from collections.abc import Callable, Mapping, Sequence
 from inspect import isfunction
 from pathlib import Path
 
-from ..base.tracebacks import YOURS
 from ..base.words import printable
 from ..runs.arrows import with_arrows
 from ..schedules.events import Event
 from ..schedules.writing import Worded, show_schedule
 from ..types import Family, find
+from ..user_code.tracebacks import YOURS
 
 
 def name_of_version(version: Callable, family: Family) -> str:

@@ -4,15 +4,15 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from ..base.copies import DataFreezer
-from ..base.guard import guarded, users_call
 from ..base.messages import Message, combined
-from ..base.surroundings import uses
 from ..base.words import amount
 from ..runs.deliveries import network_name
 from ..runs.trace import Trace
 from ..schedules.writing import plot
 from ..types.operations import NETWORKS, Logged, assumption, original, without_log
+from ..user_code.copies import DataFreezer
+from ..user_code.guard import guarded, users_call
+from ..user_code.surroundings import uses
 from .advice import SECONDS, shared_state
 from .exhaustive import shortest
 from .random_runs import random_schedules

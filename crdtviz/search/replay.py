@@ -5,17 +5,17 @@ from __future__ import annotations
 from collections.abc import Collection
 from functools import partial
 
-from ..base.copies import LiteralFreezer
 from ..base.errors import ScheduleError
-from ..base.guard import Case, Outcome, goes_wrong, guarded, never_fails
 from ..base.messages import Message, combined
-from ..base.surroundings import stopped_clock
 from ..runs.storage import clock_readings
 from ..runs.trace import Trace
 from ..runs.verdicts import shown_steps
 from ..schedules.events import Event
 from ..schedules.writing import plot, worded
 from ..types.operations import sends_operations
+from ..user_code.copies import LiteralFreezer
+from ..user_code.guard import Case, Outcome, goes_wrong, guarded, never_fails
+from ..user_code.surroundings import stopped_clock
 from .advice import with_advice
 from .found import Found, explained
 from .shrink import with_distinct_values

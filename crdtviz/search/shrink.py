@@ -7,7 +7,6 @@ from itertools import count
 from typing import Any
 
 from ..base.errors import ScheduleError, check_seconds, pick
-from ..base.guard import goes_wrong
 from ..runs.laws import LAWS
 from ..runs.storage import STORAGE_LAWS
 from ..runs.trace import Trace
@@ -15,6 +14,7 @@ from ..schedules.events import Event
 from ..schedules.reading import read_schedule, replicas_or_named
 from ..types import Family, find
 from ..types.family import Version, version_list
+from ..user_code.guard import goes_wrong
 
 
 def with_distinct_values(

@@ -7,13 +7,13 @@ from functools import partial
 from itertools import count, cycle, islice, product
 from typing import Any
 
-from ..base.guard import Case, guarded, users_call
 from ..base.words import listed, series
 from ..runs.possible import COLOURS
 from ..runs.storage import STORAGE_LAWS
 from ..schedules.events import REPLICA_ROLES, keyed
 from ..types import Family
 from ..types.roles import ALPHABETS
+from ..user_code.guard import Case, guarded, users_call
 from .found import Found
 from .shrink import endless, reductions, without
 from .swarm import Names

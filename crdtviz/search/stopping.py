@@ -6,15 +6,15 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from ..base.guard import guarded
-from ..base.limits import now
 from ..base.messages import Message, combined
-from ..base.tracebacks import describe, loop_line, users_line
 from ..base.words import amount
 from ..runs.run import Run
 from ..runs.storage import growth_before
 from ..schedules.events import Event
 from ..types import Family
+from ..user_code.guard import guarded
+from ..user_code.limits import now
+from ..user_code.tracebacks import describe, loop_line, users_line
 from .found import EndlessLoop, Found
 
 LOOP = "If it always stops there, look for an infinite loop."

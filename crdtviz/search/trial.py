@@ -10,13 +10,13 @@ from collections.abc import Iterable, Sequence
 from itertools import takewhile
 from typing import NamedTuple, Self
 
-from ..base.guard import Case, goes_wrong
 from ..runs.run import Run
 from ..runs.trace import Trace
 from ..runs.world import copied
 from ..schedules.events import Event
 from ..types import Family
 from ..types.roles import refusal
+from ..user_code.guard import Case, goes_wrong
 
 
 class Subject(NamedTuple):

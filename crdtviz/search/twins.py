@@ -6,7 +6,6 @@ from collections.abc import Iterable, Sequence
 from functools import cache, lru_cache
 from typing import Any, NamedTuple
 
-from ..base.copies import Freezer
 from ..runs.clocks import stamped
 from ..runs.possible import following
 from ..runs.world import call_parts, next_delta, views
@@ -15,6 +14,7 @@ from ..types import Family
 from ..types.displays import ITEMS, Display
 from ..types.replica import World
 from ..types.roles import call_method, outside
+from ..user_code.copies import Freezer
 
 FIXED_RESULTS = 2000  # so many calls of fixed twins are remembered
 

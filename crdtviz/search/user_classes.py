@@ -7,11 +7,8 @@ from collections.abc import Sequence
 from functools import partial
 from typing import Any
 
-from ..base.copies import Freezer
 from ..base.errors import ScheduleError
-from ..base.guard import Case, guarded, users_call
 from ..base.messages import Message, combined
-from ..base.tracebacks import describe
 from ..base.words import capitalized
 from ..runs.possible import first_schedule
 from ..runs.run import Run
@@ -23,6 +20,9 @@ from ..types import Family
 from ..types.displays import plain
 from ..types.operations import Logged, original
 from ..types.roles import IMPLICIT
+from ..user_code.copies import Freezer
+from ..user_code.guard import Case, guarded, users_call
+from ..user_code.tracebacks import describe
 from .advice import IDS, IGNORED, RANDOM, SHARED, STORE, changes, clock_use, without_event
 from .class_data import shared_container
 from .trial import Subject

@@ -17,7 +17,7 @@ from functools import wraps
 from random import Random
 from typing import Any, Self
 
-from ..base.copies import Freezer
+from ..user_code.copies import Freezer
 
 NETWORKS = {  # the other networks, and what a class needs if it fails there
     "repeated": "each operation exactly once",

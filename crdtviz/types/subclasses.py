@@ -6,7 +6,7 @@ from enum import Enum
 from inspect import isfunction, unwrap
 from typing import Any
 
-from ..base.copies import Freezer
+from ..user_code.copies import Freezer
 
 
 class Kind(Enum):

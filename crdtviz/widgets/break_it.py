@@ -10,7 +10,6 @@ import ipywidgets as w
 from markupsafe import Markup
 
 from ..base.errors import ScheduleError
-from ..base.guard import Case, Outcome, guarded
 from ..base.words import capitalized, steps
 from ..models.lww_map import MapAttempt, MapBroken
 from ..pictures.arguments import STEPS, check_picture
@@ -27,6 +26,7 @@ from ..search.trial import Subject
 from ..search.user_classes import check_class
 from ..types import FAMILIES, Family, find
 from ..types.family import Version
+from ..user_code.guard import Case, Outcome, guarded
 from .own_code import SECONDS, run_versions
 from .panel import AGAIN, Panel, focus, paragraphs, touchable
 from .phones import Phones, instructions

@@ -10,12 +10,12 @@ from itertools import chain, product
 from typing import Any, NamedTuple
 
 from ..base.errors import is_integer, pick
-from ..base.guard import guarded, users_call
-from ..base.tracebacks import describe, loop_line
 from ..base.words import series, short
 from ..models.common import covers
 from ..runs.prints import under_heading
 from ..types.displays import NO_RETURN
+from ..user_code.guard import guarded, users_call
+from ..user_code.tracebacks import describe, loop_line
 from .reasons import crash, endless
 from .remove_check import check_remove
 from .repair_check import REPAIRS, check_repair

@@ -6,10 +6,10 @@ An exercise leaves that counterexample here, so that a walkthrough can offer it 
 from collections.abc import Callable, Sequence
 from math import inf
 
-from ..base.guard import Case, Result, guarded
-from ..base.tracebacks import YOURS, describe
 from ..base.words import series
 from ..types.family import Family, Version
+from ..user_code.guard import Case, Result, guarded
+from ..user_code.tracebacks import YOURS, describe
 
 SECONDS = 10  # for what a user's own class does after one tap
 

@@ -5,7 +5,6 @@ from __future__ import annotations
 import re
 from difflib import get_close_matches
 
-from ..base.guard import Outcome, guarded, users_call
 from ..base.messages import kinds, with_backticks, without_kinds
 from ..base.words import series, short, steps
 from ..models.common import fields_of
@@ -17,6 +16,7 @@ from ..runs.wording import items
 from ..schedules.writing import sentence
 from ..search.found import Found
 from ..types.operations import Logged, without_log
+from ..user_code.guard import Outcome, guarded, users_call
 
 UNFINISHED = "The search reached a limit before it found any mistake, so your code may be right or wrong."
 INTERRUPTED = "The search was interrupted, so your code may still be wrong."

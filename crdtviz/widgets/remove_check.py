@@ -12,8 +12,6 @@ from itertools import chain, combinations, islice, product
 from types import CodeType, FunctionType
 from typing import Any, NamedTuple
 
-from ..base.guard import Case, Result, guarded, users_call
-from ..base.tracebacks import describe, loop_line
 from ..models.causal_context import DeltaFixed, DeltaSet
 from ..pictures.fields.values import SIMPLE, written
 from ..runs.prints import prints
@@ -28,6 +26,8 @@ from ..search.shrink import blind, reductions
 from ..search.trial import Subject
 from ..types.causal_context import FAMILY
 from ..types.subclasses import overridden
+from ..user_code.guard import Case, Result, guarded, users_call
+from ..user_code.tracebacks import describe, loop_line
 from .reasons import crash, endless
 from .report import TRIED, Report
 from .variables import values_at

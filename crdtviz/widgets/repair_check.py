@@ -12,13 +12,13 @@ from functools import partial
 from itertools import product
 from typing import NamedTuple
 
-from ..base.guard import guarded, users_call
-from ..base.tracebacks import describe
 from ..base.words import series
 from ..pictures.fields.values import written
 from ..runs.trace import Trace
 from ..schedules.events import Event
 from ..search.shrink import endless
+from ..user_code.guard import guarded, users_call
+from ..user_code.tracebacks import describe
 from .reasons import crash
 from .report import Report
 from .workshop import SECONDS, Workshop

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from typing import Any
 
-from ..base.guard import guarded, users_call
-from ..base.tracebacks import describe
 from ..pictures.player import Player
 from ..pictures.player.quiz import questions
 from ..runs.trace import Trace
 from ..types import Family, find
+from ..user_code.guard import guarded, users_call
+from ..user_code.tracebacks import describe
 from . import reasons
 from .report import Report
 

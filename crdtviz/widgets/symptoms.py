@@ -8,7 +8,6 @@ from inspect import getattr_static, getsource, isfunction, signature, unwrap
 from types import NoneType
 from typing import Any
 
-from ..base.guard import Outcome, guarded, users_call
 from ..base.messages import combined
 from ..base.words import unindented
 from ..runs.causes import may_blame_rule
@@ -22,6 +21,7 @@ from ..search.user_classes import signatures, takes
 from ..types import Family
 from ..types.displays import NO_RETURN
 from ..types.operations import original
+from ..user_code.guard import Outcome, guarded, users_call
 from .variables import as_python
 
 

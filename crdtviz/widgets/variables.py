@@ -7,8 +7,8 @@ from traceback import FrameSummary, walk_tb
 from types import FrameType, NoneType
 from typing import Any
 
-from ..base.tracebacks import place
 from ..base.words import ADDRESS, series
+from ..user_code.tracebacks import place
 
 DATA = NoneType, int, float, str, tuple, list, set, frozenset, dict
 

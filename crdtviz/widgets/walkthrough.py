@@ -13,7 +13,6 @@ import ipywidgets as w
 from markupsafe import Markup
 
 from ..base.errors import Place, ScheduleError
-from ..base.guard import Case, users_call
 from ..base.words import capitalized, isolate, series
 from ..pictures.arguments import Scene, read_scene
 from ..pictures.player import Player
@@ -28,6 +27,7 @@ from ..schedules.samples import present_names
 from ..schedules.writing import show_event, show_step
 from ..types import Family, find
 from ..types.family import THREE, Version, Versions, labelled_versions
+from ..user_code.guard import Case, users_call
 from .examples import Example, example, further_example, published_examples
 from .next_steps import next_steps
 from .own_code import kept_counterexample, run_versions

@@ -10,9 +10,9 @@ from contextlib import AbstractContextManager
 from inspect import isfunction
 from types import CodeType, FrameType
 
-from ..base.limits import AGAIN, TooLong, at_most
-from ..base.tracebacks import OURS
+from ..base.errors import OURS
 from ..search import advice
+from ..user_code.limits import AGAIN, TooLong, at_most
 
 # Checks during one call, half a second apart. They are counted, so that a pause of the machine is no loop.
 CHECKS = 5

@@ -11,10 +11,7 @@ from typing import Any
 from markupsafe import Markup
 
 from ..base.errors import ScheduleError
-from ..base.guard import Case, Outcome, guarded, origin_of, users_call
 from ..base.messages import combined, kinds, message_of, parts, without_kinds
-from ..base.surroundings import stopped_clock
-from ..base.tracebacks import describe, loop_line
 from ..base.words import capitalized, short
 from ..pictures.arguments import STEPS
 from ..records.cases import name_in_records, run_cases
@@ -34,6 +31,9 @@ from ..search.random_runs import random_schedules
 from ..search.stopping import LOOP, STUCK, Tally
 from ..types import Family, find
 from ..types.operations import Logged, original
+from ..user_code.guard import Case, Outcome, guarded, origin_of, users_call
+from ..user_code.surroundings import stopped_clock
+from ..user_code.tracebacks import describe, loop_line
 from . import reasons
 from .counterexamples import player_of, report_stop
 from .hints import LOOP_HINTS, hints

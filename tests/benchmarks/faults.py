@@ -13,11 +13,11 @@ from hypothesis import strategies as st
 from hypothesis.stateful import RuleBasedStateMachine, initialize, rule, run_state_machine_as_test
 
 from crdtviz import ScheduleError, hunt, verify
-from crdtviz.base.guard import guarded
 from crdtviz.runs.possible import following
 from crdtviz.search.judge import Judge
 from crdtviz.search.swarm import CLOCKS
 from crdtviz.search.trial import Trial
+from crdtviz.user_code.guard import guarded
 from tests import write_figures
 from tests.search.corpus import RIGHT, WRONG, Example
 

@@ -6,8 +6,8 @@ import time
 
 import pytest
 
-from crdtviz.base.guard import guarded
 from crdtviz.cli.entry import main
+from crdtviz.user_code.guard import guarded
 from tests import says
 from tests.cases import slow
 from tests.search.second_part.small import GrowOnly
@@ -85,7 +85,7 @@ def test_a_limit_on_computing_ends_a_loop_but_not_a_wait(monkeypatch):
         while True:
             pass
 
-    monkeypatch.setattr("crdtviz.base.limits.clock", time.process_time)
+    monkeypatch.setattr("crdtviz.user_code.limits.clock", time.process_time)
     assert not guarded(time.sleep, 0.4, seconds=0.2).timed_out
     assert guarded(loop, seconds=0.2).timed_out
 

@@ -23,7 +23,7 @@ def exercises():
 @pytest.mark.everyday
 @pytest.mark.parametrize(("opening", "cell"), list(exercises()))
 def test_starter_and_solution_get_the_stored_results_if_all_takes_ten_times_as_long(opening, cell, monkeypatch, capsys):
-    monkeypatch.setattr("crdtviz.base.limits.clock", lambda: 10 * time.process_time())
+    monkeypatch.setattr("crdtviz.user_code.limits.clock", lambda: 10 * time.process_time())
     exec(f"{opening}\n{cell.source}", {"Learner": Learner})
     told = capsys.readouterr().out
     (stored,) = cell.outputs

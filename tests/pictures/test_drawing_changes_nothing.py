@@ -3,8 +3,8 @@
 import pytest
 
 from crdtviz import FAMILIES, Player, draw_merge_graph, merge_graph, timeline
-from crdtviz.base.copies import Freezer
 from crdtviz.pictures.player.screens import storage
+from crdtviz.user_code.copies import Freezer
 from tests.cases import everyday_except
 from tests.runs.random_schedules import NAMES, at_random
 

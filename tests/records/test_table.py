@@ -6,10 +6,10 @@ import pytest
 
 from crdtviz import FAMILIES, Cases, ScheduleError, Walkthrough, solve
 from crdtviz.__main__ import main
-from crdtviz.base.guard import Outcome, Result
 from crdtviz.records.cases import RECORDS, VARIANTS, fixtures
 from crdtviz.records.failed_tests import answers
 from crdtviz.types import find
+from crdtviz.user_code.guard import Outcome, Result
 from tests import says
 
 

@@ -21,7 +21,7 @@ def steady_clock(monkeypatch):
             seconds -= step
 
     monkeypatch.setattr(time, "sleep", sleep)
-    monkeypatch.setattr("crdtviz.base.limits.clock", lambda: time.process_time() + slept)
+    monkeypatch.setattr("crdtviz.user_code.limits.clock", lambda: time.process_time() + slept)
 
 
 @pytest.fixture

@@ -11,7 +11,6 @@ import pytest
 import yaml
 
 from crdtviz import Family, Found, ScheduleError, Trace, hunt, read_schedule, seek, shrink
-from crdtviz.base.copies import Freezer
 from crdtviz.models import MvFixed
 from crdtviz.runs.laws import LAWS
 from crdtviz.runs.network import Network
@@ -23,6 +22,7 @@ from crdtviz.search.hunt import SHORTEST
 from crdtviz.search.random_runs import random_schedules, until_wrong
 from crdtviz.search.shrink import blind, without
 from crdtviz.types import FAMILIES
+from crdtviz.user_code.copies import Freezer
 from tests import says
 from tests.cases import everyday, slow, slow_except
 from tests.meaning import EVENTS, History, first_wrong_text, possible

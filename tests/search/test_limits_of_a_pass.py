@@ -110,7 +110,7 @@ def slow_events(monkeypatch):
         return play(*arguments, **options)
 
     monkeypatch.setattr(Network, "play", play_slowly)
-    monkeypatch.setattr("crdtviz.base.limits.clock", lambda: elapsed)
+    monkeypatch.setattr("crdtviz.user_code.limits.clock", lambda: elapsed)
 
 
 @pytest.mark.slow

@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 
 from crdtviz import Player, ScheduleError, Trace, Workshop, hunt, load, seek, verify
-from crdtviz.base.copies import Freezer
+from crdtviz.user_code.copies import Freezer
 from tests import says
 from tests.search.second_part.small import GrowOnly, Paths, PycrdtUpdates, Strips
 

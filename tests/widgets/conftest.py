@@ -13,7 +13,7 @@ from tests.search.conftest import few_runs, short_hunts, small_search  # noqa: F
 @pytest.fixture(autouse=True)
 def processor_time(monkeypatch):
     """Time limits count only the time in which this process computes, so that short ones hold on a busy machine."""
-    monkeypatch.setattr("crdtviz.base.limits.clock", time.process_time)
+    monkeypatch.setattr("crdtviz.user_code.limits.clock", time.process_time)
 
 
 @pytest.fixture

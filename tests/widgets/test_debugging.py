@@ -7,8 +7,8 @@ import pytest
 from nbformat.v4 import new_code_cell, new_notebook
 
 from crdtviz import FAMILIES, Exercise, Workshop
-from crdtviz.base.limits import at_most
 from crdtviz.models import joined
+from crdtviz.user_code.limits import at_most
 from crdtviz.widgets.report import TRIED
 from tests import says
 from tests.cases import slow
@@ -182,7 +182,7 @@ def test_a_right_class_passes_although_it_would_loop_on_another_network(small_se
             self.total += change
             return operation
 
-    monkeypatch.setattr("crdtviz.base.limits.clock", time.monotonic)  # as the watchdog's checks do
+    monkeypatch.setattr("crdtviz.user_code.limits.clock", time.monotonic)  # as the watchdog's checks do
     result = Workshop("counter", Numbered, *NAMES)
     assert result.solved and "did not finish" in result.report.more[TRIED]
 

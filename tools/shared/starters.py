@@ -8,8 +8,8 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
-from crdtviz.base.guard import guarded, users_call
 from crdtviz.base.words import series
+from crdtviz.user_code.guard import guarded, users_call
 
 from .course import NOTEBOOKS, lesson_files
 from .lessons import EXERCISES, called_name, parse_cell, read_notebook

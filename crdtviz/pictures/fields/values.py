@@ -17,9 +17,9 @@ from types import NoneType, SimpleNamespace
 from typing import Any, NamedTuple
 from uuid import UUID
 
-from ...base.copies import SHARED, Freezer
 from ...base.words import visible
 from ...models.common import fields_of
+from ...user_code.copies import SHARED, Freezer
 
 DEEPEST = 5  # levels of nesting; with more, objects that refer to each other would take too long to write
 SIMPLE = NoneType, Number, Enum, UUID, bytes, bytearray, range, count, date, timedelta  # `str` shows all of these

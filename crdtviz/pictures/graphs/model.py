@@ -7,7 +7,6 @@ from functools import cached_property
 from itertools import pairwise
 from typing import TYPE_CHECKING, Any, NamedTuple
 
-from ...base.copies import Freezer
 from ...base.words import shown
 from ...models.common import fields_of
 from ...runs.states import attribute_text, has_our_fields, may_have_changed, state_of
@@ -16,6 +15,7 @@ from ...runs.world import as_version
 from ...types import Family
 from ...types.notation import Notation, Row
 from ...types.replica import World
+from ...user_code.copies import Freezer
 
 if TYPE_CHECKING:
     import networkx as nx

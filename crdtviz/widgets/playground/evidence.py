@@ -5,12 +5,12 @@ from __future__ import annotations
 from itertools import takewhile
 
 from ...base.errors import ScheduleError
-from ...base.guard import Case, Outcome, guarded
 from ...pictures.player import Player
 from ...search.found import Found, for_users
 from ...search.judge import Judge
 from ...search.trial import Subject, Trial
 from ...types import Family
+from ...user_code.guard import Case, Outcome, guarded
 from .fits import judged
 
 

@@ -13,7 +13,6 @@ import ipywidgets as w
 from markupsafe import Markup
 
 from ...base.errors import ScheduleError, check_name
-from ...base.guard import Case, Outcome, guarded
 from ...base.words import isolate, steps
 from ...pictures.arguments import STEPS, check_picture
 from ...pictures.player import Player
@@ -32,6 +31,7 @@ from ...search.shrink import endless, shrink
 from ...search.stopping import SLOW
 from ...types import FAMILIES, Family, find
 from ...types.roles import gone
+from ...user_code.guard import Case, Outcome, guarded
 from .. import own_code
 from ..break_it import check_own_class, play
 from ..own_code import run_versions

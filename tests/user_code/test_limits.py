@@ -7,7 +7,7 @@ from contextlib import suppress
 
 import pytest
 
-from crdtviz.base.limits import Alarm, TooLong, at_most
+from crdtviz.user_code.limits import Alarm, TooLong, at_most
 
 
 @pytest.fixture
@@ -27,7 +27,7 @@ def test_a_limit_ends_a_sleep_on_windows(windows):
 
 
 def test_a_loop_is_first_interrupted_without_a_real_signal_on_windows(windows, monkeypatch):
-    monkeypatch.setattr("crdtviz.base.limits.AGAIN", 600)
+    monkeypatch.setattr("crdtviz.user_code.limits.AGAIN", 600)
     signals = []
     monkeypatch.setattr(signal, "raise_signal", signals.append)
     with pytest.raises(TooLong), at_most(0.1):
@@ -48,7 +48,7 @@ def test_two_limits_never_raise_signals_at_once_on_windows(windows, monkeypatch)
         alarm.interrupt()
         alarm.interrupt()
 
-    monkeypatch.setattr("crdtviz.base.limits.interrupt_main", lambda: None)
+    monkeypatch.setattr("crdtviz.user_code.limits.interrupt_main", lambda: None)
     monkeypatch.setattr(signal, "raise_signal", wait_for_another_signal)
     alarms = [Alarm(0, TooLong), Alarm(0, TooLong)]
     threads = [threading.Thread(target=interrupt_twice, args=[alarm]) for alarm in alarms]

@@ -10,12 +10,12 @@ from pathlib import Path
 from traceback import FrameSummary, TracebackException, walk_tb
 from types import TracebackType
 
-from .messages import Message, combined, parts
+from ..base.errors import OURS
+from ..base.messages import Message, combined, parts
 
 YOURS = "Your rule"  # the name of the class that contains a learner's function
 THEIRS = "their folder"  # begins the name of the package in which a user's file is loaded
-OURS = str(Path(__file__).parents[1]) + os.sep  # the folder of this package
-PYTHON = str(Path(os.__file__).parent) + os.sep  # and that of the standard library
+PYTHON = str(Path(os.__file__).parent) + os.sep  # the folder of the standard library
 
 
 def describe(error: BaseException) -> str:

@@ -14,7 +14,7 @@ from traceback import StackSummary, walk_stack
 from types import FrameType, SimpleNamespace
 from typing import Any, NamedTuple
 
-from .messages import with_backticks
+from ..base.messages import with_backticks
 from .tracebacks import place
 
 TIMERS = "time", "time_ns", "monotonic", "monotonic_ns", "perf_counter", "perf_counter_ns"  # of the module `time`
