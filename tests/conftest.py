@@ -117,4 +117,4 @@ def limit_memory(monkeypatch):
 def only_matplotlibs_fonts(monkeypatch):
     """Hide the fonts of this computer from figures, which may or may not have Chinese characters."""
     bundled = ["cmr10", "DejaVu Sans", "Last Resort High-Efficiency", "STIXGeneral"]
-    monkeypatch.setattr("crdtviz.pictures.lettering.get_font_names", lambda: bundled)
+    monkeypatch.setattr("crdtviz.pictures.primitives.lettering.get_font_names", lambda: bundled)

@@ -22,8 +22,8 @@ with loading("matplotlib", "from crdtviz.figures import timeline"):
     from matplotlib.axes import Axes
     from matplotlib.figure import Figure
 
-    from .canvas import DATES, SCREEN_DPI, canvas, image, note_own_artists, notebook_png
-    from .graphs.painter import paint
+    from .primitives.canvas import DATES, SCREEN_DPI, canvas, image, note_own_artists, notebook_png
+    from .primitives.painter import paint
     from .timeline_figure import draw
 
 PER_INCH = 80  # the units of a merge graph; its text then has about the size of a notebook's

@@ -24,7 +24,7 @@ from .graphs.captions import step_action
 from .graphs.column import find_fault, wrong_fields
 from .graphs.drawing import MOST_STEPS
 from .graphs.model import StateGraph
-from .graphs.shapes import shortened
+from .primitives.shapes import shortened
 from .replicas import Replay, field_history
 from .timeline import Timeline
 

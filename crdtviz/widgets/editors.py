@@ -12,8 +12,8 @@ import ipywidgets as w
 from ..base.errors import ScheduleError
 from ..base.words import common_start
 from ..models.text import Text
-from ..pictures.colours import replica_colours
 from ..pictures.player.pages import css
+from ..pictures.primitives.colours import replica_colours
 from ..runs.run import Run
 from ..schedules.events import Event
 from ..types.text import FAMILY, tree

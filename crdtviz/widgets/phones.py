@@ -9,9 +9,9 @@ from typing import Any
 import ipywidgets as w
 
 from ..base.words import capitalized, filled, isolate, visible
-from ..pictures.colours import REPLICAS
 from ..pictures.player import Player
 from ..pictures.player.pages import PAGES, css
+from ..pictures.primitives.colours import REPLICAS
 from ..schedules.events import Event
 from ..schedules.writing import sentence, worded
 from ..types import Family

@@ -8,8 +8,8 @@ from typing import NamedTuple
 import ipywidgets as w
 
 from ..models.common import covers
-from ..pictures.colours import replica_colours
 from ..pictures.player.pages import css
+from ..pictures.primitives.colours import replica_colours
 from ..runs.trace import Trace
 from .break_it import BreakIt
 from .panel import TEMPLATES

@@ -9,7 +9,7 @@ from pathlib import Path
 import numpy as np
 from PIL import Image, ImageChops, ImageFilter
 
-from crdtviz.pictures.palette import TOLERANCE
+from crdtviz.pictures.primitives.palette import TOLERANCE
 
 # How much a pixel's red, green or blue may differ. Rounding on another processor can change the palette of a figure,
 # and each of the two palettes can be off by its tolerance at a smoothed edge.

@@ -11,7 +11,7 @@ from nbformat.v4 import new_code_cell, new_notebook
 from PIL import Image, ImageDraw
 
 from crdtviz import Player, draw_merge_graph
-from crdtviz.pictures.palette import small_png
+from crdtviz.pictures.primitives.palette import small_png
 from tests import REPOSITORY, says
 from tests.notebooks.execute import EVERY, EXERCISE, RESULTS, run
 from tests.notebooks.figures import figures_in, look_the_same, save_comparison
@@ -63,7 +63,7 @@ def rounded_differently(content, exact):
 @pytest.mark.slow
 @pytest.mark.everyday
 def test_rounding_is_no_change(figure, monkeypatch):
-    monkeypatch.setattr("crdtviz.pictures.canvas.small_png", rounded_differently)
+    monkeypatch.setattr("crdtviz.pictures.primitives.canvas.small_png", rounded_differently)
     rounded = draw()
     assert rounded.tobytes() != figure.tobytes()
     assert look_the_same(figure, rounded)

@@ -8,8 +8,8 @@ import pytest
 
 from crdtviz import Player, Trace
 from crdtviz.pictures.graphs.focus import figure_graphs
-from crdtviz.pictures.graphs.shapes import Text
 from crdtviz.pictures.graphs.sheet import Sheet
+from crdtviz.pictures.primitives.shapes import Text
 from crdtviz.pictures.timeline_states import NOT_ISOLATED, StateTimeline
 from tests import says
 from tests.cases import everyday_except

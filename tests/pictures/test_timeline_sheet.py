@@ -8,7 +8,7 @@ import pytest
 from crdtviz import FAMILIES, Trace
 from crdtviz.pictures.graphs.boxes import Content, replica_rows
 from crdtviz.pictures.graphs.model import StateGraph
-from crdtviz.pictures.graphs.shapes import Text
+from crdtviz.pictures.primitives.shapes import Text
 from crdtviz.pictures.timeline_sheet import TimelineSheet
 from crdtviz.runs.states import state_of
 from crdtviz.types.notation import EMPTY, Notation

@@ -3,8 +3,8 @@
 from itertools import combinations, pairwise
 from typing import NamedTuple
 
-from crdtviz.pictures.colours import replica_colours
-from crdtviz.pictures.graphs.shapes import Arrow, Rect, Text, extent
+from crdtviz.pictures.primitives.colours import replica_colours
+from crdtviz.pictures.primitives.shapes import Arrow, Rect, Text, extent
 from crdtviz.pictures.timeline_sheet import TimelineSheet
 
 

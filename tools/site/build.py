@@ -18,8 +18,8 @@ import nbformat
 from markupsafe import Markup
 
 from crdtviz import Player
-from crdtviz.pictures.colours import REPLICAS
 from crdtviz.pictures.player.pages import environment, read_sheet
+from crdtviz.pictures.primitives.colours import REPLICAS
 
 from ..shared import PAGE_STYLE
 from ..shared.course import ROOT

@@ -7,10 +7,10 @@ from itertools import groupby
 
 from ...base.words import shown
 from ...types.notation import EMPTY, Field, Position, Row, detail, has_subject, item
-from ..colours import field_colour
 from ..messages import removals
+from ..primitives.colours import field_colour
+from ..primitives.shapes import LEADING, Rect, Shape, Text, extent, shortened, text_width, wrap
 from .model import StateGraph
-from .shapes import LEADING, Rect, Shape, Text, extent, shortened, text_width, wrap
 
 WIDEST = 195  # the width at which a row wraps
 MOST_LINES = 12

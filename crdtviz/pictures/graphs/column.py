@@ -7,12 +7,12 @@ from typing import NamedTuple
 
 from ...runs.diagnosis import blamed_steps
 from ...types.notation import ZONES, Position, Rows, detail, differing
+from ..primitives.shapes import shortened
 from .boxes import FrozenRows, plain_rows, shown_rows, stored_rows
 from .captions import Caption, captions, step_caption
 from .focus import Focus
 from .grid import Grid, Node, alike, comparable
 from .model import Move, StateGraph
-from .shapes import shortened
 
 
 class Track(NamedTuple):

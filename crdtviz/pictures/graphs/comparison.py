@@ -7,6 +7,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 from math import ceil, floor, inf
 
+from ..primitives.shapes import LEADING, Arrow, Rect, Shape, extent, text_width
 from .column import Column, Track
 from .drawing import Drawing, Positions
 from .focus import focus_on
@@ -14,7 +15,6 @@ from .grid import Grid
 from .labels import add_labels
 from .layout import ROOM, Edge, Layout, Slot
 from .model import StateGraph
-from .shapes import LEADING, Arrow, Rect, Shape, extent, text_width
 from .space import Bounds, Space, digits, length
 
 MARGIN = 1  # for the width of lines

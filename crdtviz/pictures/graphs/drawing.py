@@ -9,13 +9,13 @@ from itertools import chain
 from typing import NamedTuple
 
 from ...types.roles import gone
-from ..colours import replica_colours
+from ..primitives.colours import replica_colours
+from ..primitives.shapes import LEADING, Arrow, Point, Rect, Shape, Text, moved, shortened, text_width
 from .boxes import Content
 from .column import Column, Link, Track
 from .grid import Grid
 from .layout import DOT, GAP, Slot
 from .model import Move, StateGraph
-from .shapes import LEADING, Arrow, Point, Rect, Shape, Text, moved, shortened, text_width
 from .space import Bounds
 
 MOST_STATES, MOST_STEPS = 20, 30

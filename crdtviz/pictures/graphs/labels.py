@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from itertools import chain, product
 
+from ..primitives.shapes import LEADING, Rect, Shape, Text, extent, moved, shortened, text_width, wrap
 from .captions import NO_CHANGE, action, remark
 from .column import Fault, Link, Track
 from .drawing import Drawing
 from .model import Move
-from .shapes import LEADING, Rect, Shape, Text, extent, moved, shortened, text_width, wrap
 from .space import NEXT_TO_BOX, Space, along, beside, digits, is_nearest_box
 
 WIDTHS = 140, 78, 54  # words wrap at a smaller one if that brings them nearer to what they describe

@@ -12,7 +12,7 @@ from itertools import combinations, pairwise
 from math import fsum, inf
 from typing import NamedTuple
 
-from .shapes import LEADING, Point, Rect
+from ..primitives.shapes import LEADING, Point, Rect
 
 ROOM = 248  # the width that a graph may use to get straighter arrows; it fits on a phone
 GAP = 7  # the least space between slots

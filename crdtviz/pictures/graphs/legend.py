@@ -8,11 +8,11 @@ from typing import NamedTuple
 
 from ...runs.trace import Trace
 from ...types.notation import Field, Notation, initials
+from ..primitives.shapes import LEADING, Arrow, Rect, Shape, extent, moved, paragraph, shortened, text_width
 from .boxes import field_shapes, field_width, space_between
 from .drawing import Drawing
 from .labels import badge
 from .layout import DOT
-from .shapes import LEADING, Arrow, Rect, Shape, extent, moved, paragraph, shortened, text_width
 
 WIDTH = 24  # of a box or an arrow
 BOX = Rect(0, 0, WIDTH, LEADING, "", radius=4)

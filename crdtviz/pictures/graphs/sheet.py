@@ -6,12 +6,12 @@ from collections.abc import Sequence
 
 from ...base.words import amount
 from ...schedules.writing import plot, sentence
+from ..primitives.shapes import LEADING, PARAGRAPH_LEADING, Rect, Shape, Text, extent, moved, paragraph, text_width
 from .captions import limitation
 from .comparison import Comparison
 from .drawing import Drawing
 from .legend import legend, legend_shapes
 from .model import StateGraph
-from .shapes import LEADING, PARAGRAPH_LEADING, Rect, Shape, Text, extent, moved, paragraph, text_width
 
 MARGIN, NARROWEST = 10, 260  # wide enough for the longest piece of a word
 ZOOM, STEP_ZOOM = 1.2, 1.4  # pixels for each unit, in a notebook: for whole graphs, and for one step

@@ -7,8 +7,8 @@ from functools import cache
 from html import escape
 
 from ...base.words import isolate
+from ..primitives.shapes import Arrow, Point, Shape, Text
 from .drawing import Drawing
-from .shapes import Arrow, Point, Shape, Text
 
 
 def element(shape: Shape) -> str:

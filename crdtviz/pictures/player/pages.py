@@ -18,7 +18,7 @@ from markupsafe import Markup, escape
 
 from ...base.words import isolate, visible
 from ...types.notation import Field
-from ..colours import field_colour
+from ..primitives.colours import field_colour
 
 HERE = Path(__file__).with_name("templates")
 WIDGET_FOLDER = Path(__file__).parents[2] / "widgets" / "templates"

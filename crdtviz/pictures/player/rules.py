@@ -19,7 +19,7 @@ from ...runs.diagnosis import diagnose
 from ...runs.trace import Trace
 from ...types.operations import Logged, original
 from ...types.subclasses import Kind, kind_of
-from ..graphs.shapes import shortened
+from ..primitives.shapes import shortened
 
 COLUMNS = 38  # the characters in a line, if three versions share a laptop's screen
 MOST_LINES, MOST_METHOD_LINES = 12, 24  # of a rule, and of the methods of a step

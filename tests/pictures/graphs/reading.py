@@ -5,7 +5,7 @@ from html import unescape
 
 from matplotlib.transforms import Bbox
 
-from crdtviz.pictures.graphs.shapes import Text
+from crdtviz.pictures.primitives.shapes import Text
 
 
 def taken(graph, step):

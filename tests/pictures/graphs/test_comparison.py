@@ -9,10 +9,10 @@ from matplotlib.colors import to_rgb
 
 from crdtviz import FAMILIES, Player, Trace
 from crdtviz.pictures.arguments import PEOPLE
-from crdtviz.pictures.colours import replica_colours
 from crdtviz.pictures.graphs.captions import action
 from crdtviz.pictures.graphs.legend import legend
-from crdtviz.pictures.graphs.shapes import Arrow, Rect, Text
+from crdtviz.pictures.primitives.colours import replica_colours
+from crdtviz.pictures.primitives.shapes import Arrow, Rect, Text
 from tests import says
 from tests.notebooks.lessons import LESSONS
 from tests.notebooks.pictures import player_of

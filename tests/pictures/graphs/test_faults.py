@@ -7,7 +7,7 @@ import pytest
 
 from crdtviz import FAMILIES, Player
 from crdtviz.pictures.graphs.legend import legend
-from crdtviz.pictures.graphs.shapes import Rect, Text, extent
+from crdtviz.pictures.primitives.shapes import Rect, Text, extent
 from crdtviz.runs.diagnosis import diagnose
 from crdtviz.runs.verdicts import verdict
 from tests import says

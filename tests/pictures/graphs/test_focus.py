@@ -4,9 +4,9 @@ import pytest
 
 from crdtviz import FAMILIES, ScheduleError, Trace, draw_merge_graph
 from crdtviz.pictures.graphs.model import StateGraph
-from crdtviz.pictures.graphs.shapes import extent
 from crdtviz.pictures.graphs.sheet import Sheet
 from crdtviz.pictures.player.graph import GraphFigure
+from crdtviz.pictures.primitives.shapes import extent
 from tests.cases import slow_except
 from tests.pictures.graphs.examples import random_traces
 

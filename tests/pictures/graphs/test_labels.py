@@ -10,7 +10,7 @@ from matplotlib.backends.backend_agg import FigureCanvasAgg
 from matplotlib.path import Path
 
 from crdtviz import FAMILIES, Player, draw_merge_graph
-from crdtviz.pictures.graphs.shapes import Arrow, Rect, Text, extent
+from crdtviz.pictures.primitives.shapes import Arrow, Rect, Text, extent
 from tests.cases import everyday_except, slow_except
 from tests.notebooks.lessons import LESSONS, WITH_VERSIONS
 from tests.notebooks.pictures import player_of

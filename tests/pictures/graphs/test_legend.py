@@ -7,8 +7,8 @@ import pytest
 
 from crdtviz import FAMILIES, Player, Trace, draw_merge_graph
 from crdtviz.pictures.graphs.legend import legend
-from crdtviz.pictures.graphs.shapes import Arrow, Rect, Text
 from crdtviz.pictures.player.graph import GraphFigure
+from crdtviz.pictures.primitives.shapes import Arrow, Rect, Text
 from tests.pictures.graphs.examples import compared, each_family, random_traces
 from tests.pictures.graphs.reading import styled
 

@@ -14,8 +14,8 @@ from matplotlib.transforms import Bbox
 
 from crdtviz import FAMILIES, Player, Playground, Trace, Workshop, draw_merge_graph
 from crdtviz.cli.entry import main
-from crdtviz.pictures.graphs.shapes import Arrow, Rect, Text
 from crdtviz.pictures.player.graph import GraphFigure
+from crdtviz.pictures.primitives.shapes import Arrow, Rect, Text
 from tests import says
 from tests.cases import slow, slow_except
 from tests.notebooks.lessons import LESSONS

@@ -11,8 +11,8 @@ from matplotlib.colors import to_rgb
 from matplotlib.patches import FancyBboxPatch, Polygon
 
 from ...base.words import isolate
-from ..colours import RIGHT, WRONG
-from ..lettering import Lettering
+from .colours import RIGHT, WRONG
+from .lettering import Lettering
 from .shapes import FONT, Arrow, Rect, Shape, Text
 
 INK, GREY, PALE = "#1b1b1b", "#5b5b5b", "#e9ebee"

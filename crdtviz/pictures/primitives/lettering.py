@@ -13,8 +13,8 @@ from matplotlib import get_cachedir, rcParams
 from matplotlib.font_manager import FontProperties, findfont, get_font, get_font_names
 from matplotlib.textpath import text_to_path
 
-from ..base.errors import warn
-from ..base.words import short
+from ...base.errors import warn
+from ...base.words import short
 
 UNUSABLE = re.compile("Last ?Resort|Color Emoji|Blank")  # these fonts have only boxes, or nothing that can be drawn
 MOST_NAMED = 10  # of the replaced words, in a warning

@@ -16,8 +16,8 @@ from matplotlib.patches import Patch, Rectangle
 from matplotlib.text import Text
 from matplotlib.transforms import Bbox
 
-from ..base.errors import ScheduleError
-from ..base.words import short
+from ...base.errors import ScheduleError
+from ...base.words import short
 from .palette import small_png
 
 DATES = {".svg": {"Date": None}, ".pdf": {"CreationDate": None}, ".png": None}  # metadata that leaves out the date

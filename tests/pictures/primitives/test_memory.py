@@ -7,7 +7,7 @@ import pytest
 from matplotlib.backends.backend_agg import RendererAgg
 
 from crdtviz import ScheduleError, Trace, draw_merge_graph, save, timeline
-from crdtviz.pictures import canvas
+from crdtviz.pictures.primitives import canvas
 from tests import says
 from tests.cases import everyday, slow
 from tests.pictures.examples import MILK

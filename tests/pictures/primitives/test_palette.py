@@ -10,7 +10,7 @@ from matplotlib.patches import Rectangle
 from PIL import Image
 
 from crdtviz import draw_merge_graph, timeline
-from crdtviz.pictures import canvas
+from crdtviz.pictures.primitives import canvas
 from tests.cases import everyday, slow
 from tests.pictures.examples import MILK
 
