@@ -15,8 +15,8 @@ from .arguments import Traces, figure_traces
 from .graphs.drawing import why_not_drawn
 from .graphs.focus import figure_graphs
 from .graphs.sheet import Sheet
-from .timeline import alt_text
-from .timeline_sheet import TimelineSheet
+from .timelines.sheet import TimelineSheet
+from .timelines.timeline import alt_text
 
 with loading("matplotlib", "from crdtviz.figures import timeline"):
     from matplotlib.axes import Axes
@@ -24,7 +24,7 @@ with loading("matplotlib", "from crdtviz.figures import timeline"):
 
     from .primitives.canvas import DATES, SCREEN_DPI, canvas, image, note_own_artists, notebook_png
     from .primitives.painter import paint
-    from .timeline_figure import draw
+    from .timelines.figure import draw
 
 PER_INCH = 80  # the units of a merge graph; its text then has about the size of a notebook's
 

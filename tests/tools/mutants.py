@@ -38,7 +38,7 @@ from hypothesis import Phase, settings
 LENIENT = """
     schedules/doubts schedules/events schedules/formats schedules/forms schedules/phrases schedules/reading
     schedules/tables schedules/tokens schedules/writing runs/diagnosis runs/verdicts
-    pictures/player/player pictures/player/screens pictures/timeline
+    pictures/player/player pictures/player/screens pictures/timelines/timeline
 """
 STRICT = """
     runs/world runs/network runs/run runs/possible runs/trace runs/causes runs/letter_order

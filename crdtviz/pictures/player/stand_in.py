@@ -7,8 +7,8 @@ from typing import Any, Literal
 from ...types.family import Versions
 from ..arguments import Traces, figure_traces
 from ..replicas import Recorded
-from ..timeline import alt_text
-from ..timeline_sheet import TimelineSheet
+from ..timelines.sheet import TimelineSheet
+from ..timelines.timeline import alt_text
 from .graph import svg_output
 from .player import Player
 

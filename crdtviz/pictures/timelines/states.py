@@ -6,26 +6,26 @@ from collections.abc import Iterator, Sequence
 from functools import cached_property
 from typing import Literal, NamedTuple
 
-from ..base.errors import warn
-from ..base.words import capitalized, isolate, plain_spaces, series, short
-from ..runs.causes import first_misreading, may_blame_view
-from ..runs.clocks import stamped
-from ..runs.diagnosis import WRONG_VIEW, all_faults
-from ..runs.storage import extra_run
-from ..runs.trace import Trace
-from ..runs.verdicts import wrong_views
-from ..runs.wording import items
-from ..types.notation import Position, Rows, detail
-from ..types.roles import gone
+from ...base.errors import warn
+from ...base.words import capitalized, isolate, plain_spaces, series, short
+from ...runs.causes import first_misreading, may_blame_view
+from ...runs.clocks import stamped
+from ...runs.diagnosis import WRONG_VIEW, all_faults
+from ...runs.storage import extra_run
+from ...runs.trace import Trace
+from ...runs.verdicts import wrong_views
+from ...runs.wording import items
+from ...types.notation import Position, Rows, detail
+from ...types.roles import gone
+from ..fields.rows import Table, in_words
+from ..graphs.boxes import FrozenRows, replica_rows, stored_rows, view_rows
+from ..graphs.captions import step_action
+from ..graphs.column import find_fault, wrong_fields
+from ..graphs.drawing import MOST_STEPS
+from ..graphs.model import StateGraph
+from ..primitives.shapes import shortened
+from ..replicas import Replay, field_history
 from .field_comparison import FieldComparison
-from .fields.rows import Table, in_words
-from .graphs.boxes import FrozenRows, replica_rows, stored_rows, view_rows
-from .graphs.captions import step_action
-from .graphs.column import find_fault, wrong_fields
-from .graphs.drawing import MOST_STEPS
-from .graphs.model import StateGraph
-from .primitives.shapes import shortened
-from .replicas import Replay, field_history
 from .timeline import Timeline
 
 LONGEST_TITLE = 40  # in characters

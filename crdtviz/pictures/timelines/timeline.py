@@ -7,16 +7,16 @@ from collections.abc import Iterator, Sequence
 from itertools import groupby
 from typing import Any
 
-from ..base.words import filled, isolate, series, shown, visible
-from ..runs.clocks import sentence_with_clock, stamped
-from ..runs.diagnosis import blamed_steps
-from ..runs.states import state_of
-from ..runs.trace import Trace
-from ..schedules.events import Event
-from ..schedules.writing import sentence
-from ..types.operations import sends_operations
-from .messages import departure, lost_deltas
-from .primitives.colours import replica_colours
+from ...base.words import filled, isolate, series, shown, visible
+from ...runs.clocks import sentence_with_clock, stamped
+from ...runs.diagnosis import blamed_steps
+from ...runs.states import state_of
+from ...runs.trace import Trace
+from ...schedules.events import Event
+from ...schedules.writing import sentence
+from ...types.operations import sends_operations
+from ..messages import departure, lost_deltas
+from ..primitives.colours import replica_colours
 
 LABEL = 14  # most characters that a page shows of an event's short form
 

@@ -11,17 +11,17 @@ from dataclasses import dataclass, field
 from math import ceil
 from typing import NamedTuple
 
-from ..base.words import series
-from ..runs.trace import Trace
-from ..types.notation import initials
-from .fields.rows import GONE, Row, Table
-from .graphs.boxes import Content, heading, words
-from .graphs.labels import badge, evidence_lines
-from .graphs.legend import BOX, LINE, MISSING_DATA, WRONG_DATA, Symbol, field_symbols, legend_shapes
-from .graphs.sheet import MARGIN, ZOOM
-from .primitives.colours import replica_colours
-from .primitives.shapes import LEADING, Arrow, Point, Rect, Shape, Text, extent, moved, paragraph, shortened
-from .timeline_states import EMPTY_FIELDS, Box, Card, Data, Message, StateTimeline, Step, Summary
+from ...base.words import series
+from ...runs.trace import Trace
+from ...types.notation import initials
+from ..fields.rows import GONE, Row, Table
+from ..graphs.boxes import Content, heading, words
+from ..graphs.labels import badge, evidence_lines
+from ..graphs.legend import BOX, LINE, MISSING_DATA, WRONG_DATA, Symbol, field_symbols, legend_shapes
+from ..graphs.sheet import MARGIN, ZOOM
+from ..primitives.colours import replica_colours
+from ..primitives.shapes import LEADING, Arrow, Point, Rect, Shape, Text, extent, moved, paragraph, shortened
+from .states import EMPTY_FIELDS, Box, Card, Data, Message, StateTimeline, Step, Summary
 
 BAND_WIDTH = 760  # for the columns of a band
 NARROWEST = 480  # for the text below the bands

@@ -6,12 +6,12 @@ import re
 from collections.abc import Sequence
 from functools import partial
 
-from ..base.words import series
-from ..runs.causes import remembered
-from ..runs.storage import extra_run
-from ..runs.trace import Trace
-from .fields.rows import FieldHistory, Row, Table, fields_in_run
-from .replicas import Replay, field_history
+from ...base.words import series
+from ...runs.causes import remembered
+from ...runs.storage import extra_run
+from ...runs.trace import Trace
+from ..fields.rows import FieldHistory, Row, Table, fields_in_run
+from ..replicas import Replay, field_history
 
 _EMPTY = [Row("empty", "none")]
 _ABSENT = (Row("not defined", "none"),)

@@ -10,15 +10,15 @@ from typing import Any, NamedTuple
 
 from matplotlib.axes import Axes
 
-from ..base.errors import ScheduleError
-from ..base.words import isolate, shown
-from ..runs.trace import Trace
-from ..types.notation import Tombstone
-from .primitives.canvas import MAKE_SMALLER, canvas, note_own_artists
-from .primitives.colours import WRONG
-from .primitives.lettering import Lettering
-from .primitives.painter import dark
-from .primitives.shapes import Point
+from ...base.errors import ScheduleError
+from ...base.words import isolate, shown
+from ...runs.trace import Trace
+from ...types.notation import Tombstone
+from ..primitives.canvas import MAKE_SMALLER, canvas, note_own_artists
+from ..primitives.colours import WRONG
+from ..primitives.lettering import Lettering
+from ..primitives.painter import dark
+from ..primitives.shapes import Point
 from .timeline import Timeline, neighbours
 
 SIZE, LEADING, GAP = 9, 12.5, 6  # font size, line height and space between items, in points

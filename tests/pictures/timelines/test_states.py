@@ -10,8 +10,8 @@ import pytest
 import crdtviz
 from crdtviz import FAMILIES, Player, Recording, ScheduleError, ScheduleWarning, Trace, draw_merge_graph, timeline
 from crdtviz.pictures.primitives.shapes import Text
-from crdtviz.pictures.timeline_sheet import TimelineSheet
-from crdtviz.pictures.timeline_states import StateTimeline
+from crdtviz.pictures.timelines.sheet import TimelineSheet
+from crdtviz.pictures.timelines.states import StateTimeline
 from crdtviz.runs.verdicts import wrong_views
 from tests import says
 from tests.pictures.examples import shared_milk

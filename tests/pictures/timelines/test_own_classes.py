@@ -10,12 +10,12 @@ from crdtviz import Player, Trace
 from crdtviz.pictures.graphs.focus import figure_graphs
 from crdtviz.pictures.graphs.sheet import Sheet
 from crdtviz.pictures.primitives.shapes import Text
-from crdtviz.pictures.timeline_states import NOT_ISOLATED, StateTimeline
+from crdtviz.pictures.timelines.states import NOT_ISOLATED, StateTimeline
 from tests import says
 from tests.cases import everyday_except
 from tests.notebooks import designs
-from tests.pictures.own_classes import CLASSES, DESIGNS, run_of
-from tests.pictures.timelines import Picture, nothing_is_crossed_or_overlapped
+from tests.pictures.timelines.own_classes import CLASSES, DESIGNS, run_of
+from tests.pictures.timelines.reading import Picture, nothing_is_crossed_or_overlapped
 from tests.project.repository import REPOSITORY
 from tests.search.corpus import RIGHT, example
 
@@ -40,7 +40,7 @@ def test_a_class_is_drawn_beside_the_fixed_version_without_overlaps(name):
 @pytest.mark.slow
 @pytest.mark.everyday
 def test_the_pictures_are_the_same_with_another_hash_seed():
-    command = [sys.executable, "-m", "tests.pictures.own_classes"]
+    command = [sys.executable, "-m", "tests.pictures.timelines.own_classes"]
     outputs = []
     for seed in "1", "2":
         environment = os.environ | {"PYTHONHASHSEED": seed}

@@ -9,14 +9,14 @@ import pytest
 
 from crdtviz import FAMILIES, Recording, ScheduleWarning, Trace
 from crdtviz.models import LwwFixed, OrFixed
-from crdtviz.pictures.field_comparison import FieldComparison
-from crdtviz.pictures.timeline_states import StateTimeline
+from crdtviz.pictures.timelines.field_comparison import FieldComparison
+from crdtviz.pictures.timelines.states import StateTimeline
 from tests import says
 from tests.cases import everyday_except
 from tests.notebooks import designs
 from tests.notebooks.answers import answer, steps_of
-from tests.pictures.own_classes import CLASSES, DESIGNS, run_of
-from tests.pictures.timelines import Picture
+from tests.pictures.timelines.own_classes import CLASSES, DESIGNS, run_of
+from tests.pictures.timelines.reading import Picture
 from tests.runs.random_schedules import at_random
 
 EMPTY = (("empty", "none"),)

@@ -9,12 +9,12 @@ from crdtviz import FAMILIES, Trace
 from crdtviz.pictures.graphs.boxes import Content, replica_rows
 from crdtviz.pictures.graphs.model import StateGraph
 from crdtviz.pictures.primitives.shapes import Text
-from crdtviz.pictures.timeline_sheet import TimelineSheet
+from crdtviz.pictures.timelines.sheet import TimelineSheet
 from crdtviz.runs.states import state_of
 from crdtviz.types.notation import EMPTY, Notation
 from tests.cases import everyday_except
 from tests.pictures.examples import NAMES, renamed
-from tests.pictures.timelines import Picture, nothing_is_crossed_or_overlapped, words
+from tests.pictures.timelines.reading import Picture, nothing_is_crossed_or_overlapped, words
 from tests.runs.random_histories import random_history
 from tests.runs.random_schedules import at_random
 
