@@ -10,9 +10,10 @@ import ipywidgets as w
 
 from ..base.errors import pick
 from ..base.words import series
+from ..pictures.player.pages import PAGES
 from ..types.tombstone_gc import FAMILY
 from ..types.tombstone_gc.invariant import asked_and_acks, reported
-from .panel import AGAIN, TEMPLATES, Panel
+from .panel import AGAIN, Panel
 
 MEMBERS = "door", "phone", "laptop"
 NO_REPORT, ADD, REMOVE = 0, 1, 2  # the number of the door's latest update that a device has acknowledged
@@ -72,7 +73,7 @@ class Acknowledgements(Panel):
 
     def html(self) -> str:
         """Return the present table as HTML, with its style, for use in any page."""
-        template = TEMPLATES.get_template("acknowledgements.html")
+        template = PAGES.get_template("acknowledgements.html")
         return template.render(rows=self._rows(), columns=self._columns(), needed=REMOVE)
 
     def _ipython_display_(self) -> None:

@@ -9,12 +9,10 @@ from uuid import uuid4
 
 import IPython
 import ipywidgets as w
-from jinja2 import FileSystemLoader
 from markupsafe import Markup
 
-from ..pictures.player.pages import HERE, NO_FORMULAS, PAGES, SCOPE, SHEETS, WIDGET_FOLDER, marked_up
+from ..pictures.player.pages import NO_FORMULAS, PAGES, SCOPE, SHEETS, marked_up
 
-TEMPLATES = PAGES.overlay(loader=FileSystemLoader([WIDGET_FOLDER, HERE]))
 WIDGET_VIEW = "application/vnd.jupyter.widget-view+json"
 PARAGRAPHS = {"✓": "<p role=status><b>{}</b></p>", "✗": "<p role=status class=crdtviz-problem>{}</p>"}
 
@@ -61,7 +59,7 @@ class Result:
 
 
 STYLE = SHEETS["panel"]
-AGAIN = Markup(TEMPLATES.get_template("panel.html").render(panel_style=Markup(STYLE)))
+AGAIN = Markup(PAGES.get_template("panel.html").render(panel_style=Markup(STYLE)))
 
 
 class Panel(w.VBox):

@@ -8,10 +8,9 @@ from dataclasses import dataclass, field
 from markupsafe import Markup
 
 from ..base.words import isolate
-from ..pictures.player.pages import marked_up, render
+from ..pictures.player.pages import PAGES, marked_up, render
 from ..records.failed_tests import FailedTest
 from .hints import folded
-from .panel import TEMPLATES
 
 # The titles of the folded texts
 TRIED = "What was tried"
@@ -71,7 +70,7 @@ class Report:
 
     def html(self) -> Markup:
         """Return the report as HTML, with its style."""
-        template = TEMPLATES.get_template("report.html")
+        template = PAGES.get_template("report.html")
         hints = folded(self.hints)
         page = render(template, ["page", "report"], report=self, hints=hints, prose=prose)
         return Markup(page)

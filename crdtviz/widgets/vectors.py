@@ -8,11 +8,10 @@ from typing import NamedTuple
 import ipywidgets as w
 
 from ..models.common import covers
-from ..pictures.player.pages import css
+from ..pictures.player.pages import PAGES, css
 from ..pictures.primitives.colours import replica_colours
 from ..runs.trace import Trace
 from .break_it import BreakIt
-from .panel import TEMPLATES
 
 TITLES = ("Lake", "Zoo", "Pool", "Roof", "Barn", "Boat", "Hall", "Farm")  # each is written at most once
 
@@ -57,7 +56,7 @@ def table(trace: Trace) -> str:
     known = {name: world[name].seen() for name in trace.replicas}
     most = {name: vector.get(name, 0) for name, vector in known.items()}  # each replica knows all its own writes
     _, active = trace.parties(len(trace))
-    return TEMPLATES.get_template("vectors.html").render(
+    return PAGES.get_template("vectors.html").render(
         known=known,
         most=most,
         active=active,

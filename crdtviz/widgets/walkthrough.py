@@ -16,6 +16,7 @@ from ..base.errors import Place, ScheduleError
 from ..base.words import capitalized, isolate, series
 from ..pictures.arguments import Scene, read_scene
 from ..pictures.player import Player
+from ..pictures.player.pages import PAGES
 from ..pictures.replicas import Recorded
 from ..runs.clocks import wrong_clock
 from ..runs.trace import Trace
@@ -31,7 +32,7 @@ from ..user_code.guard import Case, users_call
 from .examples import Example, example, further_example, published_examples
 from .next_steps import next_steps
 from .own_code import kept_counterexample, run_versions
-from .panel import STYLE, TEMPLATES, Panel, paragraphs
+from .panel import STYLE, Panel, paragraphs
 from .typed_steps import read_steps, shifted, split_steps, write_steps
 
 FIRST, EDITED = "The lesson's example", "Your own steps"  # in the list of examples
@@ -463,5 +464,5 @@ def _checkbox(label: str) -> w.Checkbox:
 
 def _page(player: Player) -> str:
     """Return a player as HTML, with the script for its buttons and its size, and the style of the controls."""
-    template = TEMPLATES.get_template("walkthrough.html")
+    template = PAGES.get_template("walkthrough.html")
     return template.render(player=Markup(player.html()), panel_style=Markup(STYLE))

@@ -4,13 +4,13 @@ import re
 
 import pytest
 
-from crdtviz.widgets.panel import TEMPLATES
+from crdtviz.pictures.player import pages
 
 PAGES = ["walkthrough.html", "panel.html"]
 
 
 def source(name):
-    text, _, _ = TEMPLATES.loader.get_source(TEMPLATES, name)
+    text, _, _ = pages.PAGES.loader.get_source(pages.PAGES, name)
     return text
 
 

@@ -30,7 +30,7 @@ from ..shared.starters import stop_if_solved
 from .parts import CODE, Part, asked_in, in_section, named
 
 HERE = Path(__file__).parent
-PAGES = pages.environment(HERE, pages.HERE)
+PAGES = pages.environment(HERE, *pages.FOLDERS)
 KINDS = ("vote", "after", "scene", "picture", "graph", "test", "turn", "fix", "remember")
 METHOD = re.compile(r"^    def (\w+).*\n(?:        .*\n)+", re.MULTILINE)
 REPLY_WORDS = 32  # about two lines above a player

@@ -10,5 +10,5 @@ only the step in `focus`. `svg` and `painter` (matplotlib) draw the same shapes,
 networkx computes the order, the rows and the arrows that stay. It is imported only when one of them is needed, so that
 timelines and the commands also work after an installation without dependencies.
 
-Colours and line widths are set in `painter` and, for the SVG, in player/templates/graph.css.
+Colours and line widths are set in `painter` and, for the SVG, in templates/plot.css.
 """

@@ -1,4 +1,4 @@
-"""Write the shapes of a merge graph as SVG inside a page. Their styles are classes of player/templates/graph.css."""
+"""Write the shapes of a merge graph as SVG inside a page. Their styles are classes of templates/plot.css."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Load the templates and style sheets in templates/. Templates escape any text that users typed.
+"""Load the templates and style sheets in the folders named templates/. Templates escape any text that users typed.
 
 The files are indented for readability. `shrink` and `Unindent` remove that white space from the pages.
 """
@@ -20,8 +20,8 @@ from ...base.words import isolate, visible
 from ...types.notation import Field
 from ..primitives.colours import field_colour
 
-HERE = Path(__file__).with_name("templates")
-WIDGET_FOLDER = Path(__file__).parents[2] / "widgets" / "templates"
+# Those of the widgets are included, because their sheets extend those of the player and need the same scope.
+FOLDERS = sorted([*Path(__file__).parents[2].glob("*/*/templates"), Path(__file__).parents[2] / "widgets/templates"])
 # In an element with these classes, MathJax 3 and 2 leave text such as "$5 and $6" alone.
 NO_FORMULAS = "mathjax_ignore", "tex2jax_ignore"
 # What stays as it is in a style sheet: a string, an address without quotes, an escaped character.
@@ -74,9 +74,7 @@ class Unindent(Extension):
         return re.sub(r"^ +", "", source, flags=re.MULTILINE).replace("\\\n", "{#\n#}")
 
 
-# The widgets' sheets are included, because they extend those of the player and need the same scope.
-_SHEET_FILES = [*HERE.glob("*.css"), *WIDGET_FOLDER.glob("*.css")]
-SHEETS = {file.stem: read_sheet(file) for file in sorted(_SHEET_FILES)}
+SHEETS = {file.stem: read_sheet(file) for folder in FOLDERS for file in sorted(folder.glob("*.css"))}
 
 
 @cache
@@ -125,7 +123,7 @@ def environment(*folders: Path) -> Environment:
     return made
 
 
-PAGES = environment(HERE)
+PAGES = environment(*FOLDERS)
 PAGES.globals["no_formulas"] = " ".join(NO_FORMULAS)
 PAGES.finalize = isolate
 PAGES.tests["correct"] = says_correct

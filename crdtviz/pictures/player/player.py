@@ -33,7 +33,8 @@ EXPLAINS = ("nothing", "convergence", "faults", "storage")
 BELOW = {"convergence": "A letter for each state: same letter, same state", "storage": "What each one stores"}
 USUAL = {"replicas": None, "versions": THREE, "explain": "storage"}
 ALONE = {"broken": "broken version", "fixed": "fixed version"}  # the label of a version that has none next to it
-STYLE, GRAPH_STYLE = ("page", "phones", "steps"), ("graph", "plot")  # the second for graphs and code
+STYLE = "page", "phones", "timeline", "steps"
+GRAPH_STYLE = "graph", "plot"  # for graphs and code
 
 
 def phone_rows(steps: Sequence[dict]) -> int:

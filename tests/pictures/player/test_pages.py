@@ -9,12 +9,11 @@ import pytest
 from jinja2 import TemplateSyntaxError, UndefinedError
 
 from crdtviz import Quiz
-from crdtviz.pictures.player.pages import HERE, PAGES, SHEETS, environment, shrink
-from crdtviz.widgets.panel import TEMPLATES
+from crdtviz.pictures.player.pages import FOLDERS, PAGES, SHEETS, environment, shrink
 from tests import REPOSITORY
 
 SOURCES = [
-    *HERE.iterdir(),
+    *(REPOSITORY / "crdtviz" / "pictures").glob("*/templates/*"),
     REPOSITORY / "crdtviz" / "homework" / "feedback.html",
     *(REPOSITORY / "tools").rglob("*.css"),
     *(REPOSITORY / "tools").rglob("*.j2"),
@@ -60,6 +59,11 @@ def test_comments_and_needless_space_are_dropped(sheet, shrunk):
 )
 def test_what_has_a_meaning_stays(rule):
     assert shrink(rule) == rule
+
+
+def test_no_template_hides_one_with_the_same_name_in_another_folder():
+    names = [file.name for folder in FOLDERS for file in folder.glob("[!.]*")]
+    assert sorted(names) == sorted(set(names))
 
 
 def test_the_sheets_of_the_player_are_shrunk():
@@ -112,7 +116,7 @@ def test_an_included_script_loses_only_its_comment_lines(tmp_path):
     assert environment(tmp_path).get_template("a.js").render() == code
 
 
-@pytest.mark.parametrize("made", [PAGES, TEMPLATES, environment(HERE)], ids=["pictures", "widgets", "new"])
+@pytest.mark.parametrize("made", [PAGES, environment()], ids=["ours", "new"])
 @pytest.mark.parametrize(
     "source",
     ["{{ stpe }}", "{{ step.events }}", "{% if step.lats %}late{% endif %}", "{% for _ in step.mraks %}{% endfor %}"],
