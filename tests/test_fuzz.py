@@ -20,8 +20,8 @@ from crdtviz.pictures.player import Player
 from crdtviz.records.cases import RECORDS, fixtures
 from crdtviz.schedules.reading import named_replicas, read_schedule
 from crdtviz.schedules.writing import show_schedule
+from crdtviz.widgets.exercises.workshop import Workshop
 from crdtviz.widgets.playground.edits import tidied
-from crdtviz.widgets.workshop import Workshop
 from tests.search.faulty import Hostile
 
 # an interrupt may come while Hypothesis listens to the garbage collector: it is lost there, and comes again

@@ -8,7 +8,7 @@ say how pictures show it. `operations` wraps an operation-based class, so that i
 
 To add an event to a data type, add it to `grammar(…)`, to the class and to tests/meaning.py. A new method can change
 the verdict on a student's subclass that has one with the same name; see `subclasses`. To word an event differently, add
-it to the type's `signs` (timelines), to SAYS in schedules/writing.py (sentences) and to TAPS in widgets/phones.py
+it to the type's `signs` (timelines), to SAYS in schedules/writing.py (sentences) and to TAPS in widgets/games/phones.py
 (buttons).
 """
 

@@ -20,7 +20,7 @@ from tests.browser.conftest import CHROMIUM, FLAGS
 from tests.browser.lab import Lab, LabPage, tiny
 from tests.notebooks.execute import EVERY, NOTEBOOKS, client
 from tests.runs.random_schedules import at_random
-from tests.widgets.playground import begin, change
+from tests.widgets.playground.buttons import begin, change
 
 ROUNDS = 20
 # IPython keeps every result, and what it showed, as long as its kernel lives (its issue 10082). The rest is ours.

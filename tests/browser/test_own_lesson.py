@@ -34,7 +34,7 @@ def test_nbval_replays_the_lesson_of_the_manual_and_no_exercise_erases_output(pa
 
 
 WAITS_FOR_A_FILE = """import os, time
-from crdtviz.widgets.workshop import meanwhile
+from crdtviz.widgets.exercises.workshop import meanwhile
 print("Before")
 with meanwhile([], "Searching"):
     while not os.path.exists("go_on"):

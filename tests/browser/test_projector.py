@@ -4,7 +4,7 @@ import pytest
 from playwright.sync_api import expect
 
 from crdtviz import Player
-from crdtviz.widgets.walkthrough import EDITED, _page
+from crdtviz.widgets.walkthrough.walkthrough import EDITED, _page
 from tests.browser.screens import LEGIBLE, MEASURE, SCREENS, VIEWS, choose, smallest, whole
 from tests.browser.walkthrough import FILLS
 from tests.notebooks.lessons import LESSONS, WITH_VERSIONS

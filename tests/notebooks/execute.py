@@ -20,7 +20,7 @@ from nbclient.exceptions import CellExecutionError
 
 from crdtviz.cli.checksums import record
 from crdtviz.cli.lab import trust
-from crdtviz.widgets.panel import WIDGET_VIEW
+from crdtviz.widgets.shared.panel import WIDGET_VIEW
 from tests.notebooks.figures import figures_in
 from tests.notebooks.renderer import DRAWN_WITH, renderer_in
 from tools.shared.course import COURSE, NOTEBOOKS, lesson_files, other_notebooks, report_others

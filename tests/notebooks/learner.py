@@ -12,7 +12,7 @@ from IPython.utils.capture import capture_output
 from markupsafe import Markup
 
 from crdtviz import Vectors
-from crdtviz.widgets import solved
+from crdtviz.widgets.shared import solved
 from tests import REPOSITORY
 from tests.notebooks.cells import Sources
 from tools.shared.lessons import execute

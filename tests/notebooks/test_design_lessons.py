@@ -25,7 +25,7 @@ BOTH_SEE_CAT = "insert ana 0 c; insert ana 1 a; insert ana 2 t; ana -> ben"
 
 @pytest.fixture(autouse=True)
 def nothing_solved(monkeypatch):
-    monkeypatch.setattr("crdtviz.widgets.solved.done", set())
+    monkeypatch.setattr("crdtviz.widgets.shared.solved.done", set())
 
 
 def judged(cell, answer):

@@ -7,7 +7,7 @@ import pytest
 
 from crdtviz import Trace, merge_graph, solve
 from crdtviz.models import MapFixed, covers
-from crdtviz.widgets.vectors import writes_in
+from crdtviz.widgets.games.vectors import writes_in
 from tests.notebooks.cells import Sources, code_cell_with, variables
 from tests.notebooks.execute import NOTEBOOKS
 from tools.shared.lessons import printed, run

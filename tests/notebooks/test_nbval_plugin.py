@@ -9,7 +9,7 @@ from nbformat.v4 import new_code_cell, new_notebook, new_output
 
 from crdtviz import program
 from crdtviz.models import OrSet
-from crdtviz.widgets.source import Program
+from crdtviz.widgets.exercises.source import Program
 from tests import REPOSITORY, says
 from tests.notebooks.execute import EVERY, EXERCISE, KERNELSPEC, RESULTS
 from tests.notebooks.replay import nbval

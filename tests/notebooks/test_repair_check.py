@@ -4,8 +4,8 @@ import pytest
 
 from crdtviz import Exercise
 from crdtviz.models import LwwFixed, MvFixed
-from crdtviz.widgets import solved
-from crdtviz.widgets.repair_check import REPAIRS
+from crdtviz.widgets.exercises.repair_check import REPAIRS
+from crdtviz.widgets.shared import solved
 from tests import says
 from tests.notebooks.cells import Sources
 from tests.notebooks.designs import OnePair, OrderedPair, TaggedValues

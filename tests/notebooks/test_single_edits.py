@@ -10,7 +10,7 @@ from crdtviz.pictures.graphs.captions import captions
 from crdtviz.pictures.graphs.model import StateGraph
 from crdtviz.runs.diagnosis import diagnose
 from crdtviz.runs.verdicts import wrong_views
-from crdtviz.widgets.next_steps import next_steps
+from crdtviz.widgets.walkthrough.menu import next_steps
 from tests.cases import everyday_except
 from tests.notebooks.lessons import WITH_VERSIONS
 from tests.notebooks.pictures import player_of

@@ -7,7 +7,7 @@ import nbformat
 from nbval.plugin import get_sanitize_patterns
 
 from crdtviz import Acknowledgements
-from crdtviz.widgets.walkthrough import Walkthrough, _page
+from crdtviz.widgets.walkthrough.walkthrough import Walkthrough, _page
 from tests.notebooks.execute import CORE, EXERCISE
 from tests.notebooks.nbval_plugin import REPLACEMENTS
 from tools.shared.lessons import execute

@@ -204,7 +204,7 @@ def test_the_tables_of_lessons_have_every_core_lesson_and_are_in_order(page):
 def test_the_code_layout_has_every_folder_in_the_order_of_the_contract():
     package = REPOSITORY / "crdtviz"
     layout = read("docs/architecture.md").split("## Code layout")[1].split("\n## ")[0]
-    contract, _ = tomllib.loads((REPOSITORY / "pyproject.toml").read_text())["tool"]["importlinter"]["contracts"]
+    contract, *_ = tomllib.loads((REPOSITORY / "pyproject.toml").read_text())["tool"]["importlinter"]["contracts"]
     folders = [name for layer in reversed(contract["layers"][1:]) for name in layer.split(" | ")]
     assert re.findall(r"^\| `(\w+)/`", layout, re.MULTILINE) == folders
     assert all(import_module(f"crdtviz.{name}").__doc__ and (REPOSITORY / "tests" / name).is_dir() for name in folders)

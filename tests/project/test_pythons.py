@@ -99,7 +99,9 @@ def test_a_fresh_clone_works_on_the_newest_python_and_each_command_adds_only_wha
     report = make("test", "ARGS=tests/search/test_libraries.py", folder=clone)
     assert "passed" in report
     # these tests depend on Python's messages, which change
-    paths = "tests/widgets/test_hints.py tests/widgets/test_true_hints.py tests/cli/test_packages.py"
+    paths = (
+        "tests/widgets/exercises/test_hints.py tests/widgets/exercises/test_true_hints.py tests/cli/test_packages.py"
+    )
     make("test", f"ARGS=-m 'slow or not slow' {paths}", folder=clone)
     missing = {*map(distribution, TEST)} - set(installed_in(environment))
     assert missing == left_out(python_version=PYTHONS[-1])

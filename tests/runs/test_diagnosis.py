@@ -26,8 +26,8 @@ from crdtviz.schedules import grammar
 from crdtviz.search.trial import Subject, Trial
 from crdtviz.types import find
 from crdtviz.types.tombstone_gc import evidence
-from crdtviz.widgets.next_steps import next_steps
-from crdtviz.widgets.symptoms import misfit
+from crdtviz.widgets.exercises.symptoms import misfit
+from crdtviz.widgets.walkthrough.menu import next_steps
 from tests import says
 
 LWW, OR, DELTA, GC = "lww_element_set", "or_set", "causal_context", "tombstone_gc"

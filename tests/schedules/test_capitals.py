@@ -8,7 +8,7 @@ import pytest
 from crdtviz import FAMILIES, Playground, Recording, ScheduleError, Trace, Walkthrough, show_schedule
 from crdtviz.cli.entry import main
 from crdtviz.schedules.writing import sentence
-from crdtviz.widgets.walkthrough import REMOVE
+from crdtviz.widgets.walkthrough.walkthrough import REMOVE
 from tests import says
 from tests.pictures.examples import renamed
 from tests.runs.random_schedules import at_random

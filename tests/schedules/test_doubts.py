@@ -8,7 +8,7 @@ import pytest
 from crdtviz import FAMILIES, Player, ScheduleError, ScheduleWarning, show_schedule
 from crdtviz.cli.entry import main
 from crdtviz.widgets.playground.playground import Playground
-from crdtviz.widgets.typed_steps import read_steps
+from crdtviz.widgets.walkthrough.typed_steps import read_steps
 from tests import says
 from tests.schedules.forms import FORMS, OWN
 from tests.schedules.messages import read, refusal

@@ -14,7 +14,7 @@ from crdtviz import ScheduleError, hunt, load, seek
 from crdtviz.pictures.player import Player
 from crdtviz.search.advice import MEANT
 from crdtviz.types import FAMILIES, find
-from crdtviz.widgets.workshop import Workshop
+from crdtviz.widgets.exercises.workshop import Workshop
 from tests import says
 from tests.search.faulty import Hostile, KeepsItsSourcesSets, TiesToTheRemove
 

@@ -24,7 +24,7 @@ COMMANDS = "site.build", "site.handouts", "slides.build", "worksheets.build"
 @pytest.fixture(autouse=True)
 def no_marks(monkeypatch):
     """Keep what is solved here from other tests."""
-    monkeypatch.setattr("crdtviz.widgets.solved.done", set())
+    monkeypatch.setattr("crdtviz.widgets.shared.solved.done", set())
 
 
 def answer(folder, name, code=""):

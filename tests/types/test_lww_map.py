@@ -6,7 +6,7 @@ from crdtviz import Trace, hunt
 from crdtviz.models import LwwMap
 from crdtviz.pictures.player.screens import storage
 from crdtviz.types import FAMILIES, lww_map
-from crdtviz.widgets.break_it import BreakIt
+from crdtviz.widgets.games.break_it import BreakIt
 from crdtviz.widgets.playground.edits import translate
 from tests import says
 

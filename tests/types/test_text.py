@@ -7,7 +7,7 @@ import pytest
 from crdtviz import FAMILIES, BreakIt, Player, Playground, ScheduleError, Trace, Workshop, hunt, read_schedule, seek
 from crdtviz.models import Text, TextFixed
 from crdtviz.schedules import grammar
-from crdtviz.widgets.report import CONSEQUENCE
+from crdtviz.widgets.exercises.report import CONSEQUENCE
 from tests import says
 from tests.cases import slow_except
 from tests.meaning import first_wrong_text

@@ -9,11 +9,11 @@ import pytest
 from crdtviz import hunt
 from crdtviz.models import joined
 from crdtviz.types import FAMILIES
-from crdtviz.widgets.break_it import BreakIt
-from crdtviz.widgets.solved import solved
-from crdtviz.widgets.source import program
-from crdtviz.widgets.symptoms import misfit
-from crdtviz.widgets.workshop import Workshop
+from crdtviz.widgets.exercises.source import program
+from crdtviz.widgets.exercises.symptoms import misfit
+from crdtviz.widgets.exercises.workshop import Workshop
+from crdtviz.widgets.games.break_it import BreakIt
+from crdtviz.widgets.shared.solved import solved
 from tests import says
 from tests.cases import slow
 from tests.widgets.answers import PEOPLE, both_ways, raises, right
@@ -278,7 +278,7 @@ def notebook(monkeypatch):
 
 
 def test_a_notebook_shows_the_tests_at_once_and_then_how_far_the_search_is(notebook, monkeypatch):
-    monkeypatch.setattr("crdtviz.widgets.workshop.monotonic", iter(range(10**6)).__next__)
+    monkeypatch.setattr("crdtviz.widgets.exercises.workshop.monotonic", iter(range(10**6)).__next__)
     assert Workshop("lww_element_set", both_ways, *PEOPLE).page
     first, then, *more = [(text, replaces) for text, replaces in notebook if text]
     assert says(first[0], "Running the tests") and says(then[0], "45 of 45 … searching")

@@ -23,7 +23,7 @@ from crdtviz import Player, Walkthrough
 from crdtviz.base.words import capitalized
 from crdtviz.pictures.player.pages import says_correct
 from crdtviz.pictures.player.quiz import questions
-from crdtviz.widgets.panel import WIDGET_VIEW
+from crdtviz.widgets.shared.panel import WIDGET_VIEW
 
 from .course import ROOT
 

@@ -12,7 +12,7 @@ from hashlib import sha256
 from pathlib import Path
 
 from crdtviz.pictures.player.pages import read_sheet
-from crdtviz.widgets.solved import EXERCISES, MARK
+from crdtviz.widgets.shared.solved import EXERCISES, MARK
 
 from ..shared.course import ROOT
 from ..shared.lessons import read_notebook

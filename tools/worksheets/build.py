@@ -20,7 +20,7 @@ from crdtviz.base.words import short, shown
 from crdtviz.pictures.player.pages import environment, read_sheet
 from crdtviz.pictures.player.quiz import questions
 from crdtviz.runs.trace import Trace
-from crdtviz.widgets.exercises import EXERCISES
+from crdtviz.widgets.exercises.exercise import EXERCISES
 
 from ..shared import PAGE_STYLE
 from ..shared.lessons import FOLDED, WHY, Lesson, Piece, Section, cause, lesson, options, printed, read_code, run

@@ -21,7 +21,7 @@ from ...types.notation import Field
 from ..primitives.colours import field_colour
 
 # Those of the widgets are included, because their sheets extend those of the player and need the same scope.
-FOLDERS = sorted([*Path(__file__).parents[2].glob("*/*/templates"), Path(__file__).parents[2] / "widgets/templates"])
+FOLDERS = sorted(Path(__file__).parents[2].glob("*/*/templates"))
 # In an element with these classes, MathJax 3 and 2 leave text such as "$5 and $6" alone.
 NO_FORMULAS = "mathjax_ignore", "tex2jax_ignore"
 # What stays as it is in a style sheet: a string, an address without quotes, an escaped character.

@@ -11,8 +11,8 @@ from markupsafe import Markup
 from ...base.words import isolate
 from ...pictures.player import Player
 from ...types import find
-from ..panel import Panel, touchable
-from ..phones import Phones
+from ..games.phones import Phones
+from ..shared.panel import Panel, touchable
 from .incidents import choices
 
 WRAP = {"flex_flow": "row wrap"}

@@ -32,12 +32,12 @@ from ...search.stopping import SLOW
 from ...types import FAMILIES, Family, find
 from ...types.roles import gone
 from ...user_code.guard import Case, Outcome, guarded
-from .. import own_code
-from ..break_it import check_own_class, play
-from ..own_code import run_versions
-from ..panel import close, paragraphs
-from ..phones import Phones
-from ..typed_steps import shifted
+from ..games.break_it import check_own_class, play
+from ..games.phones import Phones
+from ..shared import own_code
+from ..shared.own_code import run_versions
+from ..shared.panel import close, paragraphs
+from ..walkthrough.typed_steps import shifted
 from .draft import Draft
 from .edits import as_json, left_out, misread, named_in, rename, replicas_in, tidied, translate
 from .evidence import Evidence

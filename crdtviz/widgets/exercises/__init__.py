@@ -1,0 +1,4 @@
+"""The listings and exercises of the lessons, with their verdicts and hints.
+
+`workshop` tests the rule or class of a learner, and `exercise` checks all other answers. Both return a `report`.
+"""

@@ -1,0 +1,216 @@
+"""Small exercises that are checked at once, with a hint for the first mistake."""
+
+from __future__ import annotations
+
+from collections import deque
+from collections.abc import Callable, Iterable, Iterator
+from contextlib import suppress
+from copy import deepcopy
+from itertools import chain, product
+from typing import Any, NamedTuple
+
+from ...base.errors import is_integer, pick
+from ...base.words import series, short
+from ...models.common import covers
+from ...runs.prints import under_heading
+from ...types.displays import NO_RETURN
+from ...user_code.guard import guarded, users_call
+from ...user_code.tracebacks import describe, loop_line
+from ..shared.solved import solved
+from .reasons import crash, endless
+from .remove_check import check_remove
+from .repair_check import REPAIRS, check_repair
+from .report import Report
+
+
+class Check(NamedTuple):
+    """One test of an answer: the arguments for a function, or the key in a table, and the right result."""
+
+    given: tuple
+    right: Any
+    hint: str  # shown if the answer gives another result
+
+
+EVERY = "Every name in b counts."
+EXERCISES = {
+    "numbers": [
+        Check(("mia",), 1, "How many of her writes did Noah see before he wrote Garden?"),
+        Check(("noah",), 2, "Beach was his first write, and Garden is his next."),
+    ],
+    "covers": [
+        Check(({"mia": 1}, {"mia": 1}), True, "Equal numbers are enough."),
+        Check(({"mia": 1, "noah": 2}, {"mia": 1}), True, "It does not matter that a knows more than b."),
+        Check(({"noah": 2}, {"mia": 1}), False, "Noah's two titles say nothing about Mia's. She is missing from a."),
+        Check(({"mia": 1}, {"mia": 1, "noah": 1}), False, f"Noah's title is missing from a. {EVERY}"),
+        Check(({"mia": 2, "noah": 1}, {"mia": 1, "noah": 2}), False, "Noah's second title is missing from a."),
+        Check(({"mia": 1, "noah": 2}, {"mia": 2, "noah": 1}), False, "Mia's second title is missing from a."),
+        Check(({"mia": 1, "noah": 1}, {"pia": 1}), False, f"This title is Pia's. {EVERY}"),
+    ],
+}
+ONE_BY_ONE = "Compare the numbers of one name at a time: the one in a must be at least as high as the one in b."
+SMALL_VECTORS = [(["mia"], 10), (["mia", "noah", "omar"], 2)]  # their names, and their highest number
+START = "Change the numbers, and run the cell again."
+ABSENT = "A name can be missing in either dictionary. `a.get(name, 0)` and `b.get(name, 0)` return 0 then."
+ERROR_HINTS = {KeyError: ABSENT}  # only for an error about a missing name
+NUMBERS = 'Write a dictionary with a number for each name: `{"mia": 0, "noah": 0}`.'
+SOLVED = {
+    "numbers": "Both entries are right.",
+    "covers": "Your function is right for every pair of vectors that was tried.",
+}
+
+
+def _vectors(names: list[str], highest: int) -> list[dict[str, int]]:
+    """List all version vectors with numbers up to `highest`. As in the register, an entry of 0 is left out."""
+    vectors = []
+    for numbers in product(range(highest + 1), repeat=len(names)):
+        vectors.append({name: number for name, number in zip(names, numbers) if number})
+    return sorted(vectors, key=len)
+
+
+def _small_pairs() -> Iterator[Check]:
+    """Yield a check of `covers` for every pair of small vectors. The second has its names in the opposite order."""
+    for names, highest in SMALL_VECTORS:
+        forwards = _vectors(names, highest)
+        backwards = _vectors(names[::-1], highest)
+        for a, b in product(forwards, backwards):
+            yield Check((a, b), covers(a, b), ONE_BY_ONE)
+
+
+def _suspect_pairs(answer: Any, seconds: float) -> Iterator[Check]:
+    """Yield the checks of small pairs on which a function is wrong, fails, or is running when the time is up.
+
+    The others share one time limit, because each limit needs a thread.
+    """
+    remaining = deque(_small_pairs())
+
+    def drop_right_ones() -> None:
+        while remaining and answer(*deepcopy(remaining[0].given)) == remaining[0].right:
+            remaining.popleft()
+
+    while remaining:
+        guarded(users_call, drop_right_ones, seconds=seconds, quiet=True)
+        if remaining:
+            yield remaining.popleft()
+
+
+def as_table(answer: Any, names: list[str]) -> dict[str, int] | None:
+    """Return an answer as {name: number}, or None if it is no such table. Capitals and initials are accepted."""
+    if not isinstance(answer, dict):
+        return None
+    spellings = {spelling: name for name in names for spelling in (name, name[0])}
+    table = {}
+    for key, value in answer.items():
+        name = spellings.get(key.strip().lower()) if isinstance(key, str) else None
+        number = whole_number(value)
+        if name is None or name in table or number is None:
+            return None
+        table[name] = number
+    return table
+
+
+def whole_number(value: Any) -> int | None:
+    """Return the number that 2, 2.0 or "2" stands for; for anything else, None."""
+    may_be_number = is_integer(value) or type(value) in (float, str)
+    with suppress(ValueError, OverflowError):
+        if may_be_number and float(value).is_integer():
+            return int(float(value))
+    return None
+
+
+def _is_missing_name(error: BaseException, check: Check) -> bool:
+    """Return whether an error is about a name that only one of two vectors has."""
+    a, b = check.given
+    missing = [(name,) for name in a.keys() ^ b.keys()]
+    return isinstance(error, KeyError) and error.args in missing
+
+
+class Exercise:
+    """Check a learner's answer to a small exercise, and explain the first mistake.
+
+    name: "numbers" or "covers" from lesson 03; or "one-pair", "one-vector" or "remove" for problem 2 of lesson 01, 03
+        or 04.
+    answer: a table {name: number} for "numbers"; a function of two such tables for "covers". The function is tried
+        on some chosen pairs, and then on all pairs of small vectors. No entry is 0. For "remove", a subclass of
+        DeltaFixed with its own `rem`. For the other two problems, a whole class.
+    seconds: the time limit for each call of the function, or for each run of a class for "remove".
+
+    For example, `Exercise("numbers", {"mia": 0, "noah": 1})`. A notebook shows the result: whether it is `solved`,
+    and the `reason`. `said` has the result as a list of sentences. Raises ScheduleError for an unknown exercise.
+    """
+
+    def __init__(self, name: str, answer: Callable | dict, seconds: float = 5):
+        pick(name, [*EXERCISES, *REPAIRS, "remove"], "exercise")
+        if name in EXERCISES:
+            self.report = self._run_checks(name, answer, seconds)
+        elif not isinstance(answer, type):
+            self.report = Report(reason="Pass the class itself, without parentheses after its name.")
+        elif name in REPAIRS:
+            self.report = check_repair(REPAIRS[name], answer)
+        else:
+            self.report = check_remove(answer, seconds)
+        self.solved = self.report.solved
+        self.reason = self.report.reason
+        if self.solved:
+            self.said = ["✓ Correct."]
+        elif self.reason == START:
+            self.said = [START]
+        else:
+            self.said = [f"✗ {self.reason}", *self.report.remarks, *self.report.steps]
+        self.mark = solved(name, now=self.solved)
+
+    def _run_checks(self, name: str, answer: Any, seconds: float) -> Report:
+        """Return the verdict on an answer to one of the EXERCISES."""
+        checks: Iterable[Check] = EXERCISES[name]
+        if name == "covers":
+            checks = chain(checks, _suspect_pairs(answer, seconds))
+        self._printed: list[str] = []  # by the last call
+        mistakes = (self.mistake(name, answer, check, seconds) for check in checks)
+        untouched = isinstance(answer, dict) and not any(answer.values())  # as after "Run All Cells"
+        problem = [START] if untouched else next(filter(None, mistakes), [])
+        reason, *advice = problem or [SOLVED[name]]
+        return Report(not problem, reason, advice, printed=self._printed)
+
+    def mistake(self, name: str, answer: Any, check: Check, seconds: float) -> list[str]:
+        """Return what is wrong with an answer in one check, and a hint; or an empty list if it is right."""
+        key = check.given[0]
+        if isinstance(key, str):  # a table is asked for
+            names = [one.given[0] for one in EXERCISES[name]]
+            table = as_table(answer, names)
+            if table is None:
+                return [f"{short(answer)} is not a version vector for {series(names)}.", NUMBERS]
+            number = table.get(key, 0)
+            return [] if number == check.right else [f"{key.title()}'s entry should not be {number}.", check.hint]
+        if not callable(answer):
+            return [f"Pass the function itself, as in Exercise({name!r}, {name})."]
+        code = f"{name}({', '.join(map(str, check.given))})"
+        call = f"`{code}`"
+        result = guarded(users_call, answer, *deepcopy(check.given), seconds=seconds, quiet=True)
+        self._printed = []
+        if result.printed:
+            self._printed = ["Your code printed:", *under_heading(code, result.printed)]
+        if result.timed_out:
+            return [endless(f"{call} does not finish", loop_line(result.error))]
+        if result.failed:
+            advice = [ERROR_HINTS[KeyError]] if _is_missing_name(result.error, check) else []
+            return [crash(describe(result.error)), f"The call was {call}.", *advice]
+        got = result.value
+        if got is None:
+            also = f", although it printed {short(result.printed.strip())}" if result.printed else ""
+            return [f"{call} returned nothing{also}.", NO_RETURN]
+        if getattr(got, "shape", None) == ():  # one value of NumPy, such as the result of `np.all`
+            got = got.item()
+        if (got == check.right) is True:  # an array gives an array
+            return []
+        if isinstance(got, bool):
+            return [f"{call} returned {got} but should return {check.right}.", check.hint]
+        quotes = ", without quotes" if isinstance(got, str) and got in ("True", "False") else ""
+        return [
+            f"{call} returned {short(got)}, which is of type {type(got).__name__}.",
+            f"Return True or False{quotes}.",
+        ]
+
+    def __repr__(self) -> str:
+        return f"{self.report.title}. {self.reason}"
+
+    def _repr_mimebundle_(self, **_: Any) -> dict[str, str]:
+        return self.report.bundle(self.mark)

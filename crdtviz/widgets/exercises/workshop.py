@@ -1,0 +1,466 @@
+"""The Workshop: test a learner's rule or class, search for a counterexample, and give a hint that fits the mistake."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import contextmanager, suppress
+from time import monotonic
+from typing import Any
+
+from markupsafe import Markup
+
+from ...base.errors import ScheduleError
+from ...base.messages import combined, kinds, message_of, parts, without_kinds
+from ...base.words import capitalized, short
+from ...pictures.arguments import STEPS
+from ...records.cases import name_in_records, run_cases
+from ...records.failed_tests import examples, introduction
+from ...runs.causes import may_blame_rule
+from ...runs.prints import prints
+from ...runs.storage import STORAGE_LAWS, clock_readings
+from ...runs.trace import Trace
+from ...runs.verdicts import shown_step
+from ...schedules.reading import check_replicas, read_schedule
+from ...schedules.writing import plot
+from ...search.exhaustive import Progress
+from ...search.found import EndlessLoop, Found
+from ...search.hunt import SHORTEST
+from ...search.judge import Judge
+from ...search.random_runs import random_schedules
+from ...search.stopping import LOOP, STUCK, Tally
+from ...types import Family, find
+from ...types.operations import Logged, original
+from ...user_code.guard import Case, Outcome, guarded, origin_of, users_call
+from ...user_code.surroundings import stopped_clock
+from ...user_code.tracebacks import describe, loop_line
+from ..shared.own_code import keep_counterexample
+from ..shared.panel import Result, cell_request, paragraphs
+from ..shared.solved import solved
+from . import reasons
+from .counterexamples import player_of, report_stop
+from .hints import LOOP_HINTS, hints
+from .report import CONSEQUENCE, TRIED, Report
+from .stories import opening_story, replay_story
+from .symptoms import error_in, faults, misfit, missing_self, other_data, other_method, returned, source_of, unusual
+from .variables import values_at
+from .watchdog import Stuck, watching_class, watching_rule
+
+EXAMPLE = 10  # steps of the run that shows what the code prints, if there is no counterexample and no story
+ON_CARD = "network", "outside"  # the kinds of remarks on a pass that are not folded
+SECONDS = 300  # for each part of the search. Each ends by itself, in seconds on a laptop, and the watchdog finds loops.
+
+
+@contextmanager
+def meanwhile(said: Sequence[str], now: str) -> Iterator[Progress]:
+    """Show what is known and what happens `now` in a notebook while the block runs, and remove it afterwards.
+
+    Yields a function that adds how far a hunt has come.
+    """
+    lines = [*said, now]
+    shown = Result()  # nbval ignores updates, so the first content has to match the last: both are empty
+    shown.publish(paragraphs(lines))
+    last = monotonic()
+
+    def progress(length: int, done: int, total: int) -> None:
+        nonlocal last
+        if monotonic() - last > 0.3:
+            last = monotonic()
+            shown.publish(paragraphs([*lines, f"Schedules of {length} steps: {100 * done // total} %"]))
+
+    try:
+        yield progress
+    finally:
+        shown.clear()
+
+
+def elsewhere(rule: Callable) -> bool:
+    """Return whether the cell that is running does not define a rule."""
+    cell = cell_request().get("content", {}).get("code", "")
+    name = getattr(rule, "__name__", "")
+    named = name.isidentifier() and rule.__module__ == "__main__"  # a lambda has no name
+    return bool(cell) and named and not re.search(rf"(def|class) {name}\b", cell)
+
+
+class Workshop:
+    """Test a rule or a whole class: with the published cases first, then with a search for a counterexample.
+
+    family: the name of a data type, such as "or_set"; or a Family of your own, which has no published cases.
+    rule: a function that takes the place of the one method in which the versions of this data type differ; or a class
+        of your own that has all the methods.
+    replicas, elements: the names that the search begins with.
+    seconds: the time limit for each part of the search. A search that reaches it has no verdict. One call counts as an
+        infinite loop after about 2 seconds in a rule, and 6 in a class.
+
+    For example, to test a rule that gives each added element a tag:
+
+        def tag(self, replica, element, counter):
+            return replica, len(self.live)
+
+        Workshop("or_set", tag, ["ana", "ben"], ["milk", "eggs"])
+
+    A notebook shows the verdict with its `reason` in one sentence, then a counterexample, hints and failed tests.
+    `solved` says whether all tests and searches passed; then an example shows the rule next to the broken version.
+    `said` is a list of sentences about the tests and the search, and `page` a player of the counterexample as HTML (or
+    ""), with `words`, the same as lines of text. Errors that the rule raises are part of the result. `hints` is a list
+    of hints for the mistake, from the first to the clearest.
+
+    If the code calls `print` or `display`, the result shows the output of each step of the counterexample, or else of
+    an example run. There, `print(self)` shows the fields of a replica. If the code raises an error, the verdict has the
+    line and the values of its variables. A whole class that fails at once gets only the line.
+    """
+
+    def __init__(
+        self,
+        family: str | Family,
+        rule: Callable,
+        replicas: Sequence[str] = ("a", "b"),
+        elements: Sequence[str] = ("x", "y"),
+        seconds: float = SECONDS,
+    ):
+        self.family, self.page, self.mark = family, "", Markup("")
+        self.score: list[str] = []  # a sentence on how many tests pass, if there are any
+        self.words: list[str] = []
+        self.hints: list[str] = []
+        self.answered: Any = None  # what the rule returned last
+        self.report = Report()
+        self.tally = Tally()  # how far the search has come
+        self._case = Case()  # the counterexample that the report shows
+        replicas = replicas or ("a", "b")
+        result = guarded(self.test, rule, replicas, elements, seconds, quiet=True)
+        if result.failed:  # in the player, after the search
+            self.report = Report(reason=reasons.crash(describe(result.error)))
+        if result.printed:
+            with suppress(KeyboardInterrupt, ScheduleError):  # the verdict must not get lost
+                self._report_prints(find(family).version(rule), replicas, elements)
+        if callable(rule) and elsewhere(rule):
+            remark = f"(This tested `{rule.__name__}` from an earlier run. If you edit it, run its cell again.)"
+            self.report.remarks.append(remark)
+        self.said = self.score + self.report.summary()
+
+    def test(self, rule: Callable, replicas: Sequence, elements: Sequence, seconds: float) -> None:
+        """Judge a rule. Report it if it cannot be tested, or if the user interrupts the search."""
+        try:
+            if not callable(rule):
+                self.refuse(f"Pass the function itself, as in Workshop({self.family!r}, {find(self.family).rule}).")
+            elif problem := other_method(find(self.family), rule):
+                self.refuse(problem)
+            elif problem := missing_self(find(self.family), rule):
+                self.refuse(problem)
+            elif not isinstance(rule, type) and (problem := misfit(find(self.family), rule)):
+                self.refuse(problem)
+            else:
+                self._judge_unless_stuck(rule, replicas, elements, seconds)
+        except KeyboardInterrupt as interrupt:
+            self.report.solved, self.report.reason = False, reasons.INTERRUPTED
+            self.report.unfinished = not self.report.failed
+            self.report.more[TRIED] = str(self.tally)
+            if origin := origin_of(interrupt):
+                self.report.notes = [f"It was trying: {plot(origin.schedule)}. {LOOP}"]
+        except ScheduleError as error:
+            problem = without_kinds(message_of(error), "fewer-events", "package", "untested")
+            if "untested" in kinds(message_of(error)):  # for a learner, the simplest schedule is a test too
+                problem = f"Your code fails a basic test: {problem}"
+            self.refuse(problem)
+
+    def _judge_unless_stuck(self, rule: Callable, replicas: Sequence, elements: Sequence, seconds: float) -> None:
+        """Judge a rule or a class, or report a call of it that does not end."""
+        family = find(self.family)
+        version = self.version(rule)
+        if isinstance(rule, type):
+            watching = watching_class(original(version))
+        else:
+            watching = watching_rule(getattr(original(version), family.rule))
+        try:
+            with watching:
+                self.judge(version, replicas, elements, seconds)
+        except Stuck as interrupt:
+            self._report_loop(version, interrupt)
+        else:
+            keep_counterexample(family, rule, self._case)
+
+    def refuse(self, message: str) -> None:
+        """Report why the code cannot be tested."""
+        reason, *advice = reasons.sentences(message)
+        self.report = Report(reason=reason, remarks=advice)
+
+    @property
+    def solved(self) -> bool:
+        """Whether all tests and searches passed."""
+        return self.report.solved
+
+    @property
+    def reason(self) -> str:
+        """Why the exercise is solved or not, in one sentence."""
+        return str(self.report.reason)
+
+    @property
+    def name(self) -> str:
+        """The name under which hints and marks know the data type."""
+        return name_in_records(self.family) or find(self.family).title
+
+    def version(self, rule: Callable) -> type:
+        """Return the class to test: `rule` if it is one, or else the data type with this function as its rule."""
+        family = find(self.family)
+
+        def kept(*arguments: Any) -> Any:
+            self.answered = rule(*arguments)
+            return self.answered
+
+        vars(kept)["__wrapped__"] = rule  # so that hints can read its source
+        return family.version(rule if isinstance(rule, type) else kept)
+
+    def exercise(self, version: type) -> str:
+        """Return the name of the exercise that a version is an answer to, for its mark."""
+        if find(self.family).knows(version):
+            return "rule"
+        if self.name == "counter" and issubclass(version, Logged):
+            return "repeats" if "repeated" in version.network else "operations"
+        return self.name
+
+    def judge(self, version: type, replicas: Sequence[str], elements: Sequence[str], seconds: float) -> None:
+        """Report how many cases pass, then the result of the search, with a player of the counterexample."""
+        with meanwhile([], "Running the tests …"):
+            cases = self.run_tests(version)
+        failing = []
+        for case, result in cases:
+            if result.failed or result.value != case.expected:
+                failing.append((case, result))
+        self.report_tests(len(cases), failing)
+        found = self.search(version, replicas, elements, seconds)
+        if found.law == "simultaneous":
+            self._report_same_time(version, found, replicas, elements)
+        elif found.outcome is Outcome.UNFINISHED:
+            self._report_unfinished(found, seconds)
+        else:
+            self._report_search(version, found, replicas, elements, len(cases))
+        if found.schedule is not None and cases and not failing:
+            self.report.missed = f"All {len(cases)} tests pass, but they miss this mistake."
+        errors = [result.error for _, result in failing if result.outcome is Outcome.ERROR]
+        if errors and found.outcome is not Outcome.ERROR:
+            self.report_crashed_test(describe(errors[0]))
+            self._report_values(errors[0])
+        self._report_hints()
+        self.mark = solved(self.exercise(version), now=self.solved)
+        self.said = self.score + self.report.summary()
+
+    def _report_hints(self) -> None:
+        """Report the hints. One that only explains a mistake in Python is not folded, but comes first."""
+        report = self.report
+        explains = bool(self.hints) and "explanation" in kinds(self.hints[0])
+        self.hints = list(map(str, self.hints))  # plain strings, for users
+        report.hints = self.hints
+        if explains:
+            report.remarks.insert(0, report.reason)
+            report.reason, *report.hints = self.hints
+
+    def _report_search(
+        self,
+        version: type,
+        found: Found,
+        replicas: Sequence[str],
+        elements: Sequence[str],
+        tests: int,
+    ) -> None:
+        """Report the result of the search, and choose the hints."""
+        family = find(self.family)
+        if found.schedule is not None:
+            self._case = found.case
+        if found.outcome is Outcome.ENDLESS_LOOP:
+            self.hints = list(LOOP_HINTS)
+        elif found.schedule is not None and family.knows(version):
+            self.hints = self.hints_for(version, found, elements, needs=unusual(family, found, replicas))
+        if found.outcome is Outcome.PASSED:
+            self.report_pass(version, found, tests)
+        elif found.outcome is Outcome.VIOLATION:
+            self.report_violation(version, found, replicas)
+        else:
+            report_stop(self.report, found)
+            self._report_values(error_in(family, version, found))
+
+    def _report_values(self, error: BaseException | None) -> None:
+        """Report the variables of the learner's code at the time of an error."""
+        if values := values_at(error):
+            self.report.remarks.append(values)
+
+    def _report_unfinished(self, found: Found, seconds: float) -> None:
+        """Report a search that reached a limit. That says nothing against the code, but a test that fails does."""
+        report = self.report
+        report.notes.append(without_kinds(found.error, "slow"))
+        report.more[TRIED] = found.note
+        if report.failed:
+            report.reason = reasons.failed_test(report.failed[0].name)
+            return
+        report.unfinished = True
+        report.reason = reasons.UNFINISHED
+        if "slow" in kinds(found.error):
+            report.remarks.append(f"To give it more time, call `Workshop` with `seconds={4 * seconds:g}`.")
+
+    def _report_same_time(
+        self,
+        version: type,
+        found: Found,
+        replicas: Sequence[str],
+        elements: Sequence[str],
+    ) -> None:
+        """Report a counterexample in which two replicas read the same time. Its player runs with a stopped clock."""
+        readings = clock_readings(find(self.family).for_version(version), version, found.case)
+        with stopped_clock(readings):
+            self._report_search(version, found._replace(law="shows"), replicas, elements, 0)
+        self.report.reason = found.result
+        self.report.remarks.append(reasons.SAME_TIME)
+        self._case = Case()  # a walkthrough has a running clock, and would show no mistake
+
+    def search(
+        self,
+        version: type,
+        replicas: Sequence[str],
+        elements: Sequence[str],
+        seconds: float,
+    ) -> Found:
+        """Search for a counterexample, and show how far that has come."""
+        with meanwhile(self.score, "Now searching for a counterexample …") as progress:
+            judge = Judge(
+                self.family,
+                version,
+                "shows",
+                replicas,
+                elements,
+                seconds=seconds,
+                progress=progress,
+                omit_advice=["intended", "fewer-events", "package", "other-type"],
+            )
+            self.tally = judge.tally
+            found = judge.verdict()
+        if found.outcome is Outcome.ERROR and not found.line and self.answered is not None:
+            because = f", after your function returned {short(self.answered)}"  # our code failed because of that
+            found = found._replace(error=combined(found.error, because))
+        return found
+
+    def report_tests(self, count: int, failing: list) -> None:
+        """Report how many published cases pass."""
+        if count:
+            self.score = [f"{count - len(failing)} of {count} tests pass."]
+        if failing:
+            self.report.tests, self.report.failed = introduction(count, failing), examples(failing)
+
+    def report_crashed_test(self, error: str) -> None:
+        """Make an error the reason if it occurred only in a test. The result of the search is still shown below."""
+        self.report.reason = reasons.crash(error)
+        self.report.remarks.append(
+            f"This happened in the test “{self.report.failed[0].name}”, which you can open below."
+        )
+        self.hints = hints(self.name, error, str) or self.hints
+
+    def report_pass(self, version: type, found: Found, tests: int) -> None:
+        """Report a search that ran to its end and found nothing."""
+        report = self.report
+        report.more[TRIED] = without_kinds(found.note, *ON_CARD)
+        if report.failed:
+            report.reason = reasons.failed_test(report.failed[0].name)
+        elif mistake := replay_story(report, self.family, version):
+            report.reason = mistake
+        else:
+            all_tests = f"all {tests} tests pass, and " if tests else ""
+            report.reason = capitalized(f"{all_tests}the search found no counterexample.")
+            report.solved = True
+            report.remarks = [text for text, kind in parts(found.note) if kind in ON_CARD]
+            if tests:  # only the five families have any, and their lessons say what to store
+                remark = guarded(users_call, other_data, find(self.family), version).value
+                if remark:
+                    report.remarks.append(remark)
+
+    def report_violation(self, version: type, found: Found, replicas: Sequence[str]) -> None:
+        """Report a counterexample, in a player if one can show it."""
+        family, report, schedule = find(self.family), self.report, found.schedule or ()
+        trace = Trace(family, version, *found.case)
+        report.reason = reasons.violation(found, trace)
+        clue, evidence = ("", "") if found.law in STORAGE_LAWS else reasons.clue(trace)
+        if clue:
+            report.remarks.append(clue)
+        if family.knows(version):  # the player cannot name a cause if only copies go wrong
+            report.remarks += [text for text, kind in parts(found.note) if kind == "apart"]
+        report.lead = found.summary()[0] if schedule else ""
+        if found.law in STORAGE_LAWS or len(schedule) > STEPS:
+            numbers = range(1, len(trace) + 1)
+            report.steps = [shown_step(trace, k) for k in numbers]
+            for note in (found.result, found.note):
+                if note and note not in report.reason:
+                    report.notes.append(note)
+            return
+        note = without_kinds(found.note, "law", "evidence") if evidence else found.note
+        if family.knows(version) and not unusual(family, found, replicas):
+            evidence, note = found.note, ""  # the player names the cause
+            if "law" in kinds(evidence) and family.rule != "merge" and may_blame_rule(trace):
+                evidence = f"Your `{family.rule}` also has this consequence. {evidence}"
+        report.more[CONSEQUENCE] = evidence
+        if note:
+            report.notes.append(note)
+        report.label = "The shortest counterexample:" if found.how == SHORTEST else "A counterexample:"
+        player = player_of(family, version, found)
+        self.page, self.words = player.html(), player.words()
+        report.player, report.steps = self.page, self.words
+        if any(family.roles(event).get("timestamp") == 0 for event in schedule):
+            report.notes.append("(A phone whose clock was never set says time 0.)")
+
+    def _report_loop(self, version: type, interrupt: Stuck) -> None:
+        """Report a call of the learner's code that does not end."""
+        self._case = origin_of(interrupt) or Case()
+        self.hints = list(LOOP_HINTS)
+        self.report = Report(hints=self.hints)
+        found = EndlessLoop((), 0, (), STUCK, line=loop_line(interrupt))
+        report_stop(self.report, found.at(self._case))
+        self.mark = solved(self.exercise(version), now=False)
+
+    def _report_prints(
+        self,
+        version: type,
+        replicas: Sequence[str],
+        elements: Sequence[str],
+    ) -> None:
+        """Report what the code prints in the steps on the screen or, if there are none, in an example."""
+        family = find(self.family).for_version(version)
+        if self._case.replicas:
+            case = self._case
+        elif story := opening_story(self.family, version):
+            case = Case(*read_schedule(story["schedule"], story["replicas"], family.events))
+        else:
+            names = check_replicas(replicas), check_replicas(elements, "elements")
+            schedule = next(random_schedules(family, *names))
+            case = Case(schedule[:EXAMPLE], replicas)
+        where = "In the run below" if self.report.steps else "In an example run"
+        lines = prints(family, version, case)
+        if lines:
+            self.report.printed = [f"{where}, your code printed:", *lines]
+        else:
+            self.report.printed = [f"{where}, your code does not reach a `print`."]
+
+    def run_tests(self, version: type) -> list:
+        """Return the published cases with their results."""
+        return run_cases(self.family, version)
+
+    def hints_for(self, version: type, found: Found, elements: Sequence[str], *, needs: str = "") -> list[str]:
+        """Return the hints that fit the counterexample for a rule. `needs` is as in hints.toml."""
+        family = find(self.family)
+        long = next(random_schedules(family, found.replicas, elements))
+        wrong = found.error or faults(family, version, found.schedule or (), found.replicas)
+
+        def returned_values() -> str:
+            return repr(returned(family, getattr(version, family.rule), base=version))
+
+        results = guarded(users_call, returned_values).value or ""  # a class may lack the rule, or a value its `repr`
+        return hints(
+            self.name,
+            wrong,
+            lambda: faults(family, version, long, found.replicas),
+            returned=results,
+            needs=needs,
+            values=values_at(error_in(family, version, found)),
+            code=source_of(getattr(version, family.rule, None)),
+        )
+
+    def __repr__(self) -> str:
+        return f"{self.report.title}. {self.reason}"
+
+    def _repr_mimebundle_(self, **_: Any) -> dict[str, str]:
+        return self.report.bundle(self.mark)

@@ -1,0 +1,1 @@
+"""The games and the other widgets of single lessons. The playground uses their `phones` too."""

@@ -1,0 +1,1 @@
+"""What all widgets share: their base class `Panel`, its scripts, and the time limit for the code of a user."""

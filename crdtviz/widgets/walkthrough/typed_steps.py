@@ -1,0 +1,144 @@
+"""Read and write the steps of a walkthrough: one line of text, with semicolons between them."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Sequence
+from contextlib import suppress
+from difflib import SequenceMatcher
+from typing import NamedTuple
+
+from ...base.errors import ScheduleError, bounded
+from ...base.words import short
+from ...pictures.arguments import STEPS, check_picture
+from ...runs.arrows import own_or_typed
+from ...schedules.doubts import VAGUE, Doubt, unsettled
+from ...schedules.events import EVENTS, Event
+from ...schedules.formats import TEXT, Reading, parse_with_doubts, without_comment
+from ...schedules.reading import check_events, named_replicas, read_schedule
+from ...schedules.refusals import refuse_guesses
+from ...schedules.spelling import as_listed, same_name
+from ...schedules.writing import show_schedule, show_step
+from ...types import Family
+
+QUOTED_OR_SEMICOLON = re.compile(r"""("(?:\\.|[^"\\])*"|(?<!\w)'[^']*')|;\s*""")
+
+
+class Typed(NamedTuple):
+    """The events on a line, who takes part, and what may have been misread."""
+
+    events: list[Event]
+    replicas: tuple[str, ...]
+    doubts: list[Doubt]
+
+
+def split_steps(steps: str) -> list[str]:
+    """Return the parts of a line between its semicolons. Raises ScheduleError if it is much too long to be read."""
+    bounded(steps, TEXT, "characters", "the steps")
+    lines = QUOTED_OR_SEMICOLON.sub(lambda found: found[1] or "\n", steps)
+    parts = [part for part in lines.split("\n") if part.strip()]
+    if len(parts) > EVENTS:  # not STEPS, because some parts may be comments
+        bounded(parts, STEPS, "steps", "the picture")
+    return parts
+
+
+def _parse(steps: str, known: Sequence[str], family: Family) -> Reading:
+    """Parse a line. Raises ScheduleError if the meaning of a step is in doubt."""
+    lines = "\n".join(split_steps(steps))
+    reading = parse_with_doubts(own_or_typed(lines, family), family.events)
+    refuse_guesses(unsettled(reading.doubts, known))
+    return reading
+
+
+def _looks_like(name: str, other: str) -> bool:
+    """Return whether a new name may be a typing error for another, as "Mai" and "Miaa" are for "mia"."""
+    name, other = name.lower(), other.lower()
+    if same_name(name, other, idle=False):
+        return True
+    if not name.isalpha() or len(other) < 3:
+        return False
+    return name[0] == other[0] and set(name) == set(other)
+
+
+def _taking_part(
+    events: Sequence[Event],
+    known: Sequence[str],
+    family: Family,
+) -> list[str]:
+    """Return the `known` and the new replicas, or only the new ones if the events name no others.
+
+    Raises ScheduleError for a misspelled name, and for a word such as "everyone".
+    """
+    named = named_replicas(events, family.events)
+    new: list[str] = []
+    for name in named:
+        present = [*known, *new]
+        if name in present:
+            continue
+        if name.lower() in VAGUE:
+            raise ScheduleError(f"{short(name)} does not look like a name; name one replica in its place")
+        similar = [other for other in present if _looks_like(name, other)]
+        if not similar:
+            new.append(name)
+        elif as_listed(name, present) not in present:
+            remedy = "correct the spelling, or give a new replica a clearly different name"
+            raise ScheduleError(f"{short(name)} looks like {short(similar[0])}; {remedy}")
+    if new and all(as_listed(name, new) in new for name in named):
+        return new
+    return [*known, *new]
+
+
+def read_steps(
+    steps: str,
+    known: Sequence[str],
+    family: Family,
+    earlier: Sequence[Event],
+) -> Typed:
+    """Read a line. Raises ScheduleError if its steps are invalid, or too many for a picture.
+
+    New names are added to the `known` replicas, or replace them if the steps name none of these. Examples in messages
+    can have the names of the `earlier` steps.
+    """
+    reading = _parse(steps, known, family)
+    events = check_events(reading.parsed, None, family.events, earlier=earlier)
+    names = _taking_part(events, known, family)
+    events, replicas = read_schedule(events, names, family.events)
+    check_picture(events, replicas)
+    return Typed(events, replicas, unsettled(reading.doubts, replicas))
+
+
+def write_steps(events: Sequence[Event], family: Family, wording: str = "") -> str:
+    """Write events on one line. That is the given `wording` if it means exactly these events."""
+    with_arrows = "; ".join(show_step(event, family.events[event[0]]) for event in events)
+    known = named_replicas(events, family.events)
+    for steps in (wording, with_arrows):
+        with suppress(ScheduleError):
+            parsed = _parse(steps, known, family).parsed
+            replicas = _taking_part(parsed.events, known, family)
+            if check_events(parsed, frozenset(replicas), family.events) == list(events):
+                return steps
+    return "; ".join(show_schedule(events).splitlines())
+
+
+def one_line(text: str) -> str:
+    """Return the lines of a schedule without their comments, and with semicolons between them."""
+    lines = [without_comment(line).strip() for line in text.splitlines()]
+    return "; ".join(filter(None, lines))
+
+
+def shifted(old: Sequence[Event], new: Sequence[Event], family: Family) -> str:
+    """Return a warning if an edit has moved the step that a late state names, or else "".
+
+    The number is not corrected, because the user may mean it.
+    """
+    blocks = SequenceMatcher(None, old, new, autojunk=False).get_matching_blocks()
+    kept = {was + n: now + n for was, now, size in blocks for n in range(1, size + 1)}  # old step -> new step
+    said = []
+    for was, now in kept.items():
+        if family.is_late(old[was - 1]) and (sent := old[was - 1][3]):
+            names = f"Step {now} still delivers the copy from step {sent}"
+            if kept.get(sent, sent) != sent:
+                said.append(f"{names}, but the former step {sent} is now step {kept[sent]}.")
+            elif sent not in kept and now != was:
+                said.append(f"{names}, but the former step {sent} is gone.")
+    return " ".join(said)

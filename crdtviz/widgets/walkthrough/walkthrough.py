@@ -1,0 +1,468 @@
+"""The walkthrough: a player of the three versions, below controls for its steps and its columns."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Mapping, Sequence
+from functools import partial
+from html import escape
+from typing import Any
+
+import IPython
+import ipywidgets as w
+from markupsafe import Markup
+
+from ...base.errors import Place, ScheduleError
+from ...base.words import capitalized, isolate, series
+from ...pictures.arguments import Scene, read_scene
+from ...pictures.player import Player
+from ...pictures.player.pages import PAGES
+from ...pictures.replicas import Recorded
+from ...runs.clocks import wrong_clock
+from ...runs.trace import Trace
+from ...runs.world import identities
+from ...schedules.events import Event
+from ...schedules.reading import check_replicas
+from ...schedules.refusals import how_to_write
+from ...schedules.samples import present_names
+from ...schedules.writing import show_event, show_step
+from ...types import Family, find
+from ...types.family import THREE, Version, Versions, labelled_versions
+from ...user_code.guard import Case, users_call
+from ..shared.own_code import kept_counterexample, run_versions
+from ..shared.panel import STYLE, Panel, paragraphs
+from .examples import Example, example, further_example, published_examples
+from .menu import next_steps
+from .typed_steps import read_steps, shifted, split_steps, write_steps
+
+FIRST, EDITED = "The lesson's example", "Your own steps"  # in the list of examples
+EARLIER = "Your earlier steps"  # followed by a number
+RECORDED = "Your recording"
+COUNTEREXAMPLE = "The counterexample from your exercise"
+PROMPT, REMOVE = "add a step …", "remove the last step"  # in the menu of next steps
+_NOT_SAVED = "Edits are not saved with the notebook."
+INSTRUCTIONS = f"Edit the steps, and press Enter. An arrow leads from sender to receiver. {_NOT_SAVED}"
+YOURS = "yours"  # the label of the learner's column
+REFUSED = "crdtviz-refused"  # the class of a message that says why the picture does not fit the controls
+# Each answer of the kernel replaces this element. If that takes long, controls.js writes a message into it.
+RECEIPT = Markup('<p role=status data-answer={} data-steps="{}"></p>')
+
+
+class Walkthrough(Panel):
+    """Step through the broken, the attempted and the fixed version side by side, with their code and merge graphs.
+
+    A notebook shows a Player that fits its window or the full screen, and works without a kernel. Its button "What if"
+    brings the controls, and runs the cell if they need that: a list of examples, the steps as text to edit, a menu of
+    next steps, and a checkbox for each version. Changes are drawn in a widget, so a saved notebook keeps the first
+    picture. Edits survive a reload while the kernel runs.
+
+    >>> Walkthrough("or_set", "add ana milk; add ben eggs; rem ana milk; ana -> ben", ["ana", "ben"], yours="tag")
+
+    family, schedule, replicas, versions, explain: as for a Player. `Walkthrough(story)` runs the steps of a Recording
+        with the three versions and, if it has recorded a rule or class of your own, with that too.
+    examples: more schedules to choose from, as {label: schedule}. The name of a question of the lessons stands for its
+        schedule and its clocks. The published cases of the data type follow them.
+    yours: a rule or a class for one more column, which is unticked at first. Give its name as text to look it up in the
+        notebook for each new picture; it then need not be defined yet. While it is ticked, the counterexample that a
+        Workshop has found for it is among the examples. To redraw its column after a change, untick it and
+        tick it again. Your code may take 10 seconds for a picture.
+    elements: names for the new elements or values that the menu offers, one at a time. After them come x, y and z.
+
+    `player` is the Player that is shown, and `example`, `steps`, `then` and `shown` (by version) are the controls. The
+    first picture is an output of its own, so display a walkthrough directly, and not inside another widget.
+    """
+
+    def __init__(
+        self,
+        family: str | Family | Recorded,
+        schedule: Any = None,
+        replicas: Sequence[str] | None = None,
+        *,
+        versions: Versions = THREE,
+        examples: Mapping[str, Any] | None = None,
+        yours: str | Callable | None = None,
+        explain: str | None = None,
+        elements: Sequence[str] = (),
+    ):
+        scene = read_scene(family, schedule, replicas, versions)
+        if scene.schedule is None:
+            raise ScheduleError("a walkthrough needs a data type and a schedule, or a Recording")
+        self._family = find(scene.family)
+        self._yours = yours
+        self._elements = check_replicas(elements, "elements") if elements else ()
+        self._versions = _versions_by_label(versions, scene.replay)
+        events, replicas = scene.checked_steps()
+
+        self._new_player = partial(Player, explain=explain, graph=True, code=True)
+        if scene.replay is None:
+            self.player = self._new_player(family, events, replicas, self._versions)
+        else:  # `family` is the recording
+            self.player = self._new_player(family, versions=self._versions)
+        self._run: Trace | None = Trace(self._family, "fixed", events, replicas)  # None while the steps are invalid
+
+        self._examples = self._offered_examples(scene, replicas, examples or {})
+        self._build_panel()
+        self._restore_own_steps()
+
+    def __str__(self) -> str:
+        return str(self.player)
+
+    @property
+    def _chosen(self) -> Example:
+        return self._examples[self.example.value]
+
+    def _offered_examples(
+        self,
+        scene: Scene,
+        replicas: Sequence[str],
+        further: Mapping[str, Any],
+    ) -> dict[str, Example]:
+        """Return the examples by their labels. The first has the steps of the scene."""
+        first = example(scene.schedule, replicas, self._family)
+        examples = {FIRST if scene.replay is None else RECORDED: first}
+        for label, steps in further.items():
+            examples[label] = further_example(steps, self._family, replicas)
+        examples.update(published_examples(scene.family))
+        examples[EDITED] = first
+        return examples
+
+    def _build_panel(self) -> None:
+        """Create the controls and, below them, the place for the live picture."""
+        self._busy = False  # whether a control is being changed by this class, and not by the user
+        self._live = w.HTML().add_class("crdtviz-live")  # empty until the first change
+        self._sheets = w.HTML(layout={"display": "none"})  # the style sheets that the stored picture lacks
+        self._stored = ""  # the page that the notebook saves, once it is displayed
+        controls = w.VBox(self._controls()).add_class("crdtviz-controls")
+        super().__init__([controls, self._sheets, self._live])
+        self.add_class("crdtviz-editor")
+
+    def _controls(self) -> list[w.Widget]:
+        """Create the controls, and return their rows."""
+        self.example = w.Dropdown(options=list(self._examples), description="Example")
+        self.example.observe(partial(self._perform, self._load), "value")
+        self.steps = w.Textarea(self._chosen.steps, description="Steps", rows=2, continuous_update=False)
+        self.steps.observe(partial(self._perform, self._edit), "value")
+        self.then = w.Dropdown(options=self._menu(), description="Then").add_class("crdtviz-then")
+        self.then.observe(partial(self._perform, self._use_menu), "value")
+        labels = list(self.player.versions)
+        if self._yours is not None:
+            labels.append(YOURS)
+        self.shown: dict[str, w.Checkbox] = {}
+        for label in labels:
+            self.shown[label] = _checkbox(label)
+            self.shown[label].observe(partial(self._perform, self._tick), "value")
+        self.says = w.HTML(paragraphs([INSTRUCTIONS]))
+        self._answers = 0
+        self._receipt = w.HTML(RECEIPT.format(0, self.steps.value)).add_class("crdtviz-receipt")
+        choices = w.HBox([self.example, *self.shown.values()])
+        editing = w.HBox([self.steps, self.then])
+        return [choices, editing, self._receipt, self.says]
+
+    def _menu(self) -> list[tuple[str, str | Event]]:
+        """Return the entries of the menu of next steps, as (label, value)."""
+        entries: list[tuple[str, str | Event]] = [(PROMPT, PROMPT)]
+        if self.steps.value.strip():
+            entries.append((REMOVE, REMOVE))
+        if self._run is not None:
+            for text, event in next_steps(self._run, self._elements):
+                entries.append((isolate(text), event))
+        return entries
+
+    def _restore_own_steps(self) -> None:
+        """Offer again what the reader typed before the cell ran, unless the cell has other steps now."""
+        first = self._examples[EDITED]
+        self.keeps = first, self._examples  # for the next run
+        if not self.former or self.former[0] != first:
+            return
+        _, former_examples = self.former
+        for label, former_example in former_examples.items():
+            if str(label).startswith((EDITED, EARLIER)):
+                self._examples[label] = former_example
+        if labels := self._labels_of_edits():
+            remark = f"To get your edits back, choose “{labels[0]}” under “Example”. {_NOT_SAVED}"
+            self.says.value = paragraphs([remark])
+        self._busy = True
+        _set_options(self.example, list(self._examples), self.example.value)
+        self._busy = False
+
+    def _labels_of_edits(self) -> list[str]:
+        """Return the labels of the examples that the reader has typed, unless they have the steps of the first one."""
+        first, *_ = self._examples.values()
+        typed = [label for label in self._examples if str(label).startswith((EDITED, EARLIER))]
+        return [label for label in typed if self._examples[label].steps != first.steps]
+
+    def _ipython_display_(self) -> None:
+        self._stored = _page(self.player)
+        self._display_with(self._stored)
+
+    def _perform(self, action: Callable[[], list[str]], _: object) -> None:
+        """Run a user's action, and show its remarks. If it draws no picture, the old one is dimmed."""
+        if self._busy:
+            return
+        self._busy = True
+        before = self.player
+        remarks = ["✗ These steps could not be drawn. Change them, or choose an example."]  # after any other error
+        try:
+            remarks = action()
+        except ScheduleError as error:
+            remarks = [f"✗ {_as_sentence(error.place, error.reason or error.problems[0])}"]
+        finally:
+            self._update_controls(remarks, refused=self.player is before)
+            self._busy = False
+
+    def _update_controls(self, remarks: list[str], refused: bool) -> None:
+        if refused:
+            self.says.add_class(REFUSED)
+        else:
+            self.says.remove_class(REFUSED)
+        remarks = [isolate(remark) for remark in remarks if remark]
+        if not refused and self.example.value in self._labels_of_edits():
+            remarks.append(_NOT_SAVED)
+        self.says.value = paragraphs(remarks)
+        _set_options(self.then, self._menu(), PROMPT)
+        self._answers += 1
+        self._receipt.value = RECEIPT.format(self._answers, self.steps.value)
+
+    def _load(self) -> list[str]:
+        """Show the chosen example before its first step."""
+        return self._draw(end=False)
+
+    def _tick(self) -> list[str]:
+        """Show the ticked versions. walkthrough.js then returns to the step that the reader had chosen."""
+        return self._draw(end=self.player.end)
+
+    def _edit(self) -> list[str]:
+        """Keep what was typed as an example of its own, and show how it ends."""
+        replaced = self._examples[EDITED]
+        self._examples[EDITED] = self._chosen._replace(steps=self.steps.value, remark="")
+        kept = ""
+        if self.example.value != EDITED:
+            kept = self._keep_earlier(replaced)
+        self.example.value = EDITED
+        before = self.player.schedule
+        remarks = self._draw()
+        return [*remarks, shifted(before, self.player.schedule, self._family), kept]
+
+    def _keep_earlier(self, typed: Example) -> str:
+        """Add steps that the reader has typed to the examples, and say so, unless an example has them already."""
+        known = [one.steps for one in self._examples.values()]
+        if typed.steps in known or not typed.steps.strip():
+            return ""
+        earlier = [label for label in self._examples if str(label).startswith(EARLIER)]
+        label = f"{EARLIER} ({len(earlier) + 1})"
+        self._examples[label] = typed
+        return f"What you typed before is now the example “{label}”."
+
+    def _use_menu(self) -> list[str]:
+        """Append the chosen step to the text, or remove its last step. The others keep their wording if they can."""
+        parts = split_steps(self.steps.value)
+        remark = ""
+        if self._run is None:  # then the menu has no step to append
+            self.steps.value = "; ".join(parts[:-1])
+        elif self.then.value == REMOVE:
+            self._write(self._run.schedule[:-1], parts[:-1])
+        else:
+            event = self.then.value
+            step = show_step(event, self._family.events[event[0]])
+            self._write([*self._run.schedule, event], [*parts, step])
+            remark = f"Added as step {len(self._run) + 1}: {step}"
+        return [remark, *self._edit()]
+
+    def _write(self, events: Sequence[Event], wording: Sequence[str]) -> None:
+        self.steps.value = write_steps(events, self._family, "; ".join(wording))
+
+    def _draw(self, end: bool = True) -> list[str]:
+        """Replace the picture, and return remarks on it. Raises ScheduleError if there is nothing to draw."""
+        self._offer_counterexample()
+        self.steps.value = self._chosen.steps
+        case, remarks = self._read()
+        ticked = [label for label, box in self.shown.items() if box.value]
+        if not ticked:
+            raise ScheduleError("no version is ticked; tick at least one")
+        versions = {label: self._versions[label] for label in ticked if label != YOURS}
+        if YOURS not in ticked:
+            if problem := self._draw_versions(case, versions, end):
+                raise ScheduleError(f"{problem}; change the steps, or untick that version")
+        elif problem := self._draw_with_yours(case, versions, end):
+            self.shown[YOURS].value = False  # or else every change would wait for an endless loop
+            remarks = self._draw(end) if len(ticked) > 1 else []
+            return [*remarks, f"✗ {problem} Then tick “{YOURS}” again."]
+        elif not self.player.traces[-1].fails():
+            remarks.append(f"Your code shows the right screens here, but {self._reservation()}.")
+        for name, clock in self.player.family.clocks.items():
+            remarks.append(f"In these steps, {wrong_clock(name, *clock)}.")
+        return remarks
+
+    def _read(self) -> tuple[Case, list[str]]:
+        """Return the steps of the chosen example, and remarks on them. Raises ScheduleError if they cannot be run."""
+        chosen = self._chosen
+        earlier = self.player.schedule
+        self._run = None
+        events, replicas, doubts = read_steps(chosen.steps, chosen.replicas, self._family, earlier)
+        self._run = Trace(self._family, "fixed", events, replicas)  # do not blame a version for an impossible step
+        if not events:
+            names = present_names(earlier, self._family.events, replicas)
+            remedy = how_to_write(self._family.events, names=names)
+            raise ScheduleError(f"there are no steps; choose one under “Then”, or {remedy}")
+        remarks = [chosen.remark]
+        remarks += [f"⚠ {_as_sentence(doubt.place, doubt.reason)}" for doubt in doubts]
+        if replicas != tuple(chosen.replicas):
+            remarks.append(self._taking_part(replicas))
+        if self._family.purging:
+            remarks += _possible_outsiders(events, chosen.replicas)
+        if "reset" not in self._family.events:  # a data type's own event of this name renames nobody
+            remarks += _new_names(events)
+        return Case(events, replicas), remarks
+
+    def _taking_part(self, replicas: Sequence[str]) -> str:
+        """Say who takes part after an edit has added a name. Where members are waited for, it matters since when."""
+        said = f"Now taking part: {series(replicas)}."
+        if self._family.purging:
+            said += " Each has been a member from the start, because nobody can join later."
+        return said
+
+    def _your_code(self) -> Callable | None:
+        """Return the learner's rule or class, if it is defined."""
+        yours = self._yours
+        if isinstance(yours, str):
+            yours = getattr(IPython.get_ipython(), "user_ns", {}).get(yours)
+        return yours if callable(yours) else None
+
+    def _counterexample(self) -> Case | None:
+        """Return the counterexample from the learner's exercise, if there is one and their column is ticked."""
+        yours = self._your_code()
+        if yours is None or not self.shown[YOURS].value:
+            return None
+        return kept_counterexample(self._family, yours)
+
+    def _offer_counterexample(self) -> None:
+        """Add that counterexample to the examples, or remove the former one unless it is chosen."""
+        if case := self._counterexample():
+            self._examples[COUNTEREXAMPLE] = example(case.schedule, case.replicas, self._family)
+        elif self.example.value != COUNTEREXAMPLE:
+            self._examples.pop(COUNTEREXAMPLE, None)
+        _set_options(self.example, list(self._examples), self.example.value)
+
+    def _reservation(self) -> str:
+        """Say why right screens do not prove that the learner's code is right."""
+        if not self._counterexample():
+            return "other steps may still break it"
+        if self.example.value == COUNTEREXAMPLE:
+            return "its exercise reports another problem with these steps"
+        return f"it is wrong: under “Example”, choose “{COUNTEREXAMPLE}”"
+
+    def _draw_with_yours(self, case: Case, versions: dict[str, Version], end: bool) -> str:
+        """Replace the picture by one with the learner's column. If that fails, return the problem and its remedy."""
+        yours = self._your_code()
+        if yours is None:
+            remedy = "Run the cell that defines it: click into its code, and press Ctrl+Enter or ▶."
+            return f"Your `{self._yours}` is not defined yet. {remedy}"
+        if problem := self._draw_versions(case, versions | {YOURS: yours}, end):
+            return f"{problem}. Correct your code, and run its cell."
+        return ""
+
+    def _draw_versions(self, case: Case, versions: dict[str, Version], end: bool) -> str:
+        """Replace the picture. If a rule or class from the notebook fails, return the problem instead."""
+        draw = partial(users_call, self._picture, case, versions, end)
+        result, problem = run_versions(draw, list(versions.values()))
+        if not problem:
+            self.player, page = result.value
+            self._show_live(page)
+        return problem
+
+    def _show_live(self, page: str) -> None:
+        """Show a player's page. Each main style sheet is sent only once, because it restyles the whole notebook."""
+        start, end_tag, picture = page.partition("</style>")
+        sheet = start.lstrip() + end_tag
+        if sheet not in self._stored and sheet not in self._sheets.value:
+            self._sheets.value += sheet
+        self._live.value = picture
+
+    def _picture(
+        self,
+        case: Case,
+        versions: dict[str, Version],
+        end: bool,
+    ) -> tuple[Player, str]:
+        """Return a player and its page. Making either can run the learner's code."""
+        given = self._chosen.clocks
+        clocks = {name: given[name] for name in case.replicas if name in given}
+        schedule, replicas = case
+        player = self._new_player(self._family, schedule, replicas, versions, end=end, clocks=clocks)
+        return player, player.html()
+
+
+def _versions_by_label(versions: Versions, replay: Trace | None) -> dict[str, Version]:
+    """Return the versions that get a checkbox. Raises ScheduleError unless each has a label of its own."""
+    if versions is THREE and replay is not None:  # the user has chosen none
+        return _with_recorded_version(replay)
+    labelled = labelled_versions(versions)
+    by_label = dict(labelled)
+    if len(by_label) < len(labelled) or YOURS in by_label:
+        raise ScheduleError(f'versions: give each a label of its own other than "{YOURS}", as {{label: version}}')
+    return by_label
+
+
+def _with_recorded_version(replay: Trace) -> dict[str, Version]:
+    """Return the three versions by their labels, and the recorded version if it is not one of them."""
+    versions: dict[str, Version] = {name: name for name in THREE}
+    if replay.version not in replay.family.versions.values():
+        is_taken = replay.name in (*THREE, YOURS)
+        versions["recorded" if is_taken else replay.name] = replay.version
+    return versions
+
+
+def _possible_outsiders(events: Sequence[Event], known: Sequence[str]) -> list[str]:
+    """Return a remark for each new name that only acknowledges. That makes it a member, which may not be intended."""
+    receivers = {}
+    members = set(known)
+    for kind, first, *rest in events:
+        if kind == "ack":
+            receivers[first] = rest[0]
+        else:
+            members.add(first)
+        members.update(rest)
+    remarks = []
+    for name, receiver in receivers.items():
+        if name not in members:
+            step = show_event(("observe", name, receiver))
+            remarks.append(f"If {name} should not be a member, write `{step}` instead.")
+    return remarks
+
+
+def _new_names(events: Sequence[Event]) -> list[str]:
+    """Return a remark for each reset. A picture shows the new name only as a prime."""
+    resets = [(step, event[1]) for step, event in enumerate(events, 1) if event[0] == "reset"]
+    remarks = []
+    for (step, name), new_name in zip(resets, identities(events)):
+        remarks.append(f"In step {step}, {name} loses its data, and starts again with the new name {new_name}.")
+    return remarks
+
+
+def _as_sentence(place: str, reason: str) -> str:
+    """Return a problem as a sentence. A walkthrough counts steps, where other messages count events and lines."""
+    if isinstance(place, Place):
+        detail = f" ({place.sentence})" if place.sentence else ""
+        return f"Step {place.step}{detail}: {reason}."
+    return capitalized(f"{place}: {reason}." if place else f"{reason}.")
+
+
+def _set_options(menu: w.Dropdown, options: Sequence, value: str) -> None:
+    """Replace the entries of a menu and choose one, in a single message to the browser."""
+    with menu.hold_sync():
+        menu.options = options
+        menu.value = value
+
+
+def _checkbox(label: str) -> w.Checkbox:
+    """Return the checkbox for a version. MathJax always reads its label, so what could begin a formula is escaped."""
+    escaped = re.sub(r"[$\\]", r"\\\g<0>", label)
+    if not hasattr(w.Checkbox, "description_allow_html"):  # ipywidgets 7 reads every label as HTML
+        escaped = escape(escaped)
+    return w.Checkbox(label != YOURS, description=escaped, indent=False)
+
+
+def _page(player: Player) -> str:
+    """Return a player as HTML, with the script for its buttons and its size, and the style of the controls."""
+    template = PAGES.get_template("walkthrough.html")
+    return template.render(player=Markup(player.html()), panel_style=Markup(STYLE))
