@@ -26,7 +26,7 @@ from ..runs.storage import STORAGE_LAWS
 from ..runs.trace import Trace
 from ..schedules.clocks import in_unit_of, times_in, unix_ticks
 from ..schedules.events import Event
-from ..schedules.formats import TEXT, Reading, parse_with_doubts
+from ..schedules.parsing.formats import TEXT, Reading, parse_with_doubts
 from ..schedules.reading import named_replicas, read_schedule
 from ..schedules.writing import plot, show_event
 from ..search.adapters import write_adapter

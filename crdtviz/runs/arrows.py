@@ -3,7 +3,7 @@
 from contextlib import suppress
 
 from ..base.errors import ScheduleError
-from ..schedules.formats import own_lines, split_words, without_comment
+from ..schedules.parsing.formats import own_lines, split_words, without_comment
 from ..schedules.reading import parse_text
 from ..schedules.writing import quoted
 from ..types import Family

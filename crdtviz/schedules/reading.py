@@ -9,7 +9,6 @@ from typing import Any
 from ..base.errors import ScheduleError, check_integer, check_list, check_name, located, warn
 from ..base.messages import Message, kinds, message_of
 from ..base.words import amount, listed, series, short
-from .doubts import names_after_reset
 from .events import (
     COUNT_ROLES,
     EVENTS,
@@ -22,10 +21,11 @@ from .events import (
     with_common,
     with_delta_step,
 )
-from .formats import Parsed, Reading, parse_with_doubts, unreadable
-from .refusals import NotUnderstood, how_to_write, left_out, refuse, refuse_guesses
-from .samples import NamesByRole, present_names, sample_step
-from .spelling import as_listed, check_names
+from .parsing.doubts import names_after_reset
+from .parsing.formats import Parsed, Reading, parse_with_doubts, unreadable
+from .parsing.refusals import NotUnderstood, how_to_write, left_out, refuse, refuse_guesses
+from .parsing.samples import NamesByRole, present_names, sample_step
+from .parsing.spelling import as_listed, check_names
 
 NAMES = 50  # most replicas in a schedule
 

@@ -16,7 +16,7 @@ from crdtviz import FAMILIES
 from crdtviz.base.words import printable
 from crdtviz.cli.entry import main
 from crdtviz.records.cases import RECORDS, fixtures
-from crdtviz.schedules import formats
+from crdtviz.schedules.parsing import formats
 from crdtviz.search import judge
 from tests import says
 from tests.cases import everyday, slow

@@ -36,8 +36,9 @@ from hypothesis import Phase, settings
 
 # here, one in 20 may survive; elsewhere each needs a reason
 LENIENT = """
-    schedules/doubts schedules/events schedules/formats schedules/forms schedules/phrases schedules/reading
-    schedules/tables schedules/tokens schedules/writing runs/diagnosis runs/verdicts
+    schedules/events schedules/reading schedules/writing schedules/parsing/doubts schedules/parsing/formats
+    schedules/parsing/forms schedules/parsing/phrases schedules/parsing/tables schedules/parsing/tokens
+    runs/diagnosis runs/verdicts
     pictures/player/player pictures/player/screens pictures/timelines/timeline
 """
 STRICT = """

@@ -7,7 +7,7 @@ from typing import Any, NamedTuple
 
 from ...runs.arrows import without_arrows
 from ...schedules.events import Event
-from ...schedules.formats import split_words
+from ...schedules.parsing.formats import split_words
 from ...types import Family, find
 from .edits import read
 

@@ -10,13 +10,21 @@ from typing import Any
 from ...base.errors import ScheduleError
 from ...base.words import isolate, series, short
 from ...runs.arrows import own_or_typed
-from ...schedules.doubts import unsettled
 from ...schedules.events import EVENTS, REPLICA_ROLES, Event, with_common
-from ...schedules.formats import COMMENT, Reading, is_json, own_lines, parse_with_doubts, split_words, without_comment
+from ...schedules.parsing.doubts import unsettled
+from ...schedules.parsing.formats import (
+    COMMENT,
+    Reading,
+    is_json,
+    own_lines,
+    parse_with_doubts,
+    split_words,
+    without_comment,
+)
+from ...schedules.parsing.refusals import refuse, refuse_guesses
+from ...schedules.parsing.samples import present_names
+from ...schedules.parsing.spelling import as_listed
 from ...schedules.reading import check_event, named_replicas, parse_text, read_schedule, readable
-from ...schedules.refusals import refuse, refuse_guesses
-from ...schedules.samples import present_names
-from ...schedules.spelling import as_listed
 from ...schedules.writing import show_event
 from ...types import FAMILIES, Family
 

@@ -20,9 +20,9 @@ from ...runs.arrows import own_or_typed, with_arrows
 from ...runs.possible import following, latest
 from ...runs.trace import Trace
 from ...schedules.events import Event, keyed
-from ...schedules.formats import is_json
+from ...schedules.parsing.formats import is_json
+from ...schedules.parsing.spelling import as_listed
 from ...schedules.reading import check_replicas, named_replicas
-from ...schedules.spelling import as_listed
 from ...schedules.writing import quoted, show_event, show_schedule
 from ...search.found import Found
 from ...search.hunt import hunt

@@ -12,12 +12,12 @@ from ...base.errors import ScheduleError, bounded
 from ...base.words import short
 from ...pictures.arguments import STEPS, check_picture
 from ...runs.arrows import own_or_typed
-from ...schedules.doubts import VAGUE, Doubt, unsettled
 from ...schedules.events import EVENTS, Event
-from ...schedules.formats import TEXT, Reading, parse_with_doubts, without_comment
+from ...schedules.parsing.doubts import VAGUE, Doubt, unsettled
+from ...schedules.parsing.formats import TEXT, Reading, parse_with_doubts, without_comment
+from ...schedules.parsing.refusals import refuse_guesses
+from ...schedules.parsing.spelling import as_listed, same_name
 from ...schedules.reading import check_events, named_replicas, read_schedule
-from ...schedules.refusals import refuse_guesses
-from ...schedules.spelling import as_listed, same_name
 from ...schedules.writing import show_schedule, show_step
 from ...types import Family
 

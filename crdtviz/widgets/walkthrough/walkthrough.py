@@ -22,9 +22,9 @@ from ...runs.clocks import wrong_clock
 from ...runs.trace import Trace
 from ...runs.world import identities
 from ...schedules.events import Event
+from ...schedules.parsing.refusals import how_to_write
+from ...schedules.parsing.samples import present_names
 from ...schedules.reading import check_replicas
-from ...schedules.refusals import how_to_write
-from ...schedules.samples import present_names
 from ...schedules.writing import show_event, show_step
 from ...types import Family, find
 from ...types.family import THREE, Version, Versions, labelled_versions

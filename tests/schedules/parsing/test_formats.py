@@ -8,7 +8,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from crdtviz import ScheduleError, read_schedule
-from crdtviz.schedules.phrases import Reader
+from crdtviz.schedules.parsing.phrases import Reader
 from crdtviz.schedules.reading import named_replicas
 from tests import says
 from tests.cases import everyday, slow_except

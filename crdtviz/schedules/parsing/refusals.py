@@ -9,10 +9,10 @@ import re
 from collections.abc import Sequence
 from contextlib import suppress
 
-from ..base.errors import ScheduleError, located
-from ..base.words import amount, short
+from ...base.errors import ScheduleError, located
+from ...base.words import amount, short
+from ..events import Grammar, with_common
 from .doubts import Doubt
-from .events import Grammar, with_common
 from .phrases import Reader
 from .samples import NamesByRole, sample_step
 from .tokens import ARROWS, Token, as_sentence, tokens_of, undecorated

@@ -12,13 +12,13 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from itertools import repeat
 from typing import Any, NamedTuple
 
-from ..base.words import short
-from .events import REPLICA_ROLES, Grammar, event_place, keyed, replica_arguments, with_delta_step
+from ...base.words import short
+from ..events import REPLICA_ROLES, Grammar, event_place, keyed, replica_arguments, with_delta_step
+from ..writing import WHOSE, sentence
 from .forms import Trust
 from .spelling import as_listed, folded
 from .tables import KNOWN_COLUMNS
 from .tokens import plain_text
-from .writing import WHOSE, sentence
 
 # Pronouns, negations and auxiliary verbs. Unlike nouns, they are few, so they can be listed.
 VAGUE = WHOSE | {

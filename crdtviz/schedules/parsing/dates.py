@@ -6,8 +6,8 @@ import re
 from contextlib import suppress
 from datetime import datetime, timedelta, timezone
 
-from ..base.errors import ScheduleError
-from ..base.words import short
+from ...base.errors import ScheduleError
+from ...base.words import short
 
 MONTHS = "jan feb mar apr may jun jul aug sep oct nov dec".split()
 NAMED = rf"(?:{'|'.join(MONTHS)})[a-z]*\.?"

@@ -15,18 +15,18 @@ from contextlib import suppress
 from copy import copy
 from typing import Any, NamedTuple
 
-from ..base.errors import ScheduleError, bounded, check_integer, located
-from ..base.words import short
+from ...base.errors import ScheduleError, bounded, check_integer, located
+from ...base.words import short
+from ..events import COUNT_ROLES, EVENTS, Grammar, event_place, keyed, with_common
+from ..writing import LINKS, SAYS, WHOSE
 from .amounts import is_insert, single_steps
-from .cells import literal_insert
 from .doubts import Doubt, Step, doubts, names_after_reset
-from .events import COUNT_ROLES, EVENTS, Grammar, event_place, keyed, with_common
 from .forms import SYNONYMS
+from .letters import literal_insert
 from .phrases import OUR_CLOCK, Reader, between_semicolons
 from .refusals import check_separated, not_understood
 from .tables import ITEM, SEPARATORS, columns, empty_cell, header, labelled
 from .tokens import IN_FRONT, INVISIBLE, plain_text, undecorated
-from .writing import LINKS, SAYS, WHOSE
 
 TEXT = 500_000  # most characters in the text of a schedule
 # In our own format, only quotes hold such characters together. Outside them, nobody means them as part of a name.

@@ -5,8 +5,8 @@ import json
 import pytest
 
 from crdtviz import FAMILIES, ScheduleError, read_schedule, show_schedule
-from crdtviz.schedules.formats import is_json, parse_with_doubts
-from crdtviz.schedules.phrases import Reader
+from crdtviz.schedules.parsing.formats import is_json, parse_with_doubts
+from crdtviz.schedules.parsing.phrases import Reader
 from tests import says
 from tests.schedules.messages import read
 
@@ -219,7 +219,7 @@ def test_names_that_look_like_parts_of_a_sentence_are_written_so_that_they_read_
     ("text", "what"), [("Steps:\n", "headings"), ("Add a x\n", "events"), ('["add", "a", "x"]\n', "events")]
 )
 def test_the_first_line_above_the_limit_is_rejected(monkeypatch, text, what):
-    monkeypatch.setattr("crdtviz.schedules.formats.EVENTS", 3)
+    monkeypatch.setattr("crdtviz.schedules.parsing.formats.EVENTS", 3)
     monkeypatch.setattr("crdtviz.schedules.reading.EVENTS", 3)
     assert read(text * 3)[0] is not None
     assert says(read(text * 4)[1][0], what)

@@ -7,7 +7,7 @@ import re
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from ..base.errors import ScheduleError
+from ...base.errors import ScheduleError
 from .forms import REPLICA
 
 SEPARATORS = ",;\t|"

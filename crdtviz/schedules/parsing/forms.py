@@ -14,10 +14,10 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from enum import IntEnum
 from typing import NamedTuple
 
+from ..events import COUNT_ROLES, REPLICA_ROLES, keyed
+from ..writing import LINKS, SAYS, WHOSE
 from .amounts import COUNTING, NUMBER, is_delete
-from .events import COUNT_ROLES, REPLICA_ROLES, keyed
 from .tokens import Token, joined
-from .writing import LINKS, SAYS, WHOSE
 
 VERBS = {
     "SEND": "send push upload",

@@ -7,10 +7,10 @@ from collections.abc import Sequence
 from copy import copy
 from typing import Any
 
-from ..base.errors import ScheduleError
-from ..base.words import short
+from ...base.errors import ScheduleError
+from ...base.words import short
+from ..events import EVENTS, Grammar
 from .dates import GROUPED, TWO_NUMBERS
-from .events import EVENTS, Grammar
 
 COUNTING = "increment", "decrement"  # besides these, the delete of a text can have an amount
 NUMBER = re.compile(r"[-+]?\d+(?:\.\d+)?", re.ASCII)  # what can be meant as an amount

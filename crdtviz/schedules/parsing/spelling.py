@@ -6,9 +6,9 @@ import unicodedata
 from collections.abc import Collection, Mapping, Sequence
 from itertools import combinations
 
-from ..base.errors import CHARACTERS, located
-from ..base.words import common_start, short
-from .events import COMMON, AmbiguousMerge, Grammar, event_place, with_delta_step
+from ...base.errors import CHARACTERS, located
+from ...base.words import common_start, short
+from ..events import COMMON, AmbiguousMerge, Grammar, event_place, with_delta_step
 
 ROWS = "qwertyuiop", "asdfghjkl", "zxcvbnm"  # of a keyboard
 KEYS = {letter: (row, place) for row, keys in enumerate(ROWS) for place, letter in enumerate(keys)}

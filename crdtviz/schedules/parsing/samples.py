@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 
-from .events import REPLICA_ROLES, Event, Grammar, with_common
-from .writing import show_step
+from ..events import REPLICA_ROLES, Event, Grammar, with_common
+from ..writing import show_step
 
 NamesByRole = Mapping[str, str]
 

@@ -8,28 +8,16 @@ from collections.abc import Iterator, Mapping, Sequence
 from itertools import pairwise
 from typing import Any
 
-from ..base.errors import ScheduleError, is_integer
-from ..base.words import listed, short
+from ...base.errors import ScheduleError, is_integer
+from ...base.words import listed, short
+from ..events import COUNT_ROLES, EVENTS, REPLICA_ROLES, AmbiguousMerge, Grammar, keyed, with_common
+from ..writing import LINKS
 from . import tables
 from .amounts import COUNTING, is_delete, single_steps
 from .dates import Calendar
 from .doubts import Step
-from .events import COUNT_ROLES, EVENTS, REPLICA_ROLES, AmbiguousMerge, Grammar, keyed, with_common
-from .forms import (
-    AT_ONCE,
-    NO_DIRECTION,
-    NO_NAMES,
-    SYNONYMS,
-    VERBS,
-    Form,
-    Name,
-    Sentence,
-    Trust,
-    forms_of,
-    stems,
-)
+from .forms import AT_ONCE, NO_DIRECTION, NO_NAMES, SYNONYMS, VERBS, Form, Name, Sentence, Trust, forms_of, stems
 from .tokens import ARROWS, CALL, Token, as_sentence, joined, tokens_of, undecorated
-from .writing import LINKS
 
 BEFORE_A_TIME = [words.split() for words in ("at time", "at t =", "at", "time", "@", "t =", "ts =", "time =")]
 OUR_CLOCK = re.compile(r" \(its clock says \d+\)")
