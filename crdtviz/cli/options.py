@@ -10,7 +10,7 @@ from .. import __version__
 from ..base.errors import ScheduleError
 from ..base.words import capitalized, short
 from ..homework import exam, score
-from ..runs.laws import LAWS
+from ..runs.properties import LAWS
 from ..schedules.clocks import Clocks, WrittenClocks, in_unit_of, parse_clocks
 from ..types import KNOWN
 from .commands import OWN, SECONDS, do_check, do_draw, do_hunt, do_marks, do_new, do_run

@@ -7,8 +7,8 @@ from typing import Any
 
 from ..base.errors import ScheduleError
 from ..records.cases import RECORDS, answers
-from ..runs.laws import LAWS
 from ..runs.network import Network
+from ..runs.properties import LAWS
 from ..runs.storage import STORAGE_LAWS
 from ..runs.world import new_world
 from ..schedules.events import Event

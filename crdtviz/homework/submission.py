@@ -32,7 +32,7 @@ from .cells import code_cells
 from .classes import Definitions, is_empty
 from .exam import CHANGED, ELEMENTS, NAMES, Test, not_marked, points, too_slow, total
 from .feedback import UnfinishedSearch, explain
-from .guard import Guard, Stopped
+from .line_limit import Guard, Stopped
 from .programs import is_outline
 from .score import ever_purges, growth
 

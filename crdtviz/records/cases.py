@@ -14,7 +14,7 @@ from ..types.family import Version
 from ..types.subclasses import kind_of, overridden
 from ..user_code.guard import Result, guarded, users_call
 from ..user_code.tracebacks import describe
-from .arguments import check_arguments
+from .own_cases import check_arguments
 
 RECORDS = {  # family -> name of its record, in the order of the lessons
     "lww_element_set": "FA-74921",

@@ -45,8 +45,8 @@ from ..types.notation import Surprise
 from ..types.roles import gone
 from ..types.text_judge import Screen
 from .causes import by_step, may_blame_view, misreads, new_mistakes, remembered
-from .laws import diverged
 from .letter_order import Cause
+from .properties import diverged
 from .run import LONG
 from .states import states
 from .trace import Trace

@@ -20,8 +20,8 @@ from ..types.subclasses import kind_of
 from ..types.text import has_letter_ids, letters_with_ids
 from ..types.text_judge import Mistake, TextJudge
 from ..user_code.guard import Case, record_origin
-from .laws import LAWS, Knowledge, diverged
 from .network import Network
+from .properties import LAWS, Knowledge, diverged
 from .world import as_version, copied, identities, new_world
 
 LONG = 100  # a run with more events is long: no picture shows it, and to examine each pair of steps would be too slow

@@ -22,7 +22,7 @@ from ..user_code.guard import in_time
 from .causes import ExplainedRun
 from .clocks import stamped, with_clocks
 from .deliveries import arrivals
-from .laws import LAWS
+from .properties import LAWS
 from .run import step_number
 from .storage import STORAGE_LAWS
 

@@ -10,7 +10,7 @@ from ..base.errors import ScheduleError, check_integer, check_seconds, pick
 from ..base.messages import combined
 from ..base.words import amount
 from ..runs.clocks import with_clocks
-from ..runs.laws import LAWS
+from ..runs.properties import LAWS
 from ..schedules.reading import check_replicas
 from ..types import Family, find
 from ..types.family import Version

@@ -7,7 +7,7 @@ from itertools import count
 from typing import Any
 
 from ..base.errors import ScheduleError, check_seconds, pick
-from ..runs.laws import LAWS
+from ..runs.properties import LAWS
 from ..runs.storage import STORAGE_LAWS
 from ..runs.trace import Trace
 from ..schedules.events import Event

@@ -10,8 +10,8 @@ from collections.abc import Hashable, Sequence
 from dataclasses import dataclass, replace
 
 from ..runs.clocks import stamped
-from ..runs.laws import Knowledge, disagree
 from ..runs.possible import clock, latest, ticks
+from ..runs.properties import Knowledge, disagree
 from ..schedules.events import Event
 from ..types import Family
 from ..types.text_judge import TextJudge

@@ -5,7 +5,7 @@ from importlib import import_module
 
 import pytest
 
-from crdtviz.homework.guard import LINES, EndlessLoop, Guard
+from crdtviz.homework.line_limit import LINES, EndlessLoop, Guard
 
 
 @pytest.fixture
@@ -51,7 +51,7 @@ def test_describing_a_failed_import_is_not_counted(guard, monkeypatch):
             pass
         return error.name
 
-    monkeypatch.setattr("crdtviz.homework.guard.describe", describe)
+    monkeypatch.setattr("crdtviz.homework.line_limit.describe", describe)
     with pytest.raises(ModuleNotFoundError):
         guard.limited("view", lambda: import_module("no_such_package"))()
     assert guard.needed == "no_such_package"

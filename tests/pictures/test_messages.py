@@ -7,7 +7,7 @@ from crdtviz import FAMILIES, Player, Trace, merge_graph
 from crdtviz.pictures.figures import timeline
 from crdtviz.pictures.graphs.captions import captions, shape
 from crdtviz.pictures.graphs.model import StateGraph
-from crdtviz.pictures.messages import lost_deltas
+from crdtviz.pictures.in_transit import lost_deltas
 from crdtviz.pictures.player.screens import transfer
 from crdtviz.pictures.timelines.timeline import Timeline
 from tests import says

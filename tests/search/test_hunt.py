@@ -12,9 +12,9 @@ import yaml
 
 from crdtviz import Family, Found, ScheduleError, Trace, hunt, read_schedule, seek, shrink
 from crdtviz.models import MvFixed
-from crdtviz.runs.laws import LAWS
 from crdtviz.runs.network import Network
 from crdtviz.runs.possible import clock, following, ticks
+from crdtviz.runs.properties import LAWS
 from crdtviz.runs.world import copied
 from crdtviz.schedules.events import grammar
 from crdtviz.search.found import mistake

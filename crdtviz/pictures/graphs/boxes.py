@@ -7,7 +7,7 @@ from itertools import groupby
 
 from ...base.words import shown
 from ...types.notation import EMPTY, Field, Position, Row, detail, has_subject, item
-from ..messages import removals
+from ..in_transit import removals
 from ..primitives.colours import field_colour
 from ..primitives.shapes import LEADING, Rect, Shape, Text, extent, shortened, text_width, wrap
 from .model import StateGraph

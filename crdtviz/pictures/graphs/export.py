@@ -9,7 +9,7 @@ from ...base.words import short, shown
 from ...runs.states import states
 from ...runs.trace import Trace
 from ...schedules.writing import sentence
-from ..messages import departure
+from ..in_transit import departure
 from ..replicas import Recorded, as_trace, refuse_replicas
 from .captions import limitation
 from .grid import Grid

@@ -12,7 +12,7 @@ from ...runs.trace import Trace
 from ...schedules.events import Event
 from ...types.notation import Tombstone
 from ..fields.rows import GONE, Row, Table
-from ..messages import removals
+from ..in_transit import removals
 from ..replicas import field_history
 
 _Transfer = dict[str, list[str]]  # short texts under "came", "odd", "lost" and "back"

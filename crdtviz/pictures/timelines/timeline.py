@@ -15,7 +15,7 @@ from ...runs.trace import Trace
 from ...schedules.events import Event
 from ...schedules.writing import sentence
 from ...types.operations import sends_operations
-from ..messages import departure, lost_deltas
+from ..in_transit import departure, lost_deltas
 from ..primitives.colours import replica_colours
 
 LABEL = 14  # most characters that a page shows of an event's short form

@@ -5,7 +5,7 @@ import pytest
 
 from crdtviz.base.errors import ScheduleError
 from crdtviz.records.cases import RECORDS
-from crdtviz.runs.laws import LAWS
+from crdtviz.runs.properties import LAWS
 from crdtviz.search.hunt import hunt
 from crdtviz.types import FAMILIES
 from crdtviz.widgets.games.break_it import BreakIt
