@@ -18,7 +18,7 @@ from .graphs.sheet import Sheet
 from .timelines.sheet import TimelineSheet
 from .timelines.timeline import alt_text
 
-with loading("matplotlib", "from crdtviz.figures import timeline"):
+with loading("matplotlib", "from crdtviz.pictures.figures import timeline"):
     from matplotlib.axes import Axes
     from matplotlib.figure import Figure
 

@@ -83,3 +83,10 @@ def test_timelines_do_not_need_networkx():
     code = "import sys; sys.modules['networkx'] = None; from crdtviz import Trace, timeline; "
     code += "trace = Trace('or_set', 'broken', 'add a x; add b y'); timeline(trace); timeline(trace, states=True)"
     subprocess.run([sys.executable, "-c", code], check=True, timeout=60)
+
+
+def test_in_a_browser_the_advice_on_loading_matplotlib_is_an_import_that_works():
+    code = "import sys, crdtviz; sys.platform = 'emscripten'; sys.modules['matplotlib'] = None; crdtviz.save"
+    done = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, timeout=60)
+    _, line, _ = done.stderr.splitlines()[-1].split("`")
+    exec(line, {})
