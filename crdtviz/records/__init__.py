@@ -3,7 +3,4 @@
 A *record* holds the boundary cases (fixtures) of one family in five variants, each with the expected answer and the
 answer of each published version. The records come from the Failure Map, and are licensed under CC0-1.0. They describe
 small teaching models, not a production library.
-
-`cases` reads the records and answers them, `arguments` checks a case of your own, and `bug_reports` reads reports.json.
-`failed_tests` puts a case and its answers into words, and `table` shows them for several versions.
 """

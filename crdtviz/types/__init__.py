@@ -1,15 +1,12 @@
 """What the package needs to know about each data type in `models/`: its events, its invariant, and how it is drawn.
 
-`replica` is the contract that each of these classes follows, `family` describes a data type to the rest of the package,
-`roles` says which arguments its events can have, and `purging` when it may forget a tombstone. `displays` reads and
-compares its views; `text_judge` judges those of a text, which has more than one right result. `looks` and `notation`
-say how pictures show it. `operations` wraps an operation-based class, so that it can be run like the others.
-`subclasses` decides how much of a user's class is ours, and what follows from that.
+`replica` is the contract that each of these classes follows, and `family` describes a data type to the rest of the
+package. Each data type has a file with the same name as its model.
 
 To add an event to a data type, add it to `grammar(…)`, to the class and to tests/meaning.py. A new method can change
 the verdict on a student's subclass that has one with the same name; see `subclasses`. To word an event differently, add
-it to the type's `signs` (timelines), to SAYS in schedules/writing.py (sentences) and to TAPS in widgets/games/phones.py
-(buttons).
+it to the type's `signs` (timelines), to SAYS in schedules/writing.py (sentences) and to TAPS in
+widgets/games/phones.py (buttons).
 """
 
 import re

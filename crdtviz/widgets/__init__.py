@@ -1,19 +1,6 @@
 """The parts of a lesson that need a kernel.
 
-These files belong to the core:
-`walkthrough` puts controls above the comparison of the three versions. `examples` has the schedules that it offers,
-`typed_steps` reads and writes the text of its steps, and `next_steps` fills its menu. `panel` is the base class of
-all widgets, and `own_code` runs a user's rule or class for them.
-
-The others are extras:
-`workshop` tests a learner's rule, and `hints` chooses a hint from `hints.toml`. `exercises` checks smaller answers,
-`break_it` and `vectors` are games, `editors` are text fields to type into, `playground/` builds and edits schedules,
-and `source` shows code. They share `phones` and `solved`. `report` is the page with the result of an exercise;
-`reasons`, `counterexamples` and `stories` provide its parts. `symptoms` examines a wrong rule, and `watchdog` notices
-an endless loop in it. `variables` lists its values at an error. `repair_check` and `remove_check` test problem 2 of
-lessons 01, 03 and 04, and `acknowledgements` is the table of lesson 05.
-
-The front end, in `templates/` here and in `pictures/player/`, relies on these facts about the clients:
+The front end, here and in `pictures/`, relies on these facts about the clients:
 
 - Widgets run no scripts, and are not saved. A reloaded page restores them, but forgets display ids, so whatever changes
   later belongs in a widget.
