@@ -5,10 +5,11 @@ import re
 import shlex
 import subprocess
 import sys
-import tomllib
 from importlib import import_module
+from itertools import combinations
 from pathlib import Path
 
+import grimp
 import nbformat
 import pytest
 
@@ -201,14 +202,16 @@ def test_the_tables_of_lessons_have_every_core_lesson_and_are_in_order(page):
     assert rows == [path.stem for path in EVERY[1:] if path in CORE or path.stem in rows]
 
 
-def test_the_code_layout_has_every_folder_in_the_order_of_the_contract():
-    package = REPOSITORY / "crdtviz"
+def test_the_code_layout_has_every_folder_below_those_that_it_imports():
     layout = read("docs/architecture.md").split("## Code layout")[1].split("\n## ")[0]
-    contract, *_ = tomllib.loads((REPOSITORY / "pyproject.toml").read_text())["tool"]["importlinter"]["contracts"]
-    folders = [name for layer in reversed(contract["layers"][1:]) for name in layer.split(" | ")]
-    assert re.findall(r"^\| `(\w+)/`", layout, re.MULTILINE) == folders
-    assert all(import_module(f"crdtviz.{name}").__doc__ and (REPOSITORY / "tests" / name).is_dir() for name in folders)
-    assert len([*package.glob("*.py")]) <= 5
+    folders = re.findall(r"^\| `([\w/]+)/`", layout, re.MULTILINE)
+    packages = ["crdtviz." + folder.replace("/", ".") for folder in folders]
+    graph = grimp.build_graph("crdtviz", cache_dir=None)
+    for above, below in combinations(packages, 2):
+        assert not graph.direct_import_exists(importer=above, imported=below, as_packages=True), (above, below)
+    elsewhere = {module for module in graph.modules if not module.startswith(tuple(packages))}
+    assert elsewhere == {"crdtviz", "crdtviz.__main__", "crdtviz.widgets"}
+    assert all(import_module(package).__doc__ for package in packages)
 
 
 def test_the_files_and_constants_on_the_page_of_the_architecture_exist():
