@@ -96,7 +96,7 @@ class Editors(Panel):
         log.add_class("crdtviz-log")
         log.observe(lambda change: self._read_log(name, change), "value")
         button = self.buttons[name] = w.Button(description=f"Send to {other}")
-        button.on_click(lambda _: self.send(name, other))
+        button.on_click(lambda _: self._deliver(name, other))
         self.trees[name] = w.HTML()
         border = f"2px solid {replica_colours(WRITERS)[name]}"
         parts = [w.HBox([field, button]), self.trees[name]]
@@ -122,18 +122,8 @@ class Editors(Panel):
         """Return the text of a replica after a step, by default the last one."""
         return "".join(self.run.view(step, name))
 
-    def send(
-        self,
-        name: Any = None,
-        other: Any = None,
-        *,
-        content: Any = None,
-        buffers: Any = None,
-    ) -> None:
-        """Deliver the edits of one writer to the other. Without a name, send a message, as every widget does."""
-        if not isinstance(name, str):
-            super().send(content if name is None else name, other or buffers)
-            return
+    def _deliver(self, name: str, other: str) -> None:
+        """Deliver the edits of one writer to the other."""
         self.play([("merge", name, other)])
         self.late_until = monotonic() + LATE
 

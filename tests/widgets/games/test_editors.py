@@ -280,7 +280,7 @@ def test_backspace_in_a_text_of_two_letters_deletes_only_one():
     assert edits("ana", "at", "a", 2) == [("delete", "ana", 1)]
 
 
-def test_send_delivers_edits_and_also_the_messages_of_a_widget(monkeypatch):
+def test_the_editors_deliver_edits_and_also_the_messages_of_a_widget(monkeypatch):
     editors, sent = Editors("fixed", "tea"), []
     monkeypatch.setattr(editors.comm, "send", lambda data, buffers: sent.append((data["content"], buffers)))
     editors.focus()
@@ -288,5 +288,5 @@ def test_send_delivers_edits_and_also_the_messages_of_a_widget(monkeypatch):
     editors.send(content={"n": 2}, buffers=[b"y"])
     assert sent == [({"do": "focus"}, None), ({"n": 1}, [b"x"]), ({"n": 2}, [b"y"])]
     type_at(editors, "ana", 3, "m")
-    editors.send(name="ana", other="ben")
+    editors.buttons["ana"].click()
     assert texts(editors) == ["team", "team"]
