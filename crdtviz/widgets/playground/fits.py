@@ -12,6 +12,9 @@ from ...search.user_classes import calls, lacking
 from ...types import FAMILIES, Family
 from .edits import Mismatch, read, translate
 
+# for a schedule that violates what the fixed version assumes about the network
+_UNSAFE = " A copy arrives too late to be safe even in the fixed version."
+
 
 def data_type_of(version: Callable) -> str:
     """Return the name of the data type that a class implements, judging by its methods.
@@ -45,11 +48,7 @@ class Fit(NamedTuple):
     wrong: Sequence[str] = ()  # the versions that show a wrong state
     faulty: Sequence[str] = ()  # other versions that violate the invariant, which no screen shows
     reason: str = ""  # why the schedule is not possible with this data type
-
-    @property
-    def warning(self) -> str:
-        """What is wrong with the schedule itself."""
-        return ""
+    warning: str = ""  # what is wrong with the schedule itself
 
     def __str__(self) -> str:
         if self.reason:
@@ -58,12 +57,6 @@ class Fit(NamedTuple):
         said = [f"{series(names)} {one if len(names) == 1 else more}" for names, one, more in groups if names]
         mark = "✗" if self.wrong else "!" if said or self.warning else "✓"
         return f"{mark} {self.title}: {', '.join(said) or 'no version goes wrong'}.{self.warning}"
-
-
-class UnsafeFit(Fit):
-    """The same for a schedule that violates what the fixed version assumes about the network. It gets no tick."""
-
-    warning = " A copy arrives too late to be safe even in the fixed version."
 
 
 def fits(text: str, replicas: Sequence[str]) -> list[Fit]:
@@ -87,5 +80,5 @@ def judged(traces: Sequence[Trace]) -> Fit:
     """Sum up the runs of one schedule by some versions of a data type."""
     wrong = [trace.name for trace in traces if trace.fails()]
     faulty = [trace.name for trace in traces if trace.name not in wrong and trace.fails("own")]
-    kind = UnsafeFit if traces[0].unsafe else Fit
-    return kind(traces[0].family.title, wrong, faulty)
+    warning = _UNSAFE if traces[0].unsafe else ""
+    return Fit(traces[0].family.title, wrong, faulty, warning=warning)
