@@ -71,7 +71,7 @@ def meanwhile(said: Sequence[str], now: str) -> Iterator[Progress]:
     try:
         yield progress
     finally:
-        shown.clear()
+        shown.publish("")
 
 
 def elsewhere(rule: Callable) -> bool:

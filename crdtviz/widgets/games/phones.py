@@ -34,11 +34,6 @@ WIRES: Any = PAGES.get_template("wires.html").module  # its macros
 ROWS = {"merge": "merges", "purge": "rare"}  # where the button of an event is, if `row_of` has no other rule for it
 
 
-def untimed(event: Event, family: Family) -> Event:
-    """Return an event without its timestamp, which depends on when the button is tapped."""
-    return family.without(event, "timestamp")
-
-
 def key_of(event: Event, family: Family) -> Event:
     """Return what identifies the button of an event. An element has only one, which writes another value each time."""
     if "element" in family.roles(event):
@@ -119,7 +114,7 @@ class Phones(w.Box):
         kinds = [*TAPS]
         for event in sorted(self.events, key=lambda event: kinds.index(event[0]) if event[0] in kinds else -1):
             if not is_tap_on_screen(event, player.family):
-                does = untimed(self.events[event], player.family)
+                does = player.family.without(self.events[event], "timestamp")  # it depends on the time of the tap
                 text = label(does)
                 if does[0] == "merge" and sends_operations(player.traces[version].version):
                     text, does = f"Receive from {visible(does[1])}", worded(does)

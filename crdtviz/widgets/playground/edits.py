@@ -125,7 +125,15 @@ def edit_line(line: str, change: Callable[[list], list]) -> str:
 
 def rename(text: str, replicas: Mapping[str, str]) -> str:
     """Rename replicas in a schedule, given {old name: new name}. Items with the same name do not change."""
-    return edit_replicas(text, lambda name: replicas.get(str(name), name))
+
+    def change(event: list) -> list:
+        renamed = list(event)
+        for place in _replica_places(event):
+            name = event[place]
+            renamed[place] = replicas.get(str(name), name)
+        return renamed
+
+    return edit(text, change)
 
 
 def replicas_in(text: str) -> list:
@@ -141,16 +149,6 @@ def _replica_places(event: list) -> list[int]:
     roles = GRAMMAR.get(event[0], ["replica"])
     given = roles[: len(event) - 1]  # an invalid event may lack arguments
     return [place for place, role in enumerate(given, 1) if role in REPLICA_ROLES]
-
-
-def edit_replicas(text: str, change: Callable) -> str:
-    """Apply `change` to every replica in the text of a schedule."""
-
-    def change_event(event: list) -> list:
-        places = _replica_places(event)
-        return [change(part) if place in places else part for place, part in enumerate(event)]
-
-    return edit(text, change_event)
 
 
 def translate(text: str, family: Family) -> str:

@@ -59,11 +59,6 @@ class Fit(NamedTuple):
         return f"{mark} {self.title}: {', '.join(said) or 'no version goes wrong'}.{self.warning}"
 
 
-def fits(text: str, replicas: Sequence[str]) -> list[Fit]:
-    """Translate a schedule to each data type and run it there. The results are in the order of FAMILIES."""
-    return [fit(text, replicas, family) for family in FAMILIES.values()]
-
-
 def fit(text: str, replicas: Sequence[str], family: Family) -> Fit:
     """Translate a schedule to one data type and run all its versions."""
     try:

@@ -41,7 +41,7 @@ from ..walkthrough.typed_steps import shifted
 from .draft import Draft
 from .edits import as_json, left_out, misread, named_in, rename, replicas_in, tidied, translate
 from .evidence import Evidence
-from .fits import data_type_of, fits, judged
+from .fits import data_type_of, fit, judged
 from .form import LOAD, TOOLS, Form
 from .history import History
 from .incidents import about
@@ -52,11 +52,6 @@ THINGS = ("door", "car", "lamp", "wall", "coat", "cup")  # for data types in whi
 SHOWN = "kind", "report", "names", "story"  # the fields of a draft that the controls show, in their order
 TIME_LIMIT = "The search reached the time limit of the playground. A Workshop gives your class more time."
 FRAME = '<div style="opacity:{}">{}</div>'  # while a schedule is invalid, the last picture stays, but dimmed
-
-
-def things(family: Family) -> Sequence[str]:
-    """Return items to offer for a data type."""
-    return THINGS if any(keyed(roles) for roles in family.events.values()) else ITEMS
 
 
 def in_line(replicas: Sequence[str]) -> str:
@@ -319,7 +314,10 @@ class Playground(Form):
         return f"✗ {trouble}." if trouble else evidence.verdict(case, player)
 
     def _items_to_offer(self) -> Sequence[str]:
-        return self._elements or things(self.draft.family)
+        if self._elements:
+            return self._elements
+        has_keys = any(map(keyed, self.draft.family.events.values()))
+        return THINGS if has_keys else ITEMS
 
     def show_phones(self, player: Player, version: int) -> None:
         """Show a version on the phones. Their events use all items so far and a new one, and the next time."""
@@ -520,8 +518,8 @@ class Playground(Form):
         """Say for each other data type whether the schedule can happen there, and which versions go wrong."""
         here = self.draft.family.base
         replicas = self.draft.listed()
-        found = zip(FAMILIES.values(), fits(self.text, replicas))
-        return Markup("<br>").join(str(fit) for family, fit in found if family.base is not here)
+        others = [family for family in FAMILIES.values() if family.base is not here]
+        return Markup("<br>").join(str(fit(self.text, replicas, family)) for family in others)
 
     def save(self) -> str:
         """Return a link that downloads the player as a page."""

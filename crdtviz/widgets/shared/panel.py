@@ -47,15 +47,11 @@ class Result:
         self.publish(page, update=False)
 
     def publish(self, page: str, update: bool = True) -> None:
-        """Show `page` in the place of what was there."""
+        """Show `page` in the place of what was there. An empty one removes this result, but no other of the cell."""
         if hasattr(self.shell, "kernel"):
             text = Markup(re.sub(r"(?s)<(style|script)>.*?</\1>", "", page)).striptags()
             bundle = {"text/html": page, "text/plain": text} if page else {}
             self.shell.display_pub.publish(bundle, transient={"display_id": self.name}, update=update)
-
-    def clear(self) -> None:
-        """Remove this result. The other results of the cell stay."""
-        self.publish("")
 
 
 STYLE = SHEETS["panel"]

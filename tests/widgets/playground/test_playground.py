@@ -14,7 +14,7 @@ from crdtviz.records.bug_reports import links, project, reports
 from crdtviz.runs.trace import Trace
 from crdtviz.types import FAMILIES, find
 from crdtviz.widgets.playground.edits import translate
-from crdtviz.widgets.playground.fits import data_type_of, fits
+from crdtviz.widgets.playground.fits import data_type_of, fit
 from crdtviz.widgets.playground.playground import Playground
 from tests import says
 from tests.cases import slow_except
@@ -333,12 +333,13 @@ def test_which_data_types_fit_a_schedule(ground):
     ground.story.value = "write ana milk"
     press(ground, "Which data types fit?")
     assert not ground.good and says(ground.says.value, "✓ Multi-value register")
-    for family, fit in zip(FAMILIES, fits(SCHEDULE, ["ana", "ben"])):
-        if not fit.reason:
+    for family in FAMILIES:
+        result = fit(SCHEDULE, ["ana", "ben"], find(family))
+        if not result.reason:
             ground.kind.value = family
             ground.story.value = translate(SCHEDULE, find(family))
             schedule, replicas = ground.draft.read()
-            assert [*fit.wrong] == [name for name in VERSIONS if Trace(family, name, schedule, replicas).fails()]
+            assert [*result.wrong] == [name for name in VERSIONS if Trace(family, name, schedule, replicas).fails()]
 
 
 def test_reports_are_listed_by_what_users_noticed(ground):
