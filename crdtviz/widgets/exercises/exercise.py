@@ -51,7 +51,6 @@ ONE_BY_ONE = "Compare the numbers of one name at a time: the one in a must be at
 SMALL_VECTORS = [(["mia"], 10), (["mia", "noah", "omar"], 2)]  # their names, and their highest number
 START = "Change the numbers, and run the cell again."
 ABSENT = "A name can be missing in either dictionary. `a.get(name, 0)` and `b.get(name, 0)` return 0 then."
-ERROR_HINTS = {KeyError: ABSENT}  # only for an error about a missing name
 NUMBERS = 'Write a dictionary with a number for each name: `{"mia": 0, "noah": 0}`.'
 SOLVED = {
     "numbers": "Both entries are right.",
@@ -168,7 +167,7 @@ class Exercise:
         untouched = isinstance(answer, dict) and not any(answer.values())  # as after "Run All Cells"
         problem = [START] if untouched else next(filter(None, mistakes), [])
         reason, *advice = problem or [SOLVED[name]]
-        return Report(not problem, reason, advice, printed=self._printed)
+        return Report(solved=not problem, reason=reason, remarks=advice, printed=self._printed)
 
     def mistake(self, name: str, answer: Any, check: Check, seconds: float) -> list[str]:
         """Return what is wrong with an answer in one check, and a hint; or an empty list if it is right."""
@@ -191,7 +190,7 @@ class Exercise:
         if result.timed_out:
             return [endless(f"{call} does not finish", loop_line(result.error))]
         if result.failed:
-            advice = [ERROR_HINTS[KeyError]] if _is_missing_name(result.error, check) else []
+            advice = [ABSENT] if _is_missing_name(result.error, check) else []
             return [crash(describe(result.error)), f"The call was {call}.", *advice]
         got = result.value
         if got is None:

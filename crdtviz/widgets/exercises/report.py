@@ -27,10 +27,10 @@ class Report:
     """All that a learner is told about an answer, in the order of the page. Empty parts are left out."""
 
     solved: bool = False
-    unfinished: bool = field(default=False, kw_only=True)  # the search ended early, and nothing is known to be wrong
+    unfinished: bool = False  # the search ended early, and nothing is known to be wrong
     reason: str = ""  # one sentence
     remarks: list[str] = field(default_factory=list)  # also on the card
-    printed: Sequence[str] = field(default=(), kw_only=True)  # a sentence, then the code's output
+    printed: Sequence[str] = ()  # a sentence, then the code's output
     missed: str = ""  # that the tests do not find the mistake
     lead: str = ""  # introduces the steps
     label: str = ""  # replaces the lead above the player of a counterexample, without repeating the reason

@@ -141,13 +141,14 @@ class Workshop:
     def test(self, rule: Callable, replicas: Sequence, elements: Sequence, seconds: float) -> None:
         """Judge a rule. Report it if it cannot be tested, or if the user interrupts the search."""
         try:
+            family = find(self.family)
             if not callable(rule):
-                self.refuse(f"Pass the function itself, as in Workshop({self.family!r}, {find(self.family).rule}).")
-            elif problem := other_method(find(self.family), rule):
+                self.refuse(f"Pass the function itself, as in Workshop({self.family!r}, {family.rule}).")
+            elif problem := other_method(family, rule):
                 self.refuse(problem)
-            elif problem := missing_self(find(self.family), rule):
+            elif problem := missing_self(family, rule):
                 self.refuse(problem)
-            elif not isinstance(rule, type) and (problem := misfit(find(self.family), rule)):
+            elif not isinstance(rule, type) and (problem := misfit(family, rule)):
                 self.refuse(problem)
             else:
                 self._judge_unless_stuck(rule, replicas, elements, seconds)
@@ -221,7 +222,7 @@ class Workshop:
     def judge(self, version: type, replicas: Sequence[str], elements: Sequence[str], seconds: float) -> None:
         """Report how many cases pass, then the result of the search, with a player of the counterexample."""
         with meanwhile([], "Running the tests …"):
-            cases = self.run_tests(version)
+            cases = run_cases(self.family, version)
         failing = []
         for case, result in cases:
             if result.failed or result.value != case.expected:
@@ -242,7 +243,6 @@ class Workshop:
             self._report_values(errors[0])
         self._report_hints()
         self.mark = solved(self.exercise(version), now=self.solved)
-        self.said = self.score + self.report.summary()
 
     def _report_hints(self) -> None:
         """Report the hints. One that only explains a mistake in Python is not folded, but comes first."""
@@ -269,7 +269,7 @@ class Workshop:
         if found.outcome is Outcome.ENDLESS_LOOP:
             self.hints = list(LOOP_HINTS)
         elif found.schedule is not None and family.knows(version):
-            self.hints = self.hints_for(version, found, elements, needs=unusual(family, found, replicas))
+            self.hints = self.hints_for(version, found, replicas, elements)
         if found.outcome is Outcome.PASSED:
             self.report_pass(version, found, tests)
         elif found.outcome is Outcome.VIOLATION:
@@ -435,12 +435,8 @@ class Workshop:
         else:
             self.report.printed = [f"{where}, your code does not reach a `print`."]
 
-    def run_tests(self, version: type) -> list:
-        """Return the published cases with their results."""
-        return run_cases(self.family, version)
-
-    def hints_for(self, version: type, found: Found, elements: Sequence[str], *, needs: str = "") -> list[str]:
-        """Return the hints that fit the counterexample for a rule. `needs` is as in hints.toml."""
+    def hints_for(self, version: type, found: Found, replicas: Sequence[str], elements: Sequence[str]) -> list[str]:
+        """Return the hints that fit the counterexample for a rule."""
         family = find(self.family)
         long = next(random_schedules(family, found.replicas, elements))
         wrong = found.error or faults(family, version, found.schedule or (), found.replicas)
@@ -454,7 +450,7 @@ class Workshop:
             wrong,
             lambda: faults(family, version, long, found.replicas),
             returned=results,
-            needs=needs,
+            needs=unusual(family, found, replicas),
             values=values_at(error_in(family, version, found)),
             code=source_of(getattr(version, family.rule, None)),
         )
