@@ -11,21 +11,16 @@ from typing import Any
 from markupsafe import Markup
 
 from ...base.errors import ScheduleError
-from ...base.messages import combined, kinds, message_of, parts, without_kinds
-from ...base.words import capitalized, short
-from ...pictures.arguments import STEPS
+from ...base.messages import combined, kinds, message_of, without_kinds
+from ...base.words import short
 from ...records.cases import name_in_records, run_cases
 from ...records.failed_tests import examples, introduction
-from ...runs.causes import may_blame_rule
 from ...runs.prints import prints
-from ...runs.storage import STORAGE_LAWS, clock_readings
-from ...runs.trace import Trace
-from ...runs.verdicts import shown_step
+from ...runs.storage import clock_readings
 from ...schedules.reading import check_replicas, read_schedule
 from ...schedules.writing import plot
 from ...search.exhaustive import Progress
 from ...search.found import EndlessLoop, Found
-from ...search.hunt import SHORTEST
 from ...search.judge import Judge
 from ...search.random_runs import random_schedules
 from ...search.stopping import LOOP, STUCK, Tally
@@ -38,16 +33,15 @@ from ..shared.own_code import keep_counterexample
 from ..shared.panel import Result, cell_request, paragraphs
 from ..shared.solved import solved
 from . import reasons
-from .counterexamples import player_of, report_stop
+from .findings import report_pass, report_stop, report_unfinished, report_violation
 from .hints import LOOP_HINTS, hints
-from .report import CONSEQUENCE, TRIED, Report
-from .stories import opening_story, replay_story
-from .symptoms import error_in, faults, misfit, missing_self, other_data, other_method, returned, source_of, unusual
+from .report import TRIED, Report
+from .stories import opening_story
+from .symptoms import error_in, faults, misfit, missing_self, other_method, returned, source_of, unusual
 from .variables import values_at
 from .watchdog import Stuck, watching_class, watching_rule
 
 EXAMPLE = 10  # steps of the run that shows what the code prints, if there is no counterexample and no story
-ON_CARD = "network", "outside"  # the kinds of remarks on a pass that are not folded
 SECONDS = 300  # for each part of the search. Each ends by itself, in seconds on a laptop, and the watchdog finds loops.
 
 
@@ -232,7 +226,7 @@ class Workshop:
         if found.law == "simultaneous":
             self._report_same_time(version, found, replicas, elements)
         elif found.outcome is Outcome.UNFINISHED:
-            self._report_unfinished(found, seconds)
+            report_unfinished(self.report, found, seconds)
         else:
             self._report_search(version, found, replicas, elements, len(cases))
         if found.schedule is not None and cases and not failing:
@@ -271,9 +265,11 @@ class Workshop:
         elif found.schedule is not None and family.knows(version):
             self.hints = self.hints_for(version, found, replicas, elements)
         if found.outcome is Outcome.PASSED:
-            self.report_pass(version, found, tests)
+            report_pass(self.report, self.family, version, found, tests)
         elif found.outcome is Outcome.VIOLATION:
-            self.report_violation(version, found, replicas)
+            report_violation(self.report, family, version, found, replicas)
+            if self.report.player:
+                self.page, self.words = self.report.player, list(self.report.steps)
         else:
             report_stop(self.report, found)
             self._report_values(error_in(family, version, found))
@@ -282,19 +278,6 @@ class Workshop:
         """Report the variables of the learner's code at the time of an error."""
         if values := values_at(error):
             self.report.remarks.append(values)
-
-    def _report_unfinished(self, found: Found, seconds: float) -> None:
-        """Report a search that reached a limit. That says nothing against the code, but a test that fails does."""
-        report = self.report
-        report.notes.append(without_kinds(found.error, "slow"))
-        report.more[TRIED] = found.note
-        if report.failed:
-            report.reason = reasons.failed_test(report.failed[0].name)
-            return
-        report.unfinished = True
-        report.reason = reasons.UNFINISHED
-        if "slow" in kinds(found.error):
-            report.remarks.append(f"To give it more time, call `Workshop` with `seconds={4 * seconds:g}`.")
 
     def _report_same_time(
         self,
@@ -351,57 +334,6 @@ class Workshop:
             f"This happened in the test “{self.report.failed[0].name}”, which you can open below."
         )
         self.hints = hints(self.name, error, str) or self.hints
-
-    def report_pass(self, version: type, found: Found, tests: int) -> None:
-        """Report a search that ran to its end and found nothing."""
-        report = self.report
-        report.more[TRIED] = without_kinds(found.note, *ON_CARD)
-        if report.failed:
-            report.reason = reasons.failed_test(report.failed[0].name)
-        elif mistake := replay_story(report, self.family, version):
-            report.reason = mistake
-        else:
-            all_tests = f"all {tests} tests pass, and " if tests else ""
-            report.reason = capitalized(f"{all_tests}the search found no counterexample.")
-            report.solved = True
-            report.remarks = [text for text, kind in parts(found.note) if kind in ON_CARD]
-            if tests:  # only the five families have any, and their lessons say what to store
-                remark = guarded(users_call, other_data, find(self.family), version).value
-                if remark:
-                    report.remarks.append(remark)
-
-    def report_violation(self, version: type, found: Found, replicas: Sequence[str]) -> None:
-        """Report a counterexample, in a player if one can show it."""
-        family, report, schedule = find(self.family), self.report, found.schedule or ()
-        trace = Trace(family, version, *found.case)
-        report.reason = reasons.violation(found, trace)
-        clue, evidence = ("", "") if found.law in STORAGE_LAWS else reasons.clue(trace)
-        if clue:
-            report.remarks.append(clue)
-        if family.knows(version):  # the player cannot name a cause if only copies go wrong
-            report.remarks += [text for text, kind in parts(found.note) if kind == "apart"]
-        report.lead = found.summary()[0] if schedule else ""
-        if found.law in STORAGE_LAWS or len(schedule) > STEPS:
-            numbers = range(1, len(trace) + 1)
-            report.steps = [shown_step(trace, k) for k in numbers]
-            for note in (found.result, found.note):
-                if note and note not in report.reason:
-                    report.notes.append(note)
-            return
-        note = without_kinds(found.note, "law", "evidence") if evidence else found.note
-        if family.knows(version) and not unusual(family, found, replicas):
-            evidence, note = found.note, ""  # the player names the cause
-            if "law" in kinds(evidence) and family.rule != "merge" and may_blame_rule(trace):
-                evidence = f"Your `{family.rule}` also has this consequence. {evidence}"
-        report.more[CONSEQUENCE] = evidence
-        if note:
-            report.notes.append(note)
-        report.label = "The shortest counterexample:" if found.how == SHORTEST else "A counterexample:"
-        player = player_of(family, version, found)
-        self.page, self.words = player.html(), player.words()
-        report.player, report.steps = self.page, self.words
-        if any(family.roles(event).get("timestamp") == 0 for event in schedule):
-            report.notes.append("(A phone whose clock was never set says time 0.)")
 
     def _report_loop(self, version: type, interrupt: Stuck) -> None:
         """Report a call of the learner's code that does not end."""
