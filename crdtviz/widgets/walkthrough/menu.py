@@ -1,4 +1,4 @@
-"""Choose the steps that the menu of a walkthrough offers."""
+"""The menu of next steps in a walkthrough: what it offers, and how a choice changes the text of the steps."""
 
 from __future__ import annotations
 
@@ -7,16 +7,46 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import replace
 from itertools import chain, count, zip_longest
 
+from ...base.words import isolate
 from ...pictures.arguments import STEPS
 from ...runs.possible import following, latest
 from ...runs.run import Run
 from ...schedules.events import Event
-from ...schedules.writing import sentence, worded
+from ...schedules.writing import sentence, show_step, worded
 from ...types import Family
 from ...types.operations import sends_operations
 from ...types.roles import candidates, gone, refusal
+from .typed_steps import split_steps, write_steps
 
 MOST = 24  # steps in the menu
+PROMPT, REMOVE = "add a step …", "remove the last step"
+
+
+def menu_entries(steps: str, run: Run | None, items: Sequence[str]) -> list[tuple[str, str | Event]]:
+    """Return the entries of the menu, as (label, value). `run` is None while the steps are invalid."""
+    entries: list[tuple[str, str | Event]] = [(PROMPT, PROMPT)]
+    if steps.strip():
+        entries.append((REMOVE, REMOVE))
+    if run is not None:
+        for text, event in next_steps(run, items):
+            entries.append((isolate(text), event))
+    return entries
+
+
+def with_step(steps: str, run: Run, family: Family, event: Event) -> tuple[str, str]:
+    """Return a text with one more step, and a remark on it. The others keep their wording if they can."""
+    step = show_step(event, family.events[event[0]])
+    wording = "; ".join([*split_steps(steps), step])
+    remark = f"Added as step {len(run) + 1}: {step}"
+    return write_steps([*run.schedule, event], family, wording), remark
+
+
+def without_last_step(steps: str, run: Run | None, family: Family) -> str:
+    """Return a text without its last step. The others keep their wording if they can."""
+    wording = "; ".join(split_steps(steps)[:-1])
+    if run is None:
+        return wording
+    return write_steps(run.schedule[:-1], family, wording)
 
 
 def next_steps(run: Run, items: Sequence[str]) -> list[tuple[str, Event]]:

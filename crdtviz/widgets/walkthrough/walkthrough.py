@@ -25,21 +25,20 @@ from ...schedules.events import Event
 from ...schedules.parsing.refusals import how_to_write
 from ...schedules.parsing.samples import present_names
 from ...schedules.reading import check_replicas
-from ...schedules.writing import show_event, show_step
+from ...schedules.writing import show_event
 from ...types import Family, find
 from ...types.family import THREE, Version, Versions, labelled_versions
 from ...user_code.guard import Case, users_call
 from ..shared.own_code import kept_counterexample, run_versions
 from ..shared.panel import STYLE, Panel, paragraphs
 from .examples import Example, example, further_example, published_examples
-from .menu import next_steps
-from .typed_steps import read_steps, shifted, split_steps, write_steps
+from .menu import PROMPT, REMOVE, menu_entries, with_step, without_last_step
+from .typed_steps import read_steps, shifted
 
 FIRST, EDITED = "The lesson's example", "Your own steps"  # in the list of examples
 EARLIER = "Your earlier steps"  # followed by a number
 RECORDED = "Your recording"
 COUNTEREXAMPLE = "The counterexample from your exercise"
-PROMPT, REMOVE = "add a step …", "remove the last step"  # in the menu of next steps
 _NOT_SAVED = "Edits are not saved with the notebook."
 INSTRUCTIONS = f"Edit the steps, and press Enter. An arrow leads from sender to receiver. {_NOT_SAVED}"
 YOURS = "yours"  # the label of the learner's column
@@ -142,7 +141,8 @@ class Walkthrough(Panel):
         self.example.observe(partial(self._perform, self._load), "value")
         self.steps = w.Textarea(self._chosen.steps, description="Steps", rows=2, continuous_update=False)
         self.steps.observe(partial(self._perform, self._edit), "value")
-        self.then = w.Dropdown(options=self._menu(), description="Then").add_class("crdtviz-then")
+        entries = menu_entries(self.steps.value, self._run, self._elements)
+        self.then = w.Dropdown(options=entries, description="Then").add_class("crdtviz-then")
         self.then.observe(partial(self._perform, self._use_menu), "value")
         labels = list(self.player.versions)
         if self._yours is not None:
@@ -157,16 +157,6 @@ class Walkthrough(Panel):
         choices = w.HBox([self.example, *self.shown.values()])
         editing = w.HBox([self.steps, self.then])
         return [choices, editing, self._receipt, self.says]
-
-    def _menu(self) -> list[tuple[str, str | Event]]:
-        """Return the entries of the menu of next steps, as (label, value)."""
-        entries: list[tuple[str, str | Event]] = [(PROMPT, PROMPT)]
-        if self.steps.value.strip():
-            entries.append((REMOVE, REMOVE))
-        if self._run is not None:
-            for text, event in next_steps(self._run, self._elements):
-                entries.append((isolate(text), event))
-        return entries
 
     def _restore_own_steps(self) -> None:
         """Offer again what the reader typed before the cell ran, unless the cell has other steps now."""
@@ -219,7 +209,8 @@ class Walkthrough(Panel):
         if not refused and self.example.value in self._labels_of_edits():
             remarks.append(_NOT_SAVED)
         self.says.value = paragraphs(remarks)
-        _set_options(self.then, self._menu(), PROMPT)
+        entries = menu_entries(self.steps.value, self._run, self._elements)
+        _set_options(self.then, entries, PROMPT)
         self._answers += 1
         self._receipt.value = RECEIPT.format(self._answers, self.steps.value)
 
@@ -254,22 +245,13 @@ class Walkthrough(Panel):
         return f"What you typed before is now the example “{label}”."
 
     def _use_menu(self) -> list[str]:
-        """Append the chosen step to the text, or remove its last step. The others keep their wording if they can."""
-        parts = split_steps(self.steps.value)
+        """Append the chosen step to the text, or remove its last step."""
         remark = ""
-        if self._run is None:  # then the menu has no step to append
-            self.steps.value = "; ".join(parts[:-1])
-        elif self.then.value == REMOVE:
-            self._write(self._run.schedule[:-1], parts[:-1])
+        if self._run is None or self.then.value == REMOVE:  # without a run, the menu has no step to append
+            self.steps.value = without_last_step(self.steps.value, self._run, self._family)
         else:
-            event = self.then.value
-            step = show_step(event, self._family.events[event[0]])
-            self._write([*self._run.schedule, event], [*parts, step])
-            remark = f"Added as step {len(self._run) + 1}: {step}"
+            self.steps.value, remark = with_step(self.steps.value, self._run, self._family, self.then.value)
         return [remark, *self._edit()]
-
-    def _write(self, events: Sequence[Event], wording: Sequence[str]) -> None:
-        self.steps.value = write_steps(events, self._family, "; ".join(wording))
 
     def _draw(self, end: bool = True) -> list[str]:
         """Replace the picture, and return remarks on it. Raises ScheduleError if there is nothing to draw."""
