@@ -1,4 +1,4 @@
-"""Read and write the steps of a walkthrough: one line of text, with semicolons between them."""
+"""Read, write and remark on the steps of a walkthrough: one line of text, with semicolons between them."""
 
 from __future__ import annotations
 
@@ -8,17 +8,18 @@ from contextlib import suppress
 from difflib import SequenceMatcher
 from typing import NamedTuple
 
-from ...base.errors import ScheduleError, bounded
-from ...base.words import short
+from ...base.errors import Place, ScheduleError, bounded
+from ...base.words import capitalized, short
 from ...pictures.arguments import STEPS, check_picture
 from ...runs.arrows import own_or_typed
+from ...runs.world import identities
 from ...schedules.events import EVENTS, Event
 from ...schedules.parsing.doubts import VAGUE, Doubt, unsettled
 from ...schedules.parsing.formats import TEXT, Reading, parse_with_doubts, without_comment
 from ...schedules.parsing.refusals import refuse_guesses
 from ...schedules.parsing.spelling import as_listed, same_name
 from ...schedules.reading import check_events, named_replicas, read_schedule
-from ...schedules.writing import show_schedule, show_step
+from ...schedules.writing import show_event, show_schedule, show_step
 from ...types import Family
 
 QUOTED_OR_SEMICOLON = re.compile(r"""("(?:\\.|[^"\\])*"|(?<!\w)'[^']*')|;\s*""")
@@ -142,3 +143,38 @@ def shifted(old: Sequence[Event], new: Sequence[Event], family: Family) -> str:
             elif sent not in kept and now != was:
                 said.append(f"{names}, but the former step {sent} is gone.")
     return " ".join(said)
+
+
+def possible_outsiders(events: Sequence[Event], known: Sequence[str]) -> list[str]:
+    """Return a remark for each new name that only acknowledges. That makes it a member, which may not be intended."""
+    receivers = {}
+    members = set(known)
+    for kind, first, *rest in events:
+        if kind == "ack":
+            receivers[first] = rest[0]
+        else:
+            members.add(first)
+        members.update(rest)
+    remarks = []
+    for name, receiver in receivers.items():
+        if name not in members:
+            step = show_event(("observe", name, receiver))
+            remarks.append(f"If {name} should not be a member, write `{step}` instead.")
+    return remarks
+
+
+def new_names(events: Sequence[Event]) -> list[str]:
+    """Return a remark for each reset. A picture shows the new name only as a prime."""
+    resets = [(step, event[1]) for step, event in enumerate(events, 1) if event[0] == "reset"]
+    remarks = []
+    for (step, name), new_name in zip(resets, identities(events)):
+        remarks.append(f"In step {step}, {name} loses its data, and starts again with the new name {new_name}.")
+    return remarks
+
+
+def as_sentence(place: str, reason: str) -> str:
+    """Return a problem as a sentence. A walkthrough counts steps, where other messages count events and lines."""
+    if isinstance(place, Place):
+        detail = f" ({place.sentence})" if place.sentence else ""
+        return f"Step {place.step}{detail}: {reason}."
+    return capitalized(f"{place}: {reason}." if place else f"{reason}.")

@@ -12,20 +12,17 @@ import IPython
 import ipywidgets as w
 from markupsafe import Markup
 
-from ...base.errors import Place, ScheduleError
-from ...base.words import capitalized, isolate, series
+from ...base.errors import ScheduleError
+from ...base.words import isolate, series
 from ...pictures.arguments import Scene, read_scene
 from ...pictures.player import Player
 from ...pictures.player.pages import PAGES
 from ...pictures.replicas import Recorded
 from ...runs.clocks import wrong_clock
 from ...runs.trace import Trace
-from ...runs.world import identities
-from ...schedules.events import Event
 from ...schedules.parsing.refusals import how_to_write
 from ...schedules.parsing.samples import present_names
 from ...schedules.reading import check_replicas
-from ...schedules.writing import show_event
 from ...types import Family, find
 from ...types.family import THREE, Version, Versions, labelled_versions
 from ...user_code.guard import Case, users_call
@@ -33,7 +30,7 @@ from ..shared.own_code import kept_counterexample, run_versions
 from ..shared.panel import STYLE, Panel, paragraphs
 from .examples import Example, example, further_example, published_examples
 from .menu import PROMPT, REMOVE, menu_entries, with_step, without_last_step
-from .typed_steps import read_steps, shifted
+from .typed_steps import as_sentence, new_names, possible_outsiders, read_steps, shifted
 
 FIRST, EDITED = "The lesson's example", "Your own steps"  # in the list of examples
 EARLIER = "Your earlier steps"  # followed by a number
@@ -195,7 +192,7 @@ class Walkthrough(Panel):
         try:
             remarks = action()
         except ScheduleError as error:
-            remarks = [f"✗ {_as_sentence(error.place, error.reason or error.problems[0])}"]
+            remarks = [f"✗ {as_sentence(error.place, error.reason or error.problems[0])}"]
         finally:
             self._update_controls(remarks, refused=self.player is before)
             self._busy = False
@@ -287,13 +284,13 @@ class Walkthrough(Panel):
             remedy = how_to_write(self._family.events, names=names)
             raise ScheduleError(f"there are no steps; choose one under “Then”, or {remedy}")
         remarks = [chosen.remark]
-        remarks += [f"⚠ {_as_sentence(doubt.place, doubt.reason)}" for doubt in doubts]
+        remarks += [f"⚠ {as_sentence(doubt.place, doubt.reason)}" for doubt in doubts]
         if replicas != tuple(chosen.replicas):
             remarks.append(self._taking_part(replicas))
         if self._family.purging:
-            remarks += _possible_outsiders(events, chosen.replicas)
+            remarks += possible_outsiders(events, chosen.replicas)
         if "reset" not in self._family.events:  # a data type's own event of this name renames nobody
-            remarks += _new_names(events)
+            remarks += new_names(events)
         return Case(events, replicas), remarks
 
     def _taking_part(self, replicas: Sequence[str]) -> str:
@@ -392,41 +389,6 @@ def _with_recorded_version(replay: Trace) -> dict[str, Version]:
         is_taken = replay.name in (*THREE, YOURS)
         versions["recorded" if is_taken else replay.name] = replay.version
     return versions
-
-
-def _possible_outsiders(events: Sequence[Event], known: Sequence[str]) -> list[str]:
-    """Return a remark for each new name that only acknowledges. That makes it a member, which may not be intended."""
-    receivers = {}
-    members = set(known)
-    for kind, first, *rest in events:
-        if kind == "ack":
-            receivers[first] = rest[0]
-        else:
-            members.add(first)
-        members.update(rest)
-    remarks = []
-    for name, receiver in receivers.items():
-        if name not in members:
-            step = show_event(("observe", name, receiver))
-            remarks.append(f"If {name} should not be a member, write `{step}` instead.")
-    return remarks
-
-
-def _new_names(events: Sequence[Event]) -> list[str]:
-    """Return a remark for each reset. A picture shows the new name only as a prime."""
-    resets = [(step, event[1]) for step, event in enumerate(events, 1) if event[0] == "reset"]
-    remarks = []
-    for (step, name), new_name in zip(resets, identities(events)):
-        remarks.append(f"In step {step}, {name} loses its data, and starts again with the new name {new_name}.")
-    return remarks
-
-
-def _as_sentence(place: str, reason: str) -> str:
-    """Return a problem as a sentence. A walkthrough counts steps, where other messages count events and lines."""
-    if isinstance(place, Place):
-        detail = f" ({place.sentence})" if place.sentence else ""
-        return f"Step {place.step}{detail}: {reason}."
-    return capitalized(f"{place}: {reason}." if place else f"{reason}.")
 
 
 def _set_options(menu: w.Dropdown, options: Sequence, value: str) -> None:
