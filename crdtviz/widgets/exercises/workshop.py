@@ -120,19 +120,21 @@ class Workshop:
         self.report = Report()
         self.tally = Tally()  # how far the search has come
         self._case = Case()  # the counterexample that the report shows
-        replicas = replicas or ("a", "b")
-        result = guarded(self.test, rule, replicas, elements, seconds, quiet=True)
+        self._replicas = replicas or ("a", "b")
+        self._elements = elements
+        self._seconds = seconds
+        result = guarded(self.test, rule, quiet=True)
         if result.failed:  # in the player, after the search
             self.report = Report(reason=reasons.crash(describe(result.error)))
         if result.printed:
             with suppress(KeyboardInterrupt, ScheduleError):  # the verdict must not get lost
-                self._report_prints(find(family).version(rule), replicas, elements)
+                self._report_prints(find(family).version(rule))
         if callable(rule) and elsewhere(rule):
             remark = f"(This tested `{rule.__name__}` from an earlier run. If you edit it, run its cell again.)"
             self.report.remarks.append(remark)
         self.said = self.score + self.report.summary()
 
-    def test(self, rule: Callable, replicas: Sequence, elements: Sequence, seconds: float) -> None:
+    def test(self, rule: Callable) -> None:
         """Judge a rule. Report it if it cannot be tested, or if the user interrupts the search."""
         try:
             family = find(self.family)
@@ -145,7 +147,7 @@ class Workshop:
             elif not isinstance(rule, type) and (problem := misfit(family, rule)):
                 self.refuse(problem)
             else:
-                self._judge_unless_stuck(rule, replicas, elements, seconds)
+                self._judge_unless_stuck(rule)
         except KeyboardInterrupt as interrupt:
             self.report.solved, self.report.reason = False, reasons.INTERRUPTED
             self.report.unfinished = not self.report.failed
@@ -158,7 +160,7 @@ class Workshop:
                 problem = f"Your code fails a basic test: {problem}"
             self.refuse(problem)
 
-    def _judge_unless_stuck(self, rule: Callable, replicas: Sequence, elements: Sequence, seconds: float) -> None:
+    def _judge_unless_stuck(self, rule: Callable) -> None:
         """Judge a rule or a class, or report a call of it that does not end."""
         family = find(self.family)
         version = self.version(rule)
@@ -168,7 +170,7 @@ class Workshop:
             watching = watching_rule(getattr(original(version), family.rule))
         try:
             with watching:
-                self.judge(version, replicas, elements, seconds)
+                self.judge(version)
         except Stuck as interrupt:
             self._report_loop(version, interrupt)
         else:
@@ -213,7 +215,7 @@ class Workshop:
             return "repeats" if "repeated" in version.network else "operations"
         return self.name
 
-    def judge(self, version: type, replicas: Sequence[str], elements: Sequence[str], seconds: float) -> None:
+    def judge(self, version: type) -> None:
         """Report how many cases pass, then the result of the search, with a player of the counterexample."""
         with meanwhile([], "Running the tests …"):
             cases = run_cases(self.family, version)
@@ -222,13 +224,13 @@ class Workshop:
             if result.failed or result.value != case.expected:
                 failing.append((case, result))
         self.report_tests(len(cases), failing)
-        found = self.search(version, replicas, elements, seconds)
+        found = self.search(version)
         if found.law == "simultaneous":
-            self._report_same_time(version, found, replicas, elements)
+            self._report_same_time(version, found)
         elif found.outcome is Outcome.UNFINISHED:
-            report_unfinished(self.report, found, seconds)
+            report_unfinished(self.report, found, self._seconds)
         else:
-            self._report_search(version, found, replicas, elements, len(cases))
+            self._report_search(version, found, len(cases))
         if found.schedule is not None and cases and not failing:
             self.report.missed = f"All {len(cases)} tests pass, but they miss this mistake."
         errors = [result.error for _, result in failing if result.outcome is Outcome.ERROR]
@@ -248,14 +250,7 @@ class Workshop:
             report.remarks.insert(0, report.reason)
             report.reason, *report.hints = self.hints
 
-    def _report_search(
-        self,
-        version: type,
-        found: Found,
-        replicas: Sequence[str],
-        elements: Sequence[str],
-        tests: int,
-    ) -> None:
+    def _report_search(self, version: type, found: Found, tests: int) -> None:
         """Report the result of the search, and choose the hints."""
         family = find(self.family)
         if found.schedule is not None:
@@ -263,11 +258,11 @@ class Workshop:
         if found.outcome is Outcome.ENDLESS_LOOP:
             self.hints = list(LOOP_HINTS)
         elif found.schedule is not None and family.knows(version):
-            self.hints = self.hints_for(version, found, replicas, elements)
+            self.hints = self.hints_for(version, found)
         if found.outcome is Outcome.PASSED:
             report_pass(self.report, self.family, version, found, tests)
         elif found.outcome is Outcome.VIOLATION:
-            report_violation(self.report, family, version, found, replicas)
+            report_violation(self.report, family, version, found, self._replicas)
             if self.report.player:
                 self.page, self.words = self.report.player, list(self.report.steps)
         else:
@@ -279,37 +274,25 @@ class Workshop:
         if values := values_at(error):
             self.report.remarks.append(values)
 
-    def _report_same_time(
-        self,
-        version: type,
-        found: Found,
-        replicas: Sequence[str],
-        elements: Sequence[str],
-    ) -> None:
+    def _report_same_time(self, version: type, found: Found) -> None:
         """Report a counterexample in which two replicas read the same time. Its player runs with a stopped clock."""
         readings = clock_readings(find(self.family).for_version(version), version, found.case)
         with stopped_clock(readings):
-            self._report_search(version, found._replace(law="shows"), replicas, elements, 0)
+            self._report_search(version, found._replace(law="shows"), 0)
         self.report.reason = found.result
         self.report.remarks.append(reasons.SAME_TIME)
         self._case = Case()  # a walkthrough has a running clock, and would show no mistake
 
-    def search(
-        self,
-        version: type,
-        replicas: Sequence[str],
-        elements: Sequence[str],
-        seconds: float,
-    ) -> Found:
+    def search(self, version: type) -> Found:
         """Search for a counterexample, and show how far that has come."""
         with meanwhile(self.score, "Now searching for a counterexample …") as progress:
             judge = Judge(
                 self.family,
                 version,
                 "shows",
-                replicas,
-                elements,
-                seconds=seconds,
+                self._replicas,
+                self._elements,
+                seconds=self._seconds,
                 progress=progress,
                 omit_advice=["intended", "fewer-events", "package", "other-type"],
             )
@@ -344,12 +327,7 @@ class Workshop:
         report_stop(self.report, found.at(self._case))
         self.mark = solved(self.exercise(version), now=False)
 
-    def _report_prints(
-        self,
-        version: type,
-        replicas: Sequence[str],
-        elements: Sequence[str],
-    ) -> None:
+    def _report_prints(self, version: type) -> None:
         """Report what the code prints in the steps on the screen or, if there are none, in an example."""
         family = find(self.family).for_version(version)
         if self._case.replicas:
@@ -357,9 +335,9 @@ class Workshop:
         elif story := opening_story(self.family, version):
             case = Case(*read_schedule(story["schedule"], story["replicas"], family.events))
         else:
-            names = check_replicas(replicas), check_replicas(elements, "elements")
+            names = check_replicas(self._replicas), check_replicas(self._elements, "elements")
             schedule = next(random_schedules(family, *names))
-            case = Case(schedule[:EXAMPLE], replicas)
+            case = Case(schedule[:EXAMPLE], self._replicas)
         where = "In the run below" if self.report.steps else "In an example run"
         lines = prints(family, version, case)
         if lines:
@@ -367,10 +345,10 @@ class Workshop:
         else:
             self.report.printed = [f"{where}, your code does not reach a `print`."]
 
-    def hints_for(self, version: type, found: Found, replicas: Sequence[str], elements: Sequence[str]) -> list[str]:
+    def hints_for(self, version: type, found: Found) -> list[str]:
         """Return the hints that fit the counterexample for a rule."""
         family = find(self.family)
-        long = next(random_schedules(family, found.replicas, elements))
+        long = next(random_schedules(family, found.replicas, self._elements))
         wrong = found.error or faults(family, version, found.schedule or (), found.replicas)
 
         def returned_values() -> str:
@@ -382,7 +360,7 @@ class Workshop:
             wrong,
             lambda: faults(family, version, long, found.replicas),
             returned=results,
-            needs=unusual(family, found, replicas),
+            needs=unusual(family, found, self._replicas),
             values=values_at(error_in(family, version, found)),
             code=source_of(getattr(version, family.rule, None)),
         )
