@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 
 from crdtviz.homework.cells import as_python
-from crdtviz.homework.submission import sources
+from crdtviz.homework.statements import sources
 from tests import says
 from tests.homework.marks import marks_of
 from tests.homework.mocks import RIGHT, notebook, zipped
