@@ -249,7 +249,7 @@ def full_search(options: argparse.Namespace, version: Version, progress: Progres
     left = (options.seconds or (0 if options.law else SECONDS)) - (now() - began)
     if found.outcome is not Outcome.PASSED or left <= 0:
         return found
-    return go_on(found, options.family, version, left, progress, known=judge.tally)
+    return go_on(found, options.family, version, left, progress, judge.tally)
 
 
 def go_on(
@@ -258,14 +258,12 @@ def go_on(
     version: Version,
     seconds: float,
     progress: Progress,
-    *,
-    known: Tally | None = None,
+    known: Tally,
 ) -> Found:
     """Try longer and longer schedules after a search that `found` nothing. Return what is `known` from both.
 
     Half of the time is for two replicas and two elements, and half for three replicas and one element.
     """
-    known = known or Tally(found.most, found.tried)
     with_two, with_three = Tally(), Tally()
     search = partial(hunt, family, version, found.law, max_events=None, omit_advice=["reliance"])  # it was said
     notes = [found.note]

@@ -20,7 +20,7 @@ from types import FrameType, FunctionType
 from typing import Any, NoReturn
 
 from ..runs.storage import containers, refill
-from ..types.displays import ITEMS, Display
+from ..types.displays import Display
 from ..user_code.copies import Freezer
 from ..user_code.tracebacks import describe, users_line
 
@@ -147,13 +147,7 @@ class Guard:
         """Return whether the class has inherited or called a method of one of our data types."""
         return any(module.startswith(OUR_TYPES) for module in self._modules - {OUR_HELPERS})
 
-    def limit(
-        self,
-        version: type,
-        names: list[str],
-        *,
-        display: Display = ITEMS,
-    ) -> None:
+    def limit(self, version: type, names: list[str], display: Display) -> None:
         """Put the limits on some methods of a class, and remember the data that it shares between all replicas.
 
         display: as in its data type.

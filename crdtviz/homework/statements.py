@@ -49,12 +49,7 @@ class Loaded(NamedTuple):
     is_theirs: bool
 
 
-def run(
-    file: Path,
-    guard: Guard,
-    *,
-    definitions: Definitions | None = None,
-) -> Loaded:
+def run(file: Path, guard: Guard, definitions: Definitions) -> Loaded:
     """Run a student's file.
 
     Statements run one by one, so that an error costs only what depends on it. Of a notebook, only imports,
@@ -62,7 +57,6 @@ def run(
 
     definitions: where to note the classes, and the definitions that fail.
     """
-    definitions = definitions or Definitions()
     name = "homework" if file.stem.partition(".")[0] in sys.modules else file.stem
     module, first, obstacle = ModuleType(name), "", ""
     has_run_all = True

@@ -67,12 +67,12 @@ def mark(job: dict[str, Any], guard: Guard) -> dict[str, Any]:
     """
     tests = [Test(*test) for test in job["tests"]]
     file, definitions = Path(job["file"]), Definitions()
-    names, error, is_their_error = run(file, guard, definitions=definitions)
+    names, error, is_their_error = run(file, guard, definitions)
     try:
         candidates = definitions.candidates(job["family"], job["class"])
     except ScheduleError as none:
         return not_marked(tests, error or str(none))
-    name, version, place = candidates[job.get("candidate", 0)]
+    name, version, place = candidates[job["candidate"]]
     names[name] = version  # its methods may use this name, which a later class may have taken
     empty = is_empty(version, job["family"])
     if empty and not is_outline(file, job["family"]):
@@ -124,7 +124,7 @@ def _mark_class(
     seconds = job["seconds"]
     if family.for_version(family.version(version)) is not family:
         return not_marked(tests, f"{version.__name__} is operation-based, but this task needs a class with merge")
-    guard.limit(version, ["__init__", "apply", *calls(family)], display=family.display)
+    guard.limit(version, ["__init__", "apply", *calls(family)], family.display)
     earned, failed = take(tests, family, version, guard, seconds=seconds)
     if failed and guard.needed:
         return not_marked(tests, guard.needed)

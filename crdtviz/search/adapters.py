@@ -140,7 +140,7 @@ def todo(method: str) -> str:
     return f'raise NotImplementedError("fill in {method}")'
 
 
-def methods(family: Family, name: str, *, operations: bool = False) -> Iterator[str]:
+def methods(family: Family, name: str, *, operations: bool) -> Iterator[str]:
     """Yield the methods for the events of a data type, and `view`. Each argument is explained once."""
     explained = {argument: text.format(name=name) for argument, text in ARGUMENTS.items()}
     returns = ["Return the change as an object of its own, which `delta` of another replica gets."]

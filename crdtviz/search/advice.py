@@ -192,7 +192,7 @@ def shared_state(
     family: Family,
     version: type,
     replicas: Sequence[str],
-    elements: Sequence[str] = ("x", "y"),
+    elements: Sequence[str],
 ) -> str:
     """Return a warning if two replicas of a user's class in one memory still share data after a merge, or else ""."""
 

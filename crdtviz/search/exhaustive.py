@@ -27,15 +27,13 @@ def deepest(
     replicas: Sequence[str],
     elements: Sequence[str],
     progress: Progress,
-    *,
-    tally: Tally | None = None,
+    known: Tally,
 ) -> tuple[tuple[Event, ...] | None, int, int]:
     """Call `shortest` with a growing limit. Return its result and this limit, once nothing new can happen.
 
     Starting again costs little, because there are many more schedules of the greatest length, and `shortest` only looks
     at the screens after those.
     """
-    known = tally or Tally()
 
     def report(length: int, at: int, total: int, tried: int) -> None:
         at = at if length > known.done else 0

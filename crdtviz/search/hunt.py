@@ -119,7 +119,7 @@ def try_all(
     scope = family, version, law, replicas, elements
     found = nothing_found(subject, replicas)
     if most is None:
-        path, tried, most = deepest(*scope, progress, tally=tally)
+        path, tried, most = deepest(*scope, progress, tally)
         found = found._replace(note="Longer ones lead to no new state.")
     else:
         path, tried = shortest(*scope, most, progress, tally=tally)

@@ -65,10 +65,10 @@ def regression_test(
     schedule: Sequence[Event],
     replicas: Sequence[str],
     story: Sequence[str],
-    clocks: Mapping[str, tuple[int, int]] | None = None,
+    clocks: Mapping[str, tuple[int, int]] | None,
     *,
-    note: str = "",
-    limited: bool = False,
+    note: str,
+    limited: bool,
 ) -> str:
     """Return a test that fails as long as a version violates a law on a schedule.
 

@@ -18,15 +18,15 @@ from ..user_code.guard import goes_wrong
 
 
 def with_distinct_values(
-    family: str | Family,
+    family: Family,
     version: Version,
     schedule: Sequence[Event],
     replicas: Sequence[str],
     elements: Sequence[str],
-    law: str = "shows",
+    law: str,
 ) -> tuple[Event, ...]:
     """Give each write that repeats a value a new one, which is easier to follow, if the schedule still fails then."""
-    writes = find(family).writes
+    writes = family.writes
     events = tuple(schedule)
     for place, event in enumerate(schedule):
         earlier = [other[2] for other in events[:place] if other[0] in writes]

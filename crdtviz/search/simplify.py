@@ -43,7 +43,7 @@ def simpler_finds(subject: Subject, names: Names, found: Found) -> Iterator[Foun
             yield found
     fails = partial(violates, subject, found.law)
     budget = COPIED_EVENTS if found.law == "own" else EVENTS
-    for simpler in simplifications(subject.family, found.case, names, fails, budget=budget):
+    for simpler in simplifications(subject.family, found.case, names, fails, budget):
         yield found.at(simpler)
 
 
@@ -52,8 +52,7 @@ def simplifications(
     case: Case,
     names: Names,
     fails: Fails,
-    *,
-    budget: int = EVENTS,
+    budget: int,
 ) -> Iterator[Case]:
     """Yield simpler and simpler cases that still fail. The caller can stop at any time.
 

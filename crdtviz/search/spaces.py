@@ -57,7 +57,7 @@ class Space:
         for name in self.replicas:
             pair = self.version(name, self.replicas), self.family.fixed(name, self.replicas)
             parts[name] = self.twins.number(pair)
-        wrong = shows_wrong_view(self.twins.pairs, display=self.family.display)
+        wrong = shows_wrong_view(self.twins.pairs, self.family.display)
         return Situation((), parts, wrong)
 
     def moves(self, here: Situation) -> list[tuple[Event, list]]:

@@ -11,7 +11,7 @@ from ..runs.possible import following
 from ..runs.world import call_parts, next_delta, views
 from ..schedules.events import Event
 from ..types import Family
-from ..types.displays import ITEMS, Display
+from ..types.displays import Display
 from ..types.replica import World
 from ..types.roles import call_method, outside
 from ..user_code.copies import Freezer
@@ -104,7 +104,7 @@ class Twins:
         right = made if alike else self._run_fixed(call, fixed)
         pairs = dict(zip(parts, zip(made, right)))  # a result that is no delta has no key
         replicas = (pair for part, pair in pairs.items() if isinstance(part, str))
-        wrong = shows_wrong_view(replicas, display=self.family.display)
+        wrong = shows_wrong_view(replicas, self.family.display)
         return Step(() if last else tuple(map(self.number, pairs.values())), wrong)
 
     def run(self, call: tuple, frozen: Iterable[bytes]) -> list:
@@ -115,7 +115,7 @@ class Twins:
         return [me, *given, result]
 
 
-def shows_wrong_view(pairs: Iterable[tuple], *, display: Display = ITEMS) -> bool:
+def shows_wrong_view(pairs: Iterable[tuple], display: Display) -> bool:
     """Return whether a replica shows another state than its fixed twin."""
     for replica, model in pairs:
         shown, right = views(replica, model, display=display)

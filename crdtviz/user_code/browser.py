@@ -37,7 +37,7 @@ def interrupted(
     seconds: float,
     error: type[BaseException],
     *,
-    when: Callable[[], bool] = lambda: True,
+    when: Callable[[], bool],
 ) -> Iterator[None]:
     """Raise `error` in code that runs longer than `seconds`. One call into C, as in `sum(count())`, is not stopped."""
     from pyodide.code import run_js
