@@ -19,7 +19,7 @@ from time import monotonic
 from types import FrameType, FunctionType
 from typing import Any, NoReturn
 
-from ..runs.storage import containers, refill
+from ..runs.storage import CONTAINERS, containers, refill
 from ..types.displays import Display
 from ..user_code.copies import Freezer
 from ..user_code.tracebacks import describe, users_line
@@ -36,11 +36,6 @@ class EndlessLoop(Exception):
 
 class Stopped(Exception):
     """Raised in place of code that ended an earlier process."""
-
-
-def is_data(held: Any) -> bool:
-    """Return whether an object is data that replicas may change."""
-    return isinstance(held, (list, set, dict))
 
 
 def refuse() -> NoReturn:
@@ -155,7 +150,7 @@ class Guard:
         self.version = version
         self.view: Callable = lambda replica: display.read(replica.view())
         attributes = vars(version).items()
-        self.shared = {name: held for name, held in attributes if is_data(held)}
+        self.shared = {name: held for name, held in attributes if isinstance(held, CONTAINERS)}
         for _, held in containers(version):
             with suppress(TypeError):  # what cannot be copied stays as it is
                 self.contents.append((held, self.freezer.freeze(held)))

@@ -128,13 +128,6 @@ def free_number(out: Path) -> int:
     return next(number for number in count(1) if not any(numbered(out / name, number).exists() for name in OUTPUTS))
 
 
-def kept(table: Path, *, number: int = 0) -> Path | None:
-    """Rename an earlier table, because somebody may have written into it. Return its new place, or None."""
-    if not table.exists():
-        return None
-    return table.rename(numbered(table, number or free_number(table.parent)))
-
-
 class EarlierRun:
     """Moves the tables and pages of an earlier run out of the way, all under one number. Other files stay.
 
@@ -146,8 +139,8 @@ class EarlierRun:
         self.folder = numbered(out / "feedback", number)
         self.moved: dict[Path, Path] = {}
         for table in (out / "marks.csv", out / "unused.csv"):  # first, because a spreadsheet may have locked them
-            if new := kept(table, number=number):
-                self.moved[table] = new
+            if table.exists():  # somebody may have written into it
+                self.moved[table] = table.rename(numbered(table, number))
         for page in sorted((out / "feedback").glob("*")):
             if page.name.casefold() in needed or is_ours(page):
                 self.folder.mkdir(exist_ok=True)
