@@ -67,12 +67,8 @@ class Definitions:
         return [first, *reversed(others)]
 
 
-def choose(names: dict[str, Any], family: Family, wanted: str) -> type:
-    """Return the class to mark: the one with the wanted name, or else the only suitable one. Or raise ScheduleError."""
-    found: dict[str, type] = {}
-    for name, held in names.items():
-        if _is_suitable(held, family):
-            found[name] = held
+def choose(found: dict[str, type], family: Family, wanted: str) -> type:
+    """Return the suitable class to mark: the one with the wanted name, or else the only one. Or raise ScheduleError."""
     for same in (str, lambda name: name.casefold().replace("_", "")):
         if alike := [held for name, held in found.items() if same(name) == same(wanted)]:
             return alike[-1]
@@ -86,9 +82,9 @@ def choose(names: dict[str, Any], family: Family, wanted: str) -> type:
     return found[best[0]]
 
 
-def _is_suitable(held: Any, family: Family) -> bool:
-    """Return whether something is a student's class that has an update."""
-    if not isinstance(held, type) or held.__module__.startswith("crdtviz."):
+def _is_suitable(held: type, family: Family) -> bool:
+    """Return whether a class is a student's, and has an update."""
+    if held.__module__.startswith("crdtviz."):
         return False
     return any(hasattr(held, kind) for kind in family.updates)
 
