@@ -216,7 +216,7 @@ def shared_state(
 def other_reason(trace: Trace, note: str) -> str:
     """Return a likely reason why a schedule fails though a package is right, and the remedy; or else `note`."""
     family, version, schedule, replicas = trace.family, trace.version, trace.schedule, trace.replicas
-    clock = clock_use(family, version, schedule, replicas)
+    clock = clock_use(family, version, trace.case)
     if clock and not trace.judge and depends_on_real_time(trace):  # in a text, time may decide the order
         return clock
     if elsewhere := right_elsewhere(trace):
@@ -302,9 +302,9 @@ def same_identity(family: Family, version: type, replicas: Sequence[str]) -> boo
     return changes(family, version, case)[2:] == [[], [], [first]]
 
 
-def clock_use(family: Family, version: type, schedule: Sequence[Event], replicas: Sequence[str]) -> str:
+def clock_use(family: Family, version: type, case: Case) -> str:
     """Return a message that names the line in which a class reads the clock during a schedule, and a remedy; or ""."""
-    readings = clock_readings(family, version, Case(schedule, replicas))
+    readings = clock_readings(family, version, case)
     if not readings:
         return ""
     where = readings[0].line

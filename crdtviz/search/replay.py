@@ -56,7 +56,7 @@ def report(
         law = found.law
         if law == subject.law and never_fails(subject.fails, case) and failure(subject, case):
             law = "isolated"  # a trial differs from a Trace only in that it makes no copies
-        check_repeatable(family, version, replicas, schedule, law, elements, passed_first=exhaustive, error=found.error)
+        check_repeatable(subject._replace(law=law), case, elements, passed_first=exhaustive, error=found.error)
         if law == subject.law:
             check_copies(subject, case, found.error)
         clearest = schedule

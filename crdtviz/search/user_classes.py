@@ -14,7 +14,6 @@ from ..runs.possible import first_schedule
 from ..runs.run import Run
 from ..runs.trace import Trace
 from ..runs.wording import contrast
-from ..schedules.events import Event
 from ..schedules.writing import plot, sentence
 from ..types import Family
 from ..types.displays import plain
@@ -206,26 +205,23 @@ def stores_element(trace: Trace, k: int, name: str) -> bool:
 
 
 def check_repeatable(
-    family: Family,
-    version: type,
-    replicas: Sequence[str],
-    path: Sequence[Event],
-    law: str,
-    elements: Sequence[str] = ("x",),
+    subject: Subject,
+    case: Case,
+    elements: Sequence[str],
     *,
-    passed_first: bool = True,
-    error: str = "",
+    passed_first: bool,
+    error: str,
 ) -> None:
-    """Raise ScheduleError unless a class always gives the same results, on the simplest schedule and on `path`.
+    """Raise ScheduleError unless a class always gives the same results, on the simplest schedule and on a case.
 
     passed_first: whether `check_class` has accepted the class with these names.
-    error: what stopped the class on `path`, if anything did.
+    error: what stopped the class on the case, if anything did.
     """
-    fails = Subject(family, version, law).fails
-    simplest = Case(first_schedule(family, replicas, elements), replicas)
-    case = Case(path, replicas)
+    family, version, law, _ = subject
+    fails = subject.fails
+    simplest = Case(first_schedule(family, case.replicas, elements), case.replicas)
     what = f"{version.__name__} does not give the same result every time."
-    once = f"This failed once: {plot(path)}. {error}".strip()
+    once = f"This failed once: {plot(case.schedule)}. {error}".strip()
     for tested in (simplest, case):
         if shared := shared_container(version, partial(fails, tested)):
             raise ScheduleError(combined(f"{what} ", shared, f". {once}"))
@@ -235,5 +231,5 @@ def check_repeatable(
         if fails(simplest) != failed_first or not fails(case):
             why: str = IDS  # in a text, chance and time may decide the order, so they need not be at fault
             if not family.display.judge:
-                why = clock_use(family, version, path, replicas) or RANDOM
+                why = clock_use(family, version, case) or RANDOM
             raise ScheduleError(combined(what, why, once, separator=" "))
