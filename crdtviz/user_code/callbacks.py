@@ -12,8 +12,7 @@ from .guard import forget_origin
 def with_four_arguments(progress: Callable) -> Callable:
     """Return a function of four arguments that calls `progress` with all of them, or with the first three."""
     count, keyword = 3, ""
-    if takes_four(progress):
-        _, _, _, fourth, *_ = signature(progress).parameters.values()
+    if fourth := _fourth_argument(progress):
         if fourth.kind is Parameter.KEYWORD_ONLY:
             keyword = fourth.name
         else:
@@ -30,11 +29,12 @@ def with_four_arguments(progress: Callable) -> Callable:
     return call
 
 
-def takes_four(progress: Callable) -> bool:
-    """Return whether a function needs a fourth argument, or has exactly four that can be given by position."""
+def _fourth_argument(progress: Callable) -> Parameter | None:
+    """Return the fourth argument of a function that needs it, or has exactly four that can be given by position."""
     with suppress(ValueError):  # it has fewer; or no signature is known, for example because it is written in C
         _, _, _, fourth, *more = signature(progress).parameters.values()
         if fourth.default is Parameter.empty:
-            return fourth.kind is not Parameter.VAR_KEYWORD
-        return not more and fourth.kind is not Parameter.KEYWORD_ONLY
-    return False
+            return None if fourth.kind is Parameter.VAR_KEYWORD else fourth
+        if not more and fourth.kind is not Parameter.KEYWORD_ONLY:
+            return fourth
+    return None
