@@ -55,7 +55,7 @@ def test_in_a_graph_the_input_of_a_late_merge_is_the_old_state():
 
 def test_an_unsafe_step_is_named_although_no_screen_is_wrong():
     trace = Trace("tombstone_gc", "fixed", UNSAFE, ["a", "b"])
-    assert Timeline([trace]).flag(6, "a", True) == "fault"
+    assert Timeline([trace]).flags(6, "a", True) == ["fault"]
     for faults in (True, False):
         for caption in captions(StateGraph(trace), faults)[6:]:
             assert caption.status == "soon" and says(f"{caption.result} {caption.fault}", "step 6 … safe")

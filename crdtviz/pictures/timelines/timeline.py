@@ -117,7 +117,7 @@ class Timeline:
         lost: the directions, "down" and "up", in which the delta of this update gets lost, or [].
         missed_by: the names of the replicas that this delta does not reach, as text, or "".
         marks: a dictionary for each lane on which something is drawn. It has the "lane", the "flags" of all versions
-            (see the method `flag`), the most serious of them as "flag", and the "letter" of a new state or "".
+            (see the method `flags`), the most serious of them as "flag", and the "letter" of a new state or "".
         whose: (flag, name) for each version that has a flag in this column, or [] if there is only one version.
         """
         parties = self.traces[0].parties(k)
@@ -154,12 +154,8 @@ class Timeline:
             if flag or letter or lane is at:
                 yield {"lane": lane, "flag": flag, "flags": flags, "letter": letter}
 
-    def flag(self, k: int, name: str, here: bool) -> str:
-        """Return "wrong" if event k makes a screen wrong, "fault" if it is at fault without doing so, else ""."""
-        return most_serious(self.flags(k, name, here))
-
     def flags(self, k: int, name: str, here: bool) -> list[str]:
-        """Return the flag of each version on its own."""
+        """Return for each version "wrong" if event k makes a screen wrong, "fault" if it is only at fault, else ""."""
         flags = []
         for trace in self.traces:
             turned_wrong = _turned_wrong(trace, k)
