@@ -48,9 +48,8 @@ def check_arguments(family: Any, arguments: Sequence) -> None:
         check_collection(*arguments)
 
 
-def check_state(state: Any, where: str, *, names: Names | None = None) -> None:
+def check_state(state: Any, where: str, *, names: Names) -> None:
     """Check one state: its dots, its version vector and its dot cloud."""
-    names = names or Names()
     check_table(state, where, '{"dots": [], "vv": {}, "cloud": []}')
     for part in PARTS:
         if part not in state:
@@ -80,9 +79,8 @@ def check_collection(tombstones: Any, acks: Any, members: Any, departed: Any) ->
         check_counters(counters, f"acks of {short(name)}", names=names)
 
 
-def check_rows(rows: Any, what: str, *roles: str, names: Names | None = None) -> None:
+def check_rows(rows: Any, what: str, *roles: str, names: Names) -> None:
     """Check a list in which each item has a name for each role, then a counter."""
-    names = names or Names()
     for i, row in enumerate(check_items(rows, what), 1):
         where = f"{what}, item {i}"
         if not isinstance(row, (list, tuple)) or len(row) != len(roles) + 1:
@@ -92,9 +90,8 @@ def check_rows(rows: Any, what: str, *roles: str, names: Names | None = None) ->
         check_counter(row[-1], f"{where}: the counter")
 
 
-def check_counters(table: Any, what: str, *, names: Names | None = None) -> None:
+def check_counters(table: Any, what: str, *, names: Names) -> None:
     """Check a dictionary from replicas to counters; 0 means the same as a missing replica."""
-    names = names or Names()
     for name, counter in check_table(table, what, '{"a": 2}').items():
         names.check(name, "replica", what)
         check_counter(counter, f"{what}: the counter of {short(name)}")

@@ -115,7 +115,7 @@ def plan(
     boxes: list[Box],
     *,
     lettering: Lettering,
-    losses: Collection[tuple[str, int, str]] = (),
+    losses: Collection[tuple[str, int, str]],
 ) -> tuple[list[float], dict]:
     """Make room for every text. Return the x of the columns and the end and, by replica, the y of its lane and rows.
 
@@ -179,7 +179,7 @@ def draw(
     ax: Axes | None,
     *,
     note: str = "",
-    captions: bool = True,
+    captions: bool,
 ) -> Axes:
     """Draw a timeline, with the `letters` of the states if there are any, and a note below it. See `figures`."""
     timeline = Timeline(traces, letters=letters)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from functools import cached_property
-from typing import Literal, NamedTuple
+from typing import NamedTuple
 
 from ...base.errors import warn
 from ...base.words import capitalized, isolate, plain_spaces, series, short
@@ -97,14 +97,11 @@ class Summary(NamedTuple):
 
 
 class VersionStates:
-    """The boxes of one version, in the notation of its `graph`. Without one, they have only views, and no causes.
+    """The boxes of one version, in the notation of its `graph`. Without one, they have only views, and no causes."""
 
-    By default, the graph is computed from the trace.
-    """
-
-    def __init__(self, trace: Trace, graph: StateGraph | Literal["computed"] | None = "computed"):
+    def __init__(self, trace: Trace, graph: StateGraph | None):
         self.trace = trace
-        self.graph = _graph_of(trace) if graph == "computed" else graph
+        self.graph = graph
         self._causes = all_faults(trace) if self.graph else {}
 
     @cached_property
@@ -145,7 +142,7 @@ class VersionStates:
         evidence = graph.evidence(k) if name == at else []
         return Box(stored, shows, correction, stored_text, at_fault, missing, tuple(evidence))
 
-    def summary(self, *, is_compared: bool = False) -> Summary:
+    def summary(self, *, is_compared: bool) -> Summary:
         """Say what each replica shows at the end, and what went wrong.
 
         is_compared: whether the picture names the first difference between this version and another one.
