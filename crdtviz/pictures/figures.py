@@ -135,7 +135,8 @@ def _draw_sheet(sheet: Sheet | TimelineSheet, ax: Axes | None) -> Axes:
     note_own_artists(axes)
     _set_alt_text(axes, sheet.alt)
     if not ax:
-        vars(axes)["_repr_mimebundle_"] = lambda **_: described(axes, sheet)
+        width = sheet.width * sheet.zoom
+        vars(axes)["_repr_mimebundle_"] = lambda **_: _cell_output(axes, width, dpi=144)
     return axes
 
 
@@ -144,11 +145,6 @@ def _set_alt_text(ax: Axes, alt: str) -> None:
     if ax.get_label() in ("", vars(ax).get("_alt_text")):
         ax.set_label(alt)
         vars(ax)["_alt_text"] = alt
-
-
-def described(ax: Axes, sheet: Sheet | TimelineSheet) -> tuple[dict, dict]:
-    """Return the figure of a sheet as the output of a cell."""
-    return _cell_output(ax, sheet.width * sheet.zoom, dpi=144)
 
 
 def _cell_output(ax: Axes, width: float, dpi: int) -> tuple[dict, dict]:
