@@ -249,7 +249,7 @@ class Layout:
             return
         left = [end for end in ends if end.toward.x < slot.x + GAP]
         right = ends[len(left) :]
-        edges = slot.x - slot.width / 2, slot.x + slot.width / 2
+        edges = side(slot, -1), side(slot, 1)
         wish = edges[0] if right or (not left and slot.x < -GAP) else edges[1]
         if left and right:
             wish = slot.x
@@ -406,9 +406,9 @@ def corners(start: Point, gates: list[Gate], goal: Point) -> list[Point]:
         straight = start[0] + slope * (y - start[1])
         nearest = min(max(straight, left), right)
         misses.append((abs(straight - nearest), index, (nearest, y)))
-    if max(misses)[0] < 0.5:
+    miss, index, corner = max(misses)
+    if miss < 0.5:
         return []
-    _, index, corner = max(misses)
     before = corners(start, gates[:index], corner)
     return [*before, corner, *corners(corner, gates[index + 1 :], goal)]
 

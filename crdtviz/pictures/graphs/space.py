@@ -315,9 +315,7 @@ def _gap(area: Rect, segments: Iterable[_Segment]) -> float:
         for corner in product((left, right), (top, bottom)):
             gaps.append(_distance(corner, segment))
         for x, y in segment:
-            dx = max(left - x, 0, x - right)
-            dy = max(top - y, 0, y - bottom)
-            gaps.append(hypot(dx, dy))
+            gaps.append(_between(area, Rect(x, y, 0, 0, "")))
     return min(gaps)
 
 
