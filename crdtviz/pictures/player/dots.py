@@ -9,10 +9,11 @@ from copy import deepcopy
 from typing import Any, NamedTuple
 
 from ...base.errors import pick
-from ...base.words import series, shown
+from ...base.words import series
 from ...types.causal_context import FAMILY, dot_field
 from ...types.notation import Field
 from .pages import PAGES, CellOutput, render
+from .rules import as_text
 
 SENDER, RECEIVER = "ana", "ben"
 NOTES = {1: "pills", 2: "food", 3: "water", 4: "brush"}  # by the number of their dot
@@ -40,8 +41,7 @@ class Moment(NamedTuple):
     @property
     def context(self) -> dict[str, str]:
         """The vector and the cloud, as text."""
-        vector, cloud = self.receiver.vector, self.receiver.cloud
-        return {"vector": shown(vector) if vector else "{}", "cloud": f"{{{shown(cloud)}}}" if cloud else "{}"}
+        return {"vector": as_text(self.receiver.vector), "cloud": as_text(self.receiver.cloud)}
 
 
 class Dots(CellOutput):
