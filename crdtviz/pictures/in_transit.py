@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from ..runs.trace import Trace
+from ..schedules.events import Event
 
 
 def departure(trace: Trace, k: int) -> int | None:
@@ -15,9 +16,14 @@ def departure(trace: Trace, k: int) -> int | None:
     return event[3] if trace.family.is_late(event) else None
 
 
+def received(trace: Trace, k: int, name: str) -> list[Event]:
+    """Return the updates that `name` has made or received after k events."""
+    return [trace.schedule[step - 1] for step in trace.received_steps(k, name)]
+
+
 def removals(trace: Trace, k: int, name: str) -> list:
     """Return the elements whose removal `name` has made or received after k events."""
-    updates = [trace.schedule[step - 1] for step in trace.received_steps(k, name)]
+    updates = received(trace, k, name)
     return [event[2] for event in updates if event[0] == trace.family.removal]
 
 

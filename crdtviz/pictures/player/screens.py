@@ -9,10 +9,9 @@ from typing import Any, NamedTuple
 from ...base.words import amount, shown, visible
 from ...runs.diagnosis import must_only_agree
 from ...runs.trace import Trace
-from ...schedules.events import Event
 from ...types.notation import Tombstone
 from ..fields.rows import GONE, Row, Table
-from ..in_transit import removals
+from ..in_transit import received, removals
 from ..replicas import field_history
 
 _Transfer = dict[str, list[str]]  # short texts under "came", "odd", "lost" and "back"
@@ -157,14 +156,9 @@ def _could_send(trace: Trace, k: int, source: str, change: Change) -> bool:
 
 def _knew_element(trace: Trace, k: int, source: str, change: Change) -> bool:
     """Return whether `source` had an update of the changed element when it sent what event k delivers."""
-    updates = received(trace, trace.source_step(k) + 1, source)
+    updates = received(trace, trace.source_step(k), source)
     known = {event[2] for event in updates if event[2:]}
     return trace.family.element(change.item) in known
-
-
-def received(trace: Trace, k: int, name: str) -> list[Event]:
-    """Return the updates that `name` made or received before event k."""
-    return [trace.schedule[step - 1] for step in trace.received_steps(k - 1, name)]
 
 
 def confirmation(trace: Trace, k: int, source: str, at: str) -> str:

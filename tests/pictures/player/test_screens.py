@@ -2,7 +2,8 @@
 
 from dataclasses import replace
 
-from crdtviz.pictures.player.screens import received, screen, storage, transfer
+from crdtviz.pictures.in_transit import received
+from crdtviz.pictures.player.screens import screen, storage, transfer
 from crdtviz.runs.trace import Trace
 from crdtviz.schedules.events import grammar
 from crdtviz.types import FAMILIES
@@ -128,7 +129,7 @@ def test_names_of_people_can_be_items():
 def test_a_replica_has_received_what_it_made_and_what_merges_brought_before():
     tea, fig, oil = ("add", "ana", "tea"), ("add", "ana", "fig"), ("add", "ben", "oil")
     trace = Trace("or_set", "fixed", [tea, ("merge", "ana", "ben"), fig, oil, ("merge", "ben", "ana")], NAMES)
-    assert [received(trace, 5, name) for name in NAMES] == [[tea, fig], [tea, oil], []]
+    assert [received(trace, 4, name) for name in NAMES] == [[tea, fig], [tea, oil], []]
 
 
 def test_a_confirmation_says_which_removals_have_arrived():
