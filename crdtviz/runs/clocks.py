@@ -55,7 +55,7 @@ def sentence_with_clock(event: tuple, family: Family) -> str:
     return sentence(event) + (f" (its clock says {family.roles(made)['timestamp']})" if made != event else "")
 
 
-def wrong_clock(name: str, ahead: int, since: int = 0) -> str:
+def wrong_clock(name: str, ahead: int, since: int) -> str:
     """Say how wrong a clock is."""
     text = f"{name}'s clock is {abs(ahead):,} {'ahead' if ahead > 0 else 'behind'}"
     return f"{text} from time {since} on" if since > 0 else text

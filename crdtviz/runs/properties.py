@@ -7,7 +7,7 @@ from collections.abc import Callable, Sequence
 
 from ..schedules.events import Event
 from ..types import Family
-from ..types.displays import ITEMS, Display
+from ..types.displays import Display
 
 LAWS = {
     "shows": "every replica shows the right state",
@@ -54,6 +54,6 @@ def diverged(view: Callable[[str], list], known: dict) -> list[str]:
     return []
 
 
-def disagree(world: dict, known: dict, *, display: Display = ITEMS) -> bool:
+def disagree(world: dict, known: dict, *, display: Display) -> bool:
     """Return whether two replicas of a world that received the same updates show different states."""
     return bool(diverged(lambda name: display.read(world[name].view()), known))

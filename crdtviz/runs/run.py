@@ -27,7 +27,7 @@ from .world import as_version, copied, identities, new_world
 LONG = 100  # a run with more events is long: no picture shows it, and to examine each pair of steps would be too slow
 
 
-def blame(error: BaseException, schedule: Sequence, *, replicas: Sequence = ()) -> None:
+def blame(error: BaseException, schedule: Sequence, *, replicas: Sequence) -> None:
     """Record that a class raised an error in the last event of a schedule. Users get it as `error.schedule`."""
     record_origin(error, schedule, replicas)
     vars(error).update(schedule=tuple(schedule), replicas=replicas)

@@ -98,7 +98,7 @@ class Surprise(str):
 
     element: str
 
-    def __new__(cls, text: str, element: str = "") -> Surprise:
+    def __new__(cls, text: str, element: str) -> Surprise:
         surprise = super().__new__(cls, text)
         surprise.element = element
         return surprise

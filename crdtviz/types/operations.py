@@ -80,12 +80,7 @@ def logged(kind: str, method: Callable) -> Callable:
     return update
 
 
-def with_log(
-    version: type,
-    updates: Iterable[str],
-    *,
-    network: Sequence[str] = (),
-) -> type:
+def with_log(version: type, updates: Iterable[str], network: Sequence[str]) -> type:
     """Return an operation-based class as a state-based one with these `updates`."""
     attributes = {"original": version, "network": network, "freezer": Freezer()}
     attributes["__module__"] = version.__module__

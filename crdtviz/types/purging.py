@@ -30,5 +30,5 @@ class Purging(NamedTuple):
     reference: type
     opening: Callable[[Sequence[str], str], list[Event]]
     rounds: Callable[[Sequence[str], str], Iterable[list[Event]]]
-    results: Callable[[Any], list[str]] = lambda replica: []
-    untried: Callable[[Sequence[Event]], str] = lambda schedule: ""
+    results: Callable[[Any], list[str]]
+    untried: Callable[[Sequence[Event]], str]

@@ -170,7 +170,7 @@ def data_or_lines(text: str, lines: Lines, reader: Reader) -> Parsed:
             return records(data, reader)
         if not reader.events(body.strip().partition("\n")[0]):  # [phone] add milk
             raise ScheduleError(f'schedule: this is not JSON ({data}); write [["add", …], …]')
-    return foreign_lines(lines, reader, text=text)
+    return foreign_lines(lines, reader, text)
 
 
 def own_lines(text: str, grammar: Grammar) -> Parsed | None:
@@ -278,12 +278,7 @@ def record_events(item: Any, reader: Reader, before: int) -> list:
     return single_steps(event, reader.grammar, before, step.amount)
 
 
-def foreign_lines(
-    lines: Lines,
-    reader: Reader,
-    *,
-    text: str = "",
-) -> Parsed:
+def foreign_lines(lines: Lines, reader: Reader, text: str) -> Parsed:
     """Parse lines, without their comments, that people or other programs wrote, among them tables with a header.
 
     text: the whole text as it was written, for the letters in a table.

@@ -40,7 +40,7 @@ def sample_step(kind: str, roles: Sequence[str], names: NamesByRole) -> str:
 def present_names(
     schedule: Iterable,
     events: Grammar,
-    replicas: Iterable[str] = (),
+    replicas: Iterable[str],
 ) -> NamesByRole:
     """Return names for examples, by role: the first ones in a schedule, which may have malformed events."""
     events = with_common(events)

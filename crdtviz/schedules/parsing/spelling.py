@@ -8,7 +8,7 @@ from itertools import combinations
 
 from ...base.errors import CHARACTERS, located
 from ...base.words import common_start, short
-from ..events import COMMON, AmbiguousMerge, Grammar, event_place, with_delta_step
+from ..events import AmbiguousMerge, Grammar, event_place, with_delta_step
 
 ROWS = "qwertyuiop", "asdfghjkl", "zxcvbnm"  # of a keyboard
 KEYS = {letter: (row, place) for row, keys in enumerate(ROWS) for place, letter in enumerate(keys)}
@@ -67,7 +67,7 @@ def check_names(
     idle: set[str],
     lines: Sequence[int],
     *,
-    grammar: Grammar = COMMON,
+    grammar: Grammar,
 ) -> None:
     """Raise ScheduleError if the names in a text are probably not meant like that.
 
