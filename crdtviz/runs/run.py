@@ -123,7 +123,7 @@ class Run:
         """Create the replicas of the version."""
         with self.users_code:
             self.network.world = new_world(self.version, self.replicas, self.members)
-        self.record(self.network.world, self.model)
+        self.record()
 
     def play(self, event: Event) -> None:
         """Apply the next event, and record the result."""
@@ -132,7 +132,7 @@ class Run:
         self.model_network.play(event)
         with self.users_code:
             parts = self.network.play(event)
-        self.record(self.network.world, self.model, changed=parts)
+        self.record(changed=parts)
         if self.tests_invariant:
             with self.users_code:
                 found = self.family.violations(self.version, *self.network.last_step(before))
@@ -158,25 +158,25 @@ class Run:
             random.seed(0)
         return block
 
-    def record(self, world: World, model: World, *, changed: Sequence = ()) -> None:
-        """Store a world, and what each replica shows and should show. `changed` lists who took part, if known."""
+    def record(self, changed: Sequence = ()) -> None:
+        """Store the world, and what each replica shows and should show. `changed` lists who took part, if known."""
         names = [name for name in self.replicas if name in changed or not changed]
         for name in names:
-            self.expected[name] = self.family.view(model[name])
+            self.expected[name] = self.family.view(self.model[name])
         if not self.network.copies or self.version not in self.family.versions.values():
             names = list(self.replicas)  # they may share data
         screens = {}
         with self.users_code:
             for name in names:
-                view = self.family.view(world[name])
+                view = self.family.view(self.network.world[name])
                 if view != self.seen.get(name):  # keeping the old list saves a lot of memory in a long run
                     self.seen[name] = view
             right = self.judged_views(self.judge) if self.judge else self.expected
             for name, seen in self.seen.items():
                 screens[name] = seen, seen
-                if seen != right[name] and not gone(model[name]):
+                if seen != right[name] and not gone(self.model[name]):
                     screens[name] = seen, right[name]
-        self.worlds.append(world)
+        self.worlds.append(self.network.world)
         self.screens.append(screens)
 
     def judged_views(self, judge: TextJudge) -> dict[str, list]:

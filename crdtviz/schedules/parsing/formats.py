@@ -195,7 +195,7 @@ def own_lines(text: str, grammar: Grammar) -> Parsed | None:
                 return None
             if linking & {*plain.split()}:
                 return None
-            found = single_steps(with_counts(words, roles, ""), grammar, len(events))
+            found = single_steps(with_counts(words, roles), grammar, len(events))
         except (ScheduleError, KeyError):
             return None
         events += found
@@ -408,7 +408,7 @@ def malformed(code: str, row: Row, reader: Reader) -> list:
         return words
     if roles[-1:] == ("timestamp",) and missing == -1 and words[-2] == "at":
         words = [*words[:-2], words[-1]]
-    with_counts(words, roles, "")  # reports a wrong number
+    with_counts(words, roles)  # reports a wrong number
     raise not_understood(code, reader)
 
 
@@ -448,7 +448,7 @@ def split_words(text: str, where: str, separators: str = " \t\r\n") -> list[str]
         raise located(where, f'{error}; put "…" around a name that contains a quote or a space') from None
 
 
-def with_counts(words: list[str], roles: tuple[str, ...], where: str) -> list:
+def with_counts(words: list[str], roles: tuple[str, ...]) -> list:
     """Convert the counts among the words of one line to integers; raises ScheduleError for a word that is none."""
     event: list = list(words)
     if len(words) != len(roles) + 1:
@@ -457,6 +457,6 @@ def with_counts(words: list[str], roles: tuple[str, ...], where: str) -> list:
         if role in COUNT_ROLES:
             if not word.isascii() or not word.isdigit() or len(word) > 1000:
                 least = COUNT_ROLES[role]
-                raise located(where, f"{role} must be an integer of at least {least}, not {short(word)}")
+                raise ScheduleError(f"{role} must be an integer of at least {least}, not {short(word)}")
             event[place] = int(word)
     return event
