@@ -98,9 +98,6 @@ def _fields_of_new(version: type) -> set[str]:
 
 def attribute_text(key: str, held: Any, family: Family) -> str:
     """Return the value of an attribute as text that is the same for equal values."""
-    return steady(held) if key in family.unordered else shown(held)
-
-
-def steady(held: Any) -> str:
-    """Return an attribute as text that does not depend on the order of a list."""
-    return shown(sorted(held, key=shown) if type(held) is list else held)
+    if key in family.unordered and type(held) is list:
+        held = sorted(held, key=shown)
+    return shown(held)

@@ -199,7 +199,9 @@ def check_event(
     if isinstance(event, ScheduleError):  # a line that could not be read
         raise located(event.place, event.reason)
     if not isinstance(event, (list, tuple)) or not event:
-        raise located(where, f"an event is a list such as {as_list(grammar)}, not {short(event)}")
+        kind, first_roles = next(iter(grammar.items()))
+        example = json.dumps([kind, *first_roles])
+        raise located(where, f"an event is a list such as {example}, not {short(event)}")
     kind, *arguments = event
     known = with_common(grammar)
     roles = known.get(kind) if isinstance(kind, str) else None
@@ -262,9 +264,3 @@ def check_replicas(replicas: Any, what: str = "replicas") -> tuple[str, ...]:
     if twice := sorted({name for name in names if names.count(name) > 1}):
         raise ScheduleError(f"{what}: {listed(twice)} occurs twice; list each name once")
     return names
-
-
-def as_list(grammar: Grammar) -> str:
-    """Return the form of the grammar's first event as JSON, for error messages."""
-    kind, roles = next(iter(grammar.items()))
-    return json.dumps([kind, *roles])

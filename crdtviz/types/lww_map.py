@@ -117,9 +117,6 @@ def rows(world: World, me: str) -> Iterator[Row]:
         yield row
 
 
-latest = picture_of(rows)
-
-
 def stores(replica):
     """Yield the lines of a state in a merge graph."""
     for element, (time, writer, number, value) in replica.entries.items():
@@ -136,7 +133,7 @@ FAMILY = Family(
     versions={"broken": MapBroken, "attempt": MapAttempt, "fixed": MapFixed},
     law=one_is_later,
     surprises=overruled,
-    picture=latest,
+    picture=picture_of(rows),
     names=key_and_value,
     view_of=view_as_data,
     promises={"larger-value": MapLargerValue, "larger-name": MapLargerName},

@@ -245,7 +245,7 @@ def records(data: Any, reader: Reader) -> Parsed:
         replicas = data.get("replicas")
         if name:
             data = data[name]
-        elif reader.event(reader.record(data)):
+        elif reader.event(reader.record_step(data).event):
             data = [data]  # a single event
     if not isinstance(data, (list, tuple)):
         return Parsed(data, replicas, (), clocks)
@@ -390,7 +390,7 @@ def line_steps(code: str, reader: Reader) -> list[Step]:
 
 def malformed(code: str, row: Row, reader: Reader) -> list:
     """Return the words of a line if `check_event` can say what they lack. Otherwise, raise ScheduleError."""
-    written = reader.record(row)  # [""] if the line is no row
+    written = reader.record_step(row).event  # [""] if the line is no row
     words = written
     if not written[0]:
         _check_cells(code, reader)

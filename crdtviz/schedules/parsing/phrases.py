@@ -105,10 +105,6 @@ class Reader:
         event = self.event(step.event)
         return [step._replace(event=event)] if event else []
 
-    def record(self, record: Mapping[str, Any]) -> list:
-        """Return the words of a record, such as a JSON object or a row below a header, in the order of the event."""
-        return self.record_step(record).event
-
     def record_step(self, record: Mapping[str, Any]) -> Step:
         """Return a record as a step: {"op": "Deleted", "item": "milk", "device": "a"} has the event rem, a, milk.
 

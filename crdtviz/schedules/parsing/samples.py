@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 
-from ..events import REPLICA_ROLES, Event, Grammar, with_common
+from ..events import REPLICA_ROLES, Grammar, with_common
 from ..writing import show_step
 
 NamesByRole = Mapping[str, str]
@@ -24,16 +24,11 @@ SAMPLES = {  # the arguments of an example, by the last word of their role; any 
 }
 
 
-def sample_event(kind: str, roles: Sequence[str], names: NamesByRole) -> Event:
-    """Return an example of an event. The `names` replace some of the SAMPLES."""
+def sample_step(kind: str, roles: Sequence[str], names: NamesByRole) -> str:
+    """Return an example of one kind of event, in quotes. The `names` replace some of the SAMPLES."""
     samples = {**SAMPLES, **names}
     last_words = [role.split()[-1] for role in roles]
-    return kind, *(samples.get(word, samples["replica"]) for word in last_words)
-
-
-def sample_step(kind: str, roles: Sequence[str], names: NamesByRole) -> str:
-    """Return an example of one kind of event, in quotes."""
-    event = sample_event(kind, roles, names)
+    event = kind, *(samples.get(word, samples["replica"]) for word in last_words)
     return f'"{show_step(event, roles)}"'
 
 
