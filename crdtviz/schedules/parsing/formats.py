@@ -23,7 +23,7 @@ from .amounts import is_insert, single_steps
 from .doubts import Doubt, Step, doubts, names_after_reset
 from .forms import SYNONYMS
 from .letters import literal_insert
-from .phrases import OUR_CLOCK, Reader, between_semicolons
+from .phrases import OUR_CLOCK, Reader, array_step, between_semicolons, record_step, row_steps
 from .refusals import check_separated, not_understood
 from .tables import ITEM, SEPARATORS, columns, empty_cell, header, labelled
 from .tokens import IN_FRONT, INVISIBLE, plain_text, undecorated
@@ -245,11 +245,11 @@ def records(data: Any, reader: Reader) -> Parsed:
         replicas = data.get("replicas")
         if name:
             data = data[name]
-        elif reader.event(reader.record_step(data).event):
+        elif reader.event(record_step(data, reader).event):
             data = [data]  # a single event
     if not isinstance(data, (list, tuple)):
         return Parsed(data, replicas, (), clocks)
-    if reader.event(reader.array_step(data).event):
+    if reader.event(array_step(data, reader).event):
         data = [data]  # a single event
     bounded(data, EVENTS, "events", "the schedule")
     events: list = []
@@ -265,9 +265,9 @@ def record_events(item: Any, reader: Reader, before: int) -> list:
     """Return the events that an item of a JSON list describes, after so many others; or else what is to be reported."""
     step = Step([])
     if isinstance(item, (list, tuple)):
-        step = reader.array_step(item)
+        step = array_step(item, reader)
     elif isinstance(item, dict):
-        step = reader.record_step(item)
+        step = record_step(item, reader)
     elif isinstance(item, str) and len(steps := reader.steps(item)) == 1:
         step = steps[0]._replace(text=item)
     # A sentence is already an event. Reading it again would turn an AmbiguousMerge into a plain list.
@@ -372,7 +372,7 @@ def steps_of(code: str, row: Row, reader: Reader) -> list[Step]:
     if code.count('"') % 2 or re.search(r"(?<!\S)'[^']*$", code):
         split_words(code, "")  # reports a missing quote
     reader.calendar.unclear = ""
-    steps = reader.row_steps(row) if row else line_steps(code, reader)
+    steps = row_steps(row, reader) if row else line_steps(code, reader)
     if not steps and reader.calendar.unclear and not code.endswith(":"):
         raise ScheduleError(reader.calendar.unclear)
     return steps
@@ -390,7 +390,7 @@ def line_steps(code: str, reader: Reader) -> list[Step]:
 
 def malformed(code: str, row: Row, reader: Reader) -> list:
     """Return the words of a line if `check_event` can say what they lack. Otherwise, raise ScheduleError."""
-    written = reader.record_step(row).event  # [""] if the line is no row
+    written = record_step(row, reader).event  # [""] if the line is no row
     words = written
     if not written[0]:
         _check_cells(code, reader)

@@ -12,7 +12,7 @@ from contextlib import suppress
 
 from .amounts import is_insert
 from .doubts import Step
-from .phrases import Reader
+from .phrases import Reader, row_steps
 from .tables import COLUMNS, labelled
 from .tokens import Token, plain_text
 
@@ -58,7 +58,7 @@ def insert_in(
     cells = [plain_text(cell).strip() for cell in cells]
     cells[place] = letters
     if names:
-        steps = reader.row_steps(labelled(names, cells))
+        steps = row_steps(labelled(names, cells), reader)
     else:
         tokens = [*map(Token, cells[:-1]), Token(letters, "quoted")]
         steps = reader.by_form(tokens, "")

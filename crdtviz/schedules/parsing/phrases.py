@@ -92,42 +92,6 @@ class Reader:
             self.calendar.use(last)
         return event
 
-    def array_step(self, words: Sequence[Any]) -> Step:
-        """Return the words of a JSON array as a step. An increment or a decrement can end with its amount."""
-        kind = self.kind(words[0]) if words else None
-        if kind in COUNTING and len(words) == len(self.grammar[kind]) + 2:
-            return Step([*words[:-1]], amount=words[-1])
-        return Step([*words])
-
-    def row_steps(self, row: Mapping[str, str]) -> list[Step]:
-        """Return the step in a row of a table, if it has one."""
-        step = self.record_step(row)
-        event = self.event(step.event)
-        return [step._replace(event=event)] if event else []
-
-    def record_step(self, record: Mapping[str, Any]) -> Step:
-        """Return a record as a step: {"op": "Deleted", "item": "milk", "device": "a"} has the event rem, a, milk.
-
-        The step keeps the values that were not used and may matter, such as "status": "failed". A missing argument is
-        left out of the event. ScheduleError is raised instead if the record has an unknown column, which may hold that
-        argument, or a timestamp, which would take its place.
-        """
-        cells = _Cells(record)
-        verb_column, verb = cells.take(tables.EVENT)
-        kind = self.kind(verb) or verb or ""  # an unknown verb stays as it is, even if it is no text
-        roles = self.grammar.get(kind, ()) if isinstance(kind, str) else ()
-        arguments, columns = cells.take_arguments(roles)
-        amount = cells.take_amount(kind, roles)
-        if len(arguments) < len(roles):
-            _check_missing(kind, roles, columns, cells.unused)
-        doubt = ""
-        if kind == "merge" and _hides_direction(record, verb_column, verb, columns):
-            doubt = 'its columns do not say who sends to whom; name them "from" and "to"'
-        unused = cells.important(lacks_amount=kind in COUNTING and amount is None)
-        label = tables.number_of(record)
-        step = Step([kind, *arguments], doubt=doubt, unused=unused, label=label)
-        return step if amount is None else step._replace(amount=amount)
-
     def events(self, line: str) -> list[list]:
         """Return the events that a line describes; none if it cannot be understood.
 
@@ -357,6 +321,45 @@ class Reader:
             if order and (kind := self.kind(order[0])):
                 return [kind, *(word for word in order[1:] if not keyed(self.grammar[kind]) or word not in LINKS)]
         return None
+
+
+def array_step(words: Sequence[Any], reader: Reader) -> Step:
+    """Return the words of a JSON array as a step. An increment or a decrement can end with its amount."""
+    kind = reader.kind(words[0]) if words else None
+    if kind in COUNTING and len(words) == len(reader.grammar[kind]) + 2:
+        return Step([*words[:-1]], amount=words[-1])
+    return Step([*words])
+
+
+def row_steps(row: Mapping[str, str], reader: Reader) -> list[Step]:
+    """Return the step in a row of a table, if it has one."""
+    step = record_step(row, reader)
+    event = reader.event(step.event)
+    return [step._replace(event=event)] if event else []
+
+
+def record_step(record: Mapping[str, Any], reader: Reader) -> Step:
+    """Return a record as a step: {"op": "Deleted", "item": "milk", "device": "a"} has the event rem, a, milk.
+
+    The step keeps the values that were not used and may matter, such as "status": "failed". A missing argument is
+    left out of the event. ScheduleError is raised instead if the record has an unknown column, which may hold that
+    argument, or a timestamp, which would take its place.
+    """
+    cells = _Cells(record)
+    verb_column, verb = cells.take(tables.EVENT)
+    kind = reader.kind(verb) or verb or ""  # an unknown verb stays as it is, even if it is no text
+    roles = reader.grammar.get(kind, ()) if isinstance(kind, str) else ()
+    arguments, columns = cells.take_arguments(roles)
+    amount = cells.take_amount(kind, roles)
+    if len(arguments) < len(roles):
+        _check_missing(kind, roles, columns, cells.unused)
+    doubt = ""
+    if kind == "merge" and _hides_direction(record, verb_column, verb, columns):
+        doubt = 'its columns do not say who sends to whom; name them "from" and "to"'
+    unused = cells.important(lacks_amount=kind in COUNTING and amount is None)
+    label = tables.number_of(record)
+    step = Step([kind, *arguments], doubt=doubt, unused=unused, label=label)
+    return step if amount is None else step._replace(amount=amount)
 
 
 class _Cells:
