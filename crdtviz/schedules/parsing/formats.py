@@ -1,7 +1,8 @@
 """Read the text of a schedule: in our own format, or as people and other programs write it.
 
 Our own format has one event per line, or is a JSON array. A text that follows it is read as it stands. In any other
-text, each line or record is understood on its own (see `phrases`), and `doubts` then looks at them together.
+text, each line or record is understood on its own (see `phrases` and `structured`), and `doubts` then looks at them
+together.
 """
 
 from __future__ import annotations
@@ -23,8 +24,9 @@ from .amounts import is_insert, single_steps
 from .doubts import Doubt, Step, doubts, names_after_reset
 from .forms import SYNONYMS
 from .letters import literal_insert
-from .phrases import OUR_CLOCK, Reader, array_step, between_semicolons, record_step, row_steps
+from .phrases import OUR_CLOCK, Reader, between_semicolons
 from .refusals import check_separated, not_understood
+from .structured import array_step, record_step, row_steps
 from .tables import ITEM, SEPARATORS, columns, empty_cell, header, labelled
 from .tokens import IN_FRONT, INVISIBLE, plain_text, undecorated
 

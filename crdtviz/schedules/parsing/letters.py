@@ -12,7 +12,8 @@ from contextlib import suppress
 
 from .amounts import is_insert
 from .doubts import Step
-from .phrases import Reader, row_steps
+from .phrases import Reader
+from .structured import row_steps
 from .tables import COLUMNS, labelled
 from .tokens import Token, plain_text
 
