@@ -170,7 +170,7 @@ DOES += [lambda *_: time.sleep(99)]
 def judged(family, theirs):
     """Judges a class or a rule as a notebook does; there is always something to read."""
     workshop = Workshop(family, theirs, seconds=0.2)
-    assert workshop.said and all(workshop.said)
+    assert workshop.reason
     assert all(map(str.encode, workshop._repr_mimebundle_().values()))
 
 

@@ -107,7 +107,7 @@ def test_the_style_sheets_of_later_cells_do_not_change_a_player(plain, width, vi
     workshop = Workshop("tombstone_gc", lambda self, devices, reporters, departed: devices & reporters)
     later = Player("or_set", "add a x", ["a"]).html() + Quiz("later-time").html()
     later += f"<style>{css('page', 'phones', 'touch')}</style>"
-    for page in (workshop.page, player_of(LESSONS[3]).html(), Player(ask="who-sees-milk", graph=True).html()):
+    for page in (workshop.report.player, player_of(LESSONS[3]).html(), Player(ask="who-sees-milk", graph=True).html()):
         looks = []
         for following in ("", later):
             plain.set_content(f'<!DOCTYPE html><body style="width:{width}px">{page}{following}')

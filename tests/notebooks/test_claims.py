@@ -168,7 +168,7 @@ def test_01_concurrent_updates_can_get_the_same_lamport_number_and_the_name_brea
 def test_01_the_starter_code_passes_all_tests_and_does_not_contain_the_fix():
     cells = {cell.id: cell.source for cell in nbformat.read(NOTEBOOKS / "01_lww_element_set.ipynb", 4).cells}
     starter = run(cells["cell-10"])
-    assert says(str(starter.said), "45 of 45 tests pass") and not starter.solved
+    assert says(str(starter.report), "All 45 tests pass") and not starter.solved
     assert "joined(self.removes" not in cells["cell-10"]
 
 

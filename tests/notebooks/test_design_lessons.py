@@ -84,12 +84,12 @@ def test_07_two_increments_are_one_box_and_a_decrement_goes_down():
 def test_07_a_maximum_for_each_replica_loses_decrements():
     answer = solution(COUNTER["counter-hints"]).replace("self.down[self.me] += 1", "self.up[self.me] -= 1")
     result = judged(COUNTER["counter"], answer)
-    assert not result.solved and not result.mark and "decrements" in result.words[0]
+    assert not result.solved and not result.mark and "decrements" in result.report.steps[0]
 
 
 def test_07_a_missing_method_gets_a_sentence():
-    (said,) = judged(COUNTER["counter"], solution(COUNTER["counter-hints"]).replace("def increment", "def inc")).said
-    assert "increment" in said
+    result = judged(COUNTER["counter"], solution(COUNTER["counter-hints"]).replace("def increment", "def inc"))
+    assert "increment" in result.reason
 
 
 def test_07_only_an_operation_counts_twice():

@@ -299,7 +299,7 @@ def test_a_write_that_keeps_old_values_is_named_but_not_said_to_reuse_a_vector()
 def test_an_exercise_gives_no_hint_about_a_rule_that_is_right(family, methods):
     workshop = Workshop(family, with_rule_of(family, "fixed", **methods))
     assert not workshop.solved and not workshop.hints
-    assert f"`{FAMILIES[family].rule}`" not in " ".join(workshop.said)
+    assert f"`{FAMILIES[family].rule}`" not in str(workshop.report)
 
 
 def ignores_times(self):

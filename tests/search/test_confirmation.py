@@ -104,7 +104,7 @@ def test_a_class_that_fails_only_when_it_is_copied_gets_no_counterexample(family
 def test_the_full_search_and_the_workshop_say_the_same_about_a_copy_that_loses_data():
     with pytest.raises(AssertionError, match="copying loses data"):
         verify("or_set", SavesNoCounter)
-    assert "copying loses data" in Workshop("or_set", SavesNoCounter).said[-1]
+    assert "copying loses data" in Workshop("or_set", SavesNoCounter).reason
 
 
 def test_the_same_class_with_a_complete_copy_passes():

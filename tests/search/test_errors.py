@@ -67,8 +67,8 @@ def test_a_command_gives_the_steps_for_any_exception(command, error, tmp_path, m
 
 
 def test_the_workshop_an_exercise_and_marks_report_an_exception_of_a_native_library():
-    assert says("\n".join(Workshop("or_set", raising(Panic)).said), "Panic: refused … a removes x")
-    assert "Panic: refused" in Exercise("covers", raising(Panic).rem).said[0]
+    assert says(str(Workshop("or_set", raising(Panic)).report), "Panic: refused … a removes x")
+    assert "Panic: refused" in Exercise("covers", raising(Panic).rem).reason
     assert "Panic: refused" in marks("or_set", raising(Panic))[0]["actual"]
 
 
@@ -162,7 +162,7 @@ def test_to_capture_the_output_of_a_class_in_one_thread_leaves_other_threads_alo
         inside.wait(60)
         print("from a cell")
         printed.set()
-        assert "from the exercise" in exercise.result(timeout=60).said[0]
+        assert "from the exercise" in exercise.result(timeout=60).reason
     print("afterwards")
     assert capsys.readouterr().out == "from a cell\nafterwards\n"
 

@@ -232,16 +232,16 @@ def test_a_class_that_waits_forever_frees_nothing(asked, event, small_search, fe
 @pytest.mark.parametrize(
     ("tag", "steps", "said"),
     [
-        slow(lambda self, replica, element, counter: replica + str(counter), 12, "names … nora and nora1 … tag nora11"),
+        slow(lambda self, replica, element, counter: replica + str(counter), 12, "tag nora11 … names … nora and nora1"),
         slow(lambda self, replica, element, counter: f"{counter}{replica}", 12, "number 11 … tag 11nora"),
         slow(lambda self, replica, element, counter: f"{element}{replica}{counter}", 12, "tag lakenora11"),
-        (lambda self, replica, element, counter: (replica[0], counter), 2, "names … tag ( … , 1) … already"),
+        (lambda self, replica, element, counter: (replica[0], counter), 2, "tag ( … , 1) … already … names"),
         slow(lambda self, replica, element, counter: (replica, counter % 10), 11, "tag ( … , 1) … already"),
     ],
 )
 def test_the_workshop_shows_the_two_adds_that_get_the_same_tag(tag, steps, said, short_hunts):
     workshop = Workshop("or_set", tag, ["nora", "omar"], ["lake", "park"])
-    assert len(workshop.words) == steps and says(" ".join(workshop.said + workshop.words), said)
+    assert len(workshop.report.steps) == steps and says(str(workshop.report), said)
 
 
 @pytest.mark.slow
@@ -252,7 +252,7 @@ def test_a_solved_exercise_offers_what_was_tried_once(small_search):
 
 @pytest.mark.slow
 def test_every_caller_reports_what_no_player_shows(capsys, short_hunts):
-    assert "share data" in " ".join(Workshop(*example("wrong_or_alias")).said)
+    assert "share data" in str(Workshop(*example("wrong_or_alias")).report)
     assert "share data" in marks(*example("wrong_or_alias"))[0]["actual"]
     main(["hunt", "or_set", f"{FOLDER / 'wrong_or_alias.py'}:Subject"])
     assert says(capsys.readouterr().out, "1. … adds … share data")

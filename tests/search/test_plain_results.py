@@ -14,13 +14,13 @@ def crashes(self, replica, element, counter):
 
 def workshop(rule):
     result = Workshop("or_set", rule)
-    names = "solved reason said page words hints score"
+    names = "solved reason hints score"
     return {name: getattr(result, name) for name in names.split()}
 
 
 def exercise(answer):
     result = Exercise("covers", answer)
-    return [result.solved, result.reason, result.said]
+    return [result.solved, result.reason, str(result.report)]
 
 
 def trace(family):

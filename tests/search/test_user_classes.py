@@ -163,12 +163,12 @@ def unspeakable(*_):
 )
 def test_what_cannot_be_written_out_still_gets_a_sentence(does, said):
     workshop = Workshop("or_set", type("Theirs", (OR,), does), seconds=5)
-    assert says("\n".join(workshop.said + workshop.words), said)
+    assert says(str(workshop.report), said)
 
 
 def test_published_states_are_compared_with_whatever_a_view_lists():
     theirs = type("Theirs", (FAMILIES["causal_context"].fixed,), {"view": lambda self: [Hostile()]})
-    assert "0 of 50 tests pass." in Workshop("causal_context", theirs).said
+    assert "0 of 50 tests pass." in Workshop("causal_context", theirs).score
 
 
 def test_a_class_that_comes_round_to_itself_can_be_stepped():
@@ -365,7 +365,7 @@ def test_a_clock_is_named_if_the_results_differ():
 
 
 def test_an_error_in_a_rule_names_no_class_that_the_learner_did_not_write():
-    said = "\n".join(Workshop("or_set", lambda self, *_: self.rems(), seconds=5).said)
+    said = str(Workshop("or_set", lambda self, *_: self.rems(), seconds=5).report)
     assert says(said, "AttributeError: a replica has no attribute 'rems' … line") and "?," not in said
 
 

@@ -141,7 +141,7 @@ def test_a_class_that_holds_an_operation_back_is_not_told_to_return_it(answer):
     code, _, _ = cell.replace("clock[sender] == applied[sender] + 1", answer).rpartition("Workshop(")
     workshop = Workshop("or_set:reordered", variables(code)["WaitingSet"], ["ana", "ben", "cleo"], ["milk"])
     assert says(workshop.reason, "ana shows nothing instead of milk")
-    assert "return its operation" not in " ".join(workshop.said)
+    assert "return its operation" not in str(workshop.report)
 
 
 def test_a_class_with_neither_merge_nor_apply_is_told_about_both():
@@ -179,7 +179,7 @@ def test_a_data_type_with_more_events_is_tested_with_updates_and_merges(family):
 def test_pictures_and_widgets_show_the_class_itself():
     player = Player("counter", "increment a\nmerge a b", ["a", "b"], [Sum, "fixed"], graph=True)
     assert "Sum" in player.html() and [field for field, _ in storage(player.traces[0], 2)[1]] == ["total"]
-    assert "SendsItsTotal" in Workshop("counter", SendsItsTotal).page
+    assert "SendsItsTotal" in Workshop("counter", SendsItsTotal).report.player
     assert Playground(SendsItsTotal).kind.value == "counter"
     game = BreakIt("counter", SendsItsTotal, ["a", "b"])
     for event in (("increment", "a"), ("increment", "a"), ("merge", "a", "b")):

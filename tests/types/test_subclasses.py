@@ -22,7 +22,14 @@ def test_the_same_wrong_rule_gets_the_same_causes_hints_and_pictures(name):
         version = type("Mine", (parent,), {family.rule: rule})
         workshop = Workshop(name, version)
         assert Trace(name, version, *case).why(-1)
-        results.append((workshop.said, workshop.hints, workshop.page, Player(name, *case, version, graph=True).html()))
+        results.append(
+            (
+                str(workshop.report),
+                workshop.hints,
+                workshop.report.player,
+                Player(name, *case, version, graph=True).html(),
+            )
+        )
     assert all(result == results[0] for result in results)
 
 
@@ -97,5 +104,5 @@ def test_slots_change_neither_the_verdict_nor_the_causes(name, all_attributes):
         version = type("Mine", (broken,), attributes)
         workshop = Workshop(name, version)
         page = Player(name, *case, version, graph=True, code=True).html()
-        results.append((workshop.said, workshop.hints, page))
+        results.append((str(workshop.report), workshop.hints, page))
     assert results[0] == results[1]

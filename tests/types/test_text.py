@@ -259,10 +259,10 @@ def test_a_space_is_visible_in_a_verdict():
 
 def test_a_learner_is_told_where_place_stopped_and_sees_no_fixed_text():
     workshop = Workshop("text", SkipsOne.place)
-    assert says(workshop.words[-1], "before … child of")
+    assert says(workshop.report.steps[-1], "before … child of")
     assert says(workshop.report.more[CONSEQUENCE], "both orders … earlier step")
     assert "should show" not in workshop.reason, "either order can be right"
-    assert ">fixed<" not in workshop.page
+    assert ">fixed<" not in workshop.report.player
 
 
 def test_a_line_with_a_verb_of_the_text_is_not_sent_to_another_data_type():

@@ -68,7 +68,7 @@ def test_results_of_numpy_are_judged():
 
     assert Exercise("covers", lambda a, b: entries(a, b).all()).solved
     assert says(Exercise("covers", lambda a, b: np.False_).reason, "returned False … should return True")
-    assert says(" ".join(Exercise("covers", entries).said), "ndarray … True or False")
+    assert says(str(Exercise("covers", entries).report), "ndarray … True or False")
 
 
 def test_the_merge_graph_of_the_site_takes_an_ax():

@@ -29,12 +29,12 @@ def leaves(self, source):
 
 
 def said(rule, family="lww_element_set", **more):
-    return " ".join(Workshop(family, rule, *PEOPLE, **more).said)
+    return str(Workshop(family, rule, *PEOPLE, **more).report)
 
 
 def test_the_most_common_rule_passes_all_tests_but_has_a_counterexample():
     workshop = Workshop("lww_element_set", both_ways, *PEOPLE)
-    assert says(" ".join(workshop.said), "45 of 45 … after 4 steps")
+    assert says(str(workshop.report), "All 45 tests pass … after 4 steps")
     page = workshop._repr_mimebundle_()
     assert says(page["text/plain"], "ben shows nothing … milk") and 'class="crdtviz ' in page["text/html"]
 
@@ -46,7 +46,7 @@ def test_the_most_common_rule_passes_all_tests_but_has_a_counterexample():
         (raises, "self.adds = self.adds + source.adds"),
         (raises, "ben merges ana's copy"),
         (leaves, "SystemExit: 1 … line"),
-        (prints, "after 4 steps … printed … Step 4 … here"),
+        (prints, "printed … Step 4 … here … after 4 steps"),
         (lambda self: None, "1 … argument … 2"),
         ("merge", "Workshop('lww_element_set', merge)"),
     ],
@@ -63,8 +63,9 @@ def test_an_interrupted_search_reports_how_far_it_came():
         if next(calls) > 400:  # the tests have passed by then
             raise KeyboardInterrupt
 
-    answer = said(interrupted)
-    assert says(answer, "45 of 45 … steps … ana ") and "✓" not in answer
+    workshop = Workshop("lww_element_set", interrupted, *PEOPLE)
+    assert says(workshop.score[0], "45 of 45") and not workshop.solved
+    assert says(str(workshop.report), "ana … steps")
 
 
 @pytest.mark.parametrize(
@@ -73,7 +74,7 @@ def test_an_interrupted_search_reports_how_far_it_came():
         ("or_set", lambda self, *parts: list(parts), "your function … ['ana', 'milk', 1]"),
         ("mv_register", lambda self: 7, "not iterable … your function … 7"),
         ("tombstone_gc", lambda self, devices, *_: devices.clear(), "'frozenset' … 'clear'"),
-        slow("tombstone_gc", lambda self, *_: set(), "15 of 45 … after 5 steps"),
+        slow("tombstone_gc", lambda self, *_: set(), "after 5 steps … 30 of 45"),
     ],
 )
 def test_a_return_value_that_makes_no_sense(family, rule, expected):
@@ -98,8 +99,8 @@ def returns_true_or_none(self, counter, known):
     ],
 )
 def test_a_missing_return_and_text_are_reported_at_once(family, rule, expected):
-    (only,) = Workshop(family, rule).said
-    assert expected in only
+    workshop = Workshop(family, rule)
+    assert expected in str(workshop.report) and not workshop.score
 
 
 @pytest.mark.parametrize(
@@ -117,7 +118,7 @@ def test_a_rule_may_return_none_or_text_where_that_can_be_right(family, rule):
 @pytest.mark.parametrize("family", ["causal_context", "tombstone_gc"])  # their cases test the internal state
 def test_a_whole_class_can_be_tested(family, no_search):
     workshop = Workshop(family, FAMILIES[family].fixed)
-    assert says(workshop.said[0], "tests pass") and workshop.said[-1].startswith("✓"), workshop.said
+    assert workshop.solved and says(workshop.reason, "tests pass"), workshop.reason
 
 
 def test_a_counterexample_at_time_0_explains_it():
@@ -126,7 +127,7 @@ def test_a_counterexample_at_time_0_explains_it():
         self.adds = {element: time for element, time in self.adds.items() if time}
 
     workshop = Workshop("lww_element_set", ignores_0, *PEOPLE)
-    assert says(workshop.said[-1], "time 0") and "time\xa00" in " ".join(workshop.words)
+    assert says(workshop.report.notes[-1], "time 0") and "time\xa00" in " ".join(workshop.report.steps)
     assert not says(said(both_ways), "time 0")
 
 
@@ -222,7 +223,7 @@ def test_a_state_that_is_wrong_from_the_start_and_text_that_looks_like_markup():
 
 
 def test_duplicate_names_are_rejected():
-    assert says(Workshop("lww_element_set", right, ["ana", "ana"]).said[-1], 'replicas … "ana" … twice')
+    assert says(Workshop("lww_element_set", right, ["ana", "ana"]).reason, 'replicas … "ana" … twice')
 
 
 def test_a_cell_that_runs_again_closes_what_it_showed(monkeypatch):
@@ -279,7 +280,7 @@ def notebook(monkeypatch):
 
 def test_a_notebook_shows_the_tests_at_once_and_then_how_far_the_search_is(notebook, monkeypatch):
     monkeypatch.setattr("crdtviz.widgets.exercises.workshop.monotonic", iter(range(10**6)).__next__)
-    assert Workshop("lww_element_set", both_ways, *PEOPLE).page
+    assert Workshop("lww_element_set", both_ways, *PEOPLE).report.player
     first, then, *more = [(text, replaces) for text, replaces in notebook if text]
     assert says(first[0], "Running the tests") and says(then[0], "45 of 45 … searching")
     assert notebook[-1] == ("", True)
@@ -325,7 +326,7 @@ def test_a_counter_whose_merge_adds_is_told_that_it_is_not_idempotent():
         def view(self):
             return self.count
 
-    assert "not idempotent" in str(Workshop("counter", Sum).said)
+    assert "not idempotent" in str(Workshop("counter", Sum).report)
 
 
 def test_a_rule_may_use_unknown_names():

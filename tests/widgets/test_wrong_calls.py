@@ -36,7 +36,7 @@ def merge(self, source):
 
 @pytest.mark.parametrize(("family", "rule"), [("or_set", "tag"), ("mv_register", "seen")])
 def test_a_function_for_another_method_is_told_to_become_a_subclass(family, rule):
-    assert says(" ".join(Workshop(family, merge).said), f"`{rule}` … `merge` … subclass")
+    assert says(str(Workshop(family, merge).report), f"`{rule}` … `merge` … subclass")
 
 
 @pytest.mark.parametrize("version", [DeltaFixed, DeltaFixed.absorbs, "broken"])

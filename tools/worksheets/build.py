@@ -185,7 +185,7 @@ def exercise(piece: Piece) -> Part:
         "first": code.partition("\n")[0],
         "tried": code,
         "lines": max(2, len([line for line in code.splitlines() if line])),
-        "counterexample": [re.sub(f"(yours|{tried.name}): ", "", step) for step in run(piece.code).words],
+        "counterexample": [re.sub(f"(yours|{tried.name}): ", "", step) for step in run(piece.code).report.steps],
     }
 
 

@@ -134,7 +134,7 @@ class Exercise:
     seconds: the time limit for each call of the function, or for each run of a class for "remove".
 
     For example, `Exercise("numbers", {"mia": 0, "noah": 1})`. A notebook shows the result: whether it is `solved`,
-    and the `reason`. `said` has the result as a list of sentences. Raises ScheduleError for an unknown exercise.
+    and the `reason`. `report` has all parts of that page. Raises ScheduleError for an unknown exercise.
     """
 
     def __init__(self, name: str, answer: Callable | dict, seconds: float = 5):
@@ -149,12 +149,6 @@ class Exercise:
             self.report = check_remove(answer, seconds)
         self.solved = self.report.solved
         self.reason = self.report.reason
-        if self.solved:
-            self.said = ["✓ Correct."]
-        elif self.reason == START:
-            self.said = [START]
-        else:
-            self.said = [f"✗ {self.reason}", *self.report.remarks, *self.report.steps]
         self.mark = solved(name, now=self.solved)
 
     def _run_checks(self, name: str, answer: Any, seconds: float) -> Report:

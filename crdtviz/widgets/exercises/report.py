@@ -56,18 +56,6 @@ class Report:
         lines += [*map(str, self.failed), *self.more.values()]
         return "\n".join(filter(None, lines))
 
-    def summary(self) -> list[str]:
-        """Return what is said about the search, as paragraphs. The steps are left out if a player shows them."""
-        verdict = " ".join([f"{self.title}.", self.reason, *self.remarks])
-        printed = ["\n".join(self.printed)] if self.printed else []
-        if self.solved:
-            return [f"{verdict} {self.more.get(TRIED, '')}", *self.notes, *printed]
-        lines = [verdict, self.lead, *self.steps]
-        if self.player:
-            lines = [self.lead, verdict]
-        lines += [*self.more.values(), *self.notes, *printed]
-        return [str(line) for line in lines if line]
-
     def html(self) -> Markup:
         """Return the report as HTML, with its style."""
         template = PAGES.get_template("report.html")

@@ -95,9 +95,8 @@ class Workshop:
 
     A notebook shows the verdict with its `reason` in one sentence, then a counterexample, hints and failed tests.
     `solved` says whether all tests and searches passed; then an example shows the rule next to the broken version.
-    `said` is a list of sentences about the tests and the search, and `page` a player of the counterexample as HTML (or
-    ""), with `words`, the same as lines of text. Errors that the rule raises are part of the result. `hints` is a list
-    of hints for the mistake, from the first to the clearest.
+    `report` has all parts of that page, and `print(workshop.report)` shows them as text. Errors that the rule raises
+    are part of the result. `hints` is a list of hints for the mistake, from the first to the clearest.
 
     If the code calls `print` or `display`, the result shows the output of each step of the counterexample, or else of
     an example run. There, `print(self)` shows the fields of a replica. If the code raises an error, the verdict has the
@@ -112,9 +111,9 @@ class Workshop:
         elements: Sequence[str] = ("x", "y"),
         seconds: float = SECONDS,
     ):
-        self.family, self.page, self.mark = family, "", Markup("")
+        self.family = family
+        self.mark = Markup("")
         self.score: list[str] = []  # a sentence on how many tests pass, if there are any
-        self.words: list[str] = []
         self.hints: list[str] = []
         self.answered: Any = None  # what the rule returned last
         self.report = Report()
@@ -132,7 +131,6 @@ class Workshop:
         if callable(rule) and elsewhere(rule):
             remark = f"(This tested `{rule.__name__}` from an earlier run. If you edit it, run its cell again.)"
             self.report.remarks.append(remark)
-        self.said = self.score + self.report.summary()
 
     def test(self, rule: Callable) -> None:
         """Judge a rule. Report it if it cannot be tested, or if the user interrupts the search."""
@@ -263,8 +261,6 @@ class Workshop:
             report_pass(self.report, self.family, version, found, tests)
         elif found.outcome is Outcome.VIOLATION:
             report_violation(self.report, family, version, found, self._replicas)
-            if self.report.player:
-                self.page, self.words = self.report.player, list(self.report.steps)
         else:
             report_stop(self.report, found)
             self._report_values(error_in(family, version, found))

@@ -224,7 +224,7 @@ def is_open(page):
 
 
 def test_a_counterexample_offers_the_graph():
-    page = Workshop("or_set", lambda self, replica, element, counter: counter).page
+    page = Workshop("or_set", lambda self, replica, element, counter: counter).report.player
     assert written(page) and not is_open(page)
 
 

@@ -153,9 +153,9 @@ def test_code_and_calls_stay_text():
 
 def test_the_workshop_shows_the_call_of_the_learners_rule_and_not_the_solution():
     workshop = Workshop("causal_context", lambda self, counter, known: known is None or counter == known + 1)
-    assert says(workshop.page, "yours … absorbs(2, None) → … True … fixed … absorbs(2, None) → … False")
-    assert "known or 0" not in workshop.page
-    assert "(a, 1)" not in Workshop("or_set", lambda self, replica, element, counter: counter).page
+    assert says(workshop.report.player, "yours … absorbs(2, None) → … True … fixed … absorbs(2, None) → … False")
+    assert "known or 0" not in workshop.report.player
+    assert "(a, 1)" not in Workshop("or_set", lambda self, replica, element, counter: counter).report.player
 
 
 @pytest.mark.parametrize("path", LESSONS, ids=lambda path: path.stem)

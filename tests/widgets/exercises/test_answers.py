@@ -61,9 +61,9 @@ def test_a_tag_that_only_the_clock_makes_unique_is_not_solved(code, call, worksh
     usual = time.time, builtins.__import__
     result = workshop("or_set", code)
     assert not result.solved and says(result.reason, f"same time … {call} … omar … lake")
-    assert says(" ".join(result.words), "omar's lake gets tag … nora's lake already has") and result.hints
+    assert says(" ".join(result.report.steps), "omar's lake gets tag … nora's lake already has") and result.hints
     assert (time.time, builtins.__import__) == usual
-    assert workshop("or_set", code).page == result.page
+    assert workshop("or_set", code).report.player == result.report.player
 
 
 @pytest.mark.parametrize(
@@ -92,4 +92,4 @@ def test_a_family_gets_the_same_tests_and_hints_as_its_name():
         return counter
 
     by_name, by_family = Workshop("or_set", tag), Workshop(FAMILIES["or_set"], tag)
-    assert by_name.hints and (by_family.said, by_family.hints) == (by_name.said, by_name.hints)
+    assert by_name.hints and (str(by_family.report), by_family.hints) == (str(by_name.report), by_name.hints)

@@ -21,8 +21,7 @@ def forever(a, b):
 
 @pytest.mark.parametrize(("name", "answer"), [("covers", covers), ("numbers", {"mia": 1, "noah": 2})])
 def test_a_right_answer_passes(name, answer):
-    (only,) = Exercise(name, answer).said
-    assert only.startswith("✓")
+    assert Exercise(name, answer).solved
 
 
 @pytest.mark.parametrize(
@@ -44,12 +43,12 @@ def test_a_right_answer_passes(name, answer):
     ],
 )
 def test_a_mistake_gets_its_hint(name, answer, hint):
-    said = Exercise(name, answer, seconds=0.3).said
-    assert said[0].startswith("✗ ") and says(" ".join(said), hint)
+    result = Exercise(name, answer, seconds=0.3)
+    assert not result.solved and says(str(result.report), hint)
 
 
 def test_an_untouched_exercise_is_not_judged():
-    assert Exercise("numbers", {"mia": 0, "noah": 0}).said == [START]
+    assert Exercise("numbers", {"mia": 0, "noah": 0}).reason == START
 
 
 def test_checks_and_hints_are_unique():
@@ -78,7 +77,7 @@ def test_an_answer_need_not_expect_an_entry_of_0():
 
 @pytest.mark.parametrize("answer", [lambda a, b: a[0] >= b[0], lambda a, b: all(a.get(n) >= b[n] for n in b)])
 def test_an_error_gets_its_call_and_no_guess(answer):
-    _error, call = Exercise("covers", answer).said
+    (call,) = Exercise("covers", answer).report.remarks
     assert "covers({" in call
 
 

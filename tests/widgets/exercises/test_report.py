@@ -106,9 +106,8 @@ def test_code_that_fails_only_a_test_is_not_solved(no_search):
 @pytest.mark.everyday
 def test_a_right_rule_passes_all_tests_and_the_full_search():
     workshop = judged(LWW, right)
-    tests, found = workshop.said
-    assert says(tests, "45 of 45") and says(found, "✓ … 5 steps … longer random")
-    assert workshop.page == ""
+    assert says(str(workshop.report), "✓ … All 45 tests … 5 steps … longer random")
+    assert not workshop.report.label  # that of a counterexample
 
 
 def test_tests_that_miss_a_mistake_are_mentioned_once_and_not_on_the_card():

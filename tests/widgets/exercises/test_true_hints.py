@@ -59,7 +59,7 @@ def test_an_error_gets_its_line_and_the_values_and_no_guess(family, rule, values
 
 @pytest.mark.parametrize("rule", [lambda self, *sets: sets[:2], lambda self, devices, *_: {len(devices)}])
 def test_a_result_of_the_wrong_type_is_shown(rule):
-    (said,) = Workshop("tombstone_gc", rule).said
+    said = str(Workshop("tombstone_gc", rule).report)
     assert says(said, "returned … { … set … names")
     assert "brackets" not in said
 
@@ -73,7 +73,7 @@ def true_or_none(self, counter, known):
 def test_none_in_place_of_false_is_judged_as_false(rule):
     workshop = Workshop("causal_context", rule)
     attempt = Workshop("causal_context", DeltaAttempt.absorbs)
-    assert (workshop.said, workshop.words, workshop.hints) == (attempt.said, attempt.words, attempt.hints)
+    assert (str(workshop.report), workshop.hints) == (str(attempt.report), attempt.hints)
 
 
 class Unequal:
