@@ -22,6 +22,7 @@ from ..search.user_classes import calls, lacking
 from ..types import Family, find
 from ..user_code import limits
 from ..user_code.guard import guarded
+from ..user_code.output import captured
 from ..user_code.tracebacks import describe
 from . import sandbox
 from .classes import Definitions, is_empty
@@ -208,7 +209,7 @@ def main() -> None:
     if job["packages"] is not None:  # None stands for --no-sandbox
         sandbox.enter(job["packages"], [folder / "files", folder / "home"])
     os.chdir(folder / "files")
-    with limits.captured():
+    with captured():
         result = mark(job, guard)
     result["imported"] = imported(folder)
     with output:

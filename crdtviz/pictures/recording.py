@@ -30,7 +30,7 @@ from ..types.operations import Logged
 from ..types.replica import World
 from ..types.roles import IMPLICIT, refusal
 from ..user_code.copies import Freezer
-from ..user_code.limits import captured
+from ..user_code.output import captured
 from .fields.rows import FieldHistory, Snapshots, fields_in_run, snapshot
 from .graphs.drawing import MOST_STEPS
 from .player import Player

@@ -12,7 +12,7 @@ from ..schedules.writing import sentence
 from ..types import Family
 from ..types.operations import original
 from ..user_code.guard import Case, guarded, users_call
-from ..user_code.limits import captured
+from ..user_code.output import captured
 from .run import Run
 
 SECONDS = 1  # for the whole schedule

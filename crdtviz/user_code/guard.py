@@ -12,7 +12,8 @@ from enum import Enum
 from math import inf
 from typing import Any, Generic, NamedTuple, TypeVar
 
-from .limits import TooLong, at_most, captured, now
+from .limits import TooLong, at_most, now
+from .output import captured
 
 Value = TypeVar("Value")
 
