@@ -8,7 +8,7 @@ from crdtviz import Cases, Trace
 from crdtviz.models import Delta, DeltaAttempt, DeltaFixed
 from crdtviz.pictures.graphs.captions import captions, step_caption
 from crdtviz.pictures.graphs.model import StateGraph
-from crdtviz.pictures.player.screens import transfer
+from crdtviz.pictures.player.transfers import transfer
 from tests import says
 from tests.notebooks.lessons import LESSONS, WITH_VERSIONS, cell_of, prose
 from tests.notebooks.pictures import player_of, step_of_figure

@@ -5,7 +5,7 @@ from random import Random
 import pytest
 
 from crdtviz import FAMILIES, Trace, hunt
-from crdtviz.pictures.player.screens import transfer
+from crdtviz.pictures.player.transfers import transfer
 from crdtviz.runs.diagnosis import diagnose
 from crdtviz.runs.possible import COLOURS
 from crdtviz.schedules.events import REPLICA_ROLES

@@ -26,8 +26,9 @@ from .graph import graph_view
 from .pages import PAGES, CellOutput, render
 from .quiz import question
 from .rules import Rules
-from .screens import screen, storage, transfer
+from .screens import screen, storage
 from .signs import sign_meanings, sign_of, timeline_widths
+from .transfers import transfer
 
 EXPLAINS = ("nothing", "convergence", "faults", "storage")
 BELOW = {"convergence": "A letter for each state: same letter, same state", "storage": "What each one stores"}

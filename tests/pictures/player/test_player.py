@@ -9,7 +9,8 @@ import pytest
 from crdtviz.base.errors import ScheduleError
 from crdtviz.pictures.player import Player, Quiz
 from crdtviz.pictures.player.player import EXPLAINS
-from crdtviz.pictures.player.screens import storage, transfer
+from crdtviz.pictures.player.screens import storage
+from crdtviz.pictures.player.transfers import transfer
 from crdtviz.runs.trace import Trace
 from crdtviz.types import FAMILIES
 from crdtviz.types.notation import Field

@@ -3,7 +3,8 @@
 from dataclasses import replace
 
 from crdtviz.pictures.in_transit import received
-from crdtviz.pictures.player.screens import screen, storage, transfer
+from crdtviz.pictures.player.screens import screen, storage
+from crdtviz.pictures.player.transfers import transfer
 from crdtviz.runs.trace import Trace
 from crdtviz.schedules.events import grammar
 from crdtviz.types import FAMILIES
