@@ -38,7 +38,7 @@ from hypothesis import Phase, settings
 LENIENT = """
     schedules/events schedules/reading schedules/writing schedules/parsing/doubts schedules/parsing/formats
     schedules/parsing/forms schedules/parsing/phrases schedules/parsing/tables schedules/parsing/tokens
-    runs/diagnosis runs/verdicts
+    schedules/parsing/structured runs/diagnosis runs/verdicts
     pictures/player/player pictures/player/screens pictures/player/transfers pictures/timelines/timeline
 """
 STRICT = """
