@@ -89,7 +89,7 @@ def solve(family: str | Family, version: Version, *arguments: Any) -> Any:
     """Return the answer of a version to the arguments of a published case, as plain JSON data.
 
     Most families take a schedule and its replicas; the answer is what each replica shows at the end. Two families take
-    states, and `crdtviz.records.fixtures(family)[0].args` is an example:
+    states, and `crdtviz.records.cases.fixtures(family)[0].args` is an example:
 
     - causal_context joins two states `{"dots": [[element, replica, counter], …], "vv": {replica: counter}, "cloud":
       [[replica, counter], …]}`. An answer can be joined again.
