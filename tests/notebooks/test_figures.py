@@ -23,7 +23,7 @@ from tests.project.requirements import pinned_versions
 SET_UP = """
 from crdtviz import Trace, draw_merge_graph, timeline
 from crdtviz.pictures import figures
-from crdtviz.pictures.graphs import painter
+from crdtviz.pictures.primitives import painter
 trace = Trace("or_set", "fixed", "add ana milk; ana -> ben", ["ana", "ben"])
 """
 DRAWINGS = ["timeline(trace, states=True)", "draw_merge_graph(trace)"]
