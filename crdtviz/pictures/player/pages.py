@@ -74,7 +74,8 @@ class Unindent(Extension):
         return re.sub(r"^ +", "", source, flags=re.MULTILINE).replace("\\\n", "{#\n#}")
 
 
-SHEETS = {file.stem: read_sheet(file) for folder in FOLDERS for file in sorted(folder.glob("*.css"))}
+_SHEET_FILES = [file for folder in FOLDERS for file in folder.glob("*.css")]
+SHEETS = {file.stem: read_sheet(file) for file in sorted(_SHEET_FILES)}
 
 
 @cache

@@ -243,11 +243,12 @@ class Walkthrough(Panel):
 
     def _use_menu(self) -> list[str]:
         """Append the chosen step to the text, or remove its last step."""
+        text = self.steps.value
         remark = ""
         if self._run is None or self.then.value == REMOVE:  # without a run, the menu has no step to append
-            self.steps.value = without_last_step(self.steps.value, self._run, self._family)
+            self.steps.value = without_last_step(text, self._run, self._family)
         else:
-            self.steps.value, remark = with_step(self.steps.value, self._run, self._family, self.then.value)
+            self.steps.value, remark = with_step(text, self._run, self._family, self.then.value)
         return [remark, *self._edit()]
 
     def _draw(self, end: bool = True) -> list[str]:
