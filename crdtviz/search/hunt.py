@@ -16,8 +16,7 @@ from ..types import Family, find
 from ..types.family import Version
 from ..types.operations import Logged
 from ..types.subclasses import kind_of
-from ..user_code.callbacks import with_four_arguments
-from ..user_code.guard import Outcome
+from ..user_code.guard import Outcome, as_callback
 from .exhaustive import Progress, deepest, shortest
 from .found import Found, for_users, nothing_found
 from .reliance import reliance
@@ -57,8 +56,8 @@ def hunt(
     seconds: the time limit for the search. If it is reached, `error` says so; with `max_events=None`, only if not even
         the schedules of one step were finished. Then the last schedule is run alone, for at most 5 seconds, to tell a
         slow class from an infinite loop.
-    progress: called as `progress(3, 20, 80)` while schedules of 3 events are tried: 20 of 80 situations are done. A
-        function of four arguments also gets the number of schedules tried.
+    progress: called as `progress(3, 20, 80, 500)` while schedules of 3 events are tried: 20 of 80 situations are done,
+        and 500 schedules have been tried.
     clocks: which replicas have a wrong clock, as for `Trace`. A timestamp is then the number of its event, and what a
         replica shows is right if it would also be so with right clocks.
     omit_advice: kinds of advice to leave out of `note`: "intended" (the class may have other semantics), "other-type"
@@ -84,7 +83,7 @@ def hunt(
     subject = Subject(family, version, law)
     unbounded = max_events is None
     tally = tally or Tally()
-    search = partial(try_all, subject, replicas, elements, max_events, with_four_arguments(progress), tally)
+    search = partial(try_all, subject, replicas, elements, max_events, as_callback(progress), tally)
     found = within_limits(family, version, search, nothing_found(subject, replicas), seconds, unbounded, tally=tally)
     if found.schedule is not None:
         names_used = Names([replicas], [elements])

@@ -18,8 +18,7 @@ from ..types import Family, find
 from ..types.family import Version
 from ..types.operations import Logged
 from ..types.subclasses import kind_of
-from ..user_code.callbacks import with_four_arguments
-from ..user_code.guard import Case, Outcome, guarded, users_call
+from ..user_code.guard import Case, Outcome, as_callback, guarded, users_call
 from ..user_code.limits import now
 from .exhaustive import Progress, shortest
 from .found import Found, nothing_found
@@ -128,7 +127,7 @@ class Judge:
             self.names = self.names._replace(elements=[self.elements])
         self.seconds = seconds or total or SECONDS
         self.end = now() + (total or inf)
-        self.progress = with_four_arguments(progress)
+        self.progress = as_callback(progress)
         self.omit_advice = omit_advice
         self.nothing = nothing_found(self.subject, self.replicas)
         self.tally = Tally()

@@ -140,9 +140,17 @@ def record_origin(error: BaseException, schedule: Sequence = (), replicas: Seque
     vars(error)["_origin"] = Case(tuple(schedule), tuple(replicas))
 
 
-def forget_origin(error: BaseException) -> None:
-    """Record that an error does not count against the code under test, whatever code raised it."""
-    vars(error).pop("_origin", None)
+def as_callback(function: Callable) -> Callable:
+    """Return a function whose errors do not count against the code under test, even if it runs a class of its own."""
+
+    def call(*arguments: Any) -> None:
+        try:
+            function(*arguments)
+        except BaseException as error:
+            vars(error).pop("_origin", None)
+            raise
+
+    return call
 
 
 def origin_of(error: BaseException) -> Case | None:

@@ -72,31 +72,9 @@ def test_the_workshop_an_exercise_and_marks_report_an_exception_of_a_native_libr
     assert "Panic: refused" in marks("or_set", raising(Panic))[0]["actual"]
 
 
-def test_a_callback_gets_the_arguments_that_it_takes():
-    calls = []
-
-    def required_keyword(length, done, total, *, tried):
-        calls.append(tried >= 0)
-
-    def optional_keyword(length, done, total, *, prefix="> "):
-        calls.append(prefix == "> ")
-
-    def any_keyword(length, done, total, **more):
-        calls.append(not more)
-
-    def four_and_more(length, done, total, tried, prefix="> "):
-        calls.append(tried >= 0)
-
-    for progress in (required_keyword, optional_keyword, any_keyword, four_and_more):
-        calls.clear()
-        assert hunt("or_set", "fixed", max_events=2, progress=progress).outcome is Outcome.PASSED
-        assert seek("or_set", "broken", progress=progress).outcome is Outcome.VIOLATION
-        assert calls and all(calls)
-
-
 @pytest.mark.parametrize(("search", "length"), [(hunt, 1), (hunt, 3), (seek, 6), (seek, 12)])
 def test_an_error_of_a_callback_is_not_blamed_on_the_class(search, length):
-    def progress(now, done, total):
+    def progress(now, *_):
         if now == length:
             raise LookupError("the window was closed")
 

@@ -201,7 +201,7 @@ def test_a_hunt_tells_how_far_it_is():
         hunt("mv_register", "fixed", elements=["x"], max_events=2, progress=lambda *now: told.append(now)).schedule
         is None
     )
-    assert told == [(1, 0, 1), (2, 0, 2), (2, 1, 2)]  # a or b has written
+    assert told == [(1, 0, 1, 0), (2, 0, 2, 4), (2, 1, 2, 8)]  # four events are possible, and two of them write
 
 
 class NeedsWhatItRemoves(OR):
@@ -653,11 +653,6 @@ def test_a_hunt_without_a_greatest_length_may_take_longer_than_a_second():
 def test_a_hunt_that_stopped_does_not_say_what_it_tried_as_if_it_had_ended(limit_memory):
     limit_memory(10**4)
     assert "Tried with" not in hunt("or_set", "fixed").note
-
-
-def test_progress_can_be_a_function_without_a_known_signature():
-    found = hunt("or_set", "fixed", max_events=2, progress=max)
-    assert (found.schedule, found.most, found.error) == (None, 2, "")
 
 
 def test_a_data_type_without_elements_counts_only_its_replicas():

@@ -70,7 +70,7 @@ class Waits(FAMILY.fixed):
 
 @pytest.mark.slow
 def test_a_search_that_reaches_its_time_limit_keeps_what_it_knows():
-    def wait(length, done, total):
+    def wait(length, done, *_):
         if length == 3 and done:
             time.sleep(99)
 

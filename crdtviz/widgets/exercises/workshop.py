@@ -56,7 +56,7 @@ def meanwhile(said: Sequence[str], now: str) -> Iterator[Progress]:
     shown.publish(paragraphs(lines))
     last = monotonic()
 
-    def progress(length: int, done: int, total: int) -> None:
+    def progress(length: int, done: int, total: int, tried: int) -> None:
         nonlocal last
         if monotonic() - last > 0.3:
             last = monotonic()
