@@ -111,7 +111,8 @@ def grouped(boxes: Iterable[tuple]) -> Iterator[tuple[str, Iterator[Field]]]:
 def environment(*folders: Path) -> Environment:
     """Return an environment for the templates in some folders. They put their own CSS into `{% filter shrink %}`.
 
-    An undefined name is an error, so a template has to get its optional values too.
+    An undefined name is an error, so a template has to get its optional values too. Jinja's tests `is none` and
+    `is sameas` do not notice such a name.
     """
     made = Environment(
         loader=FileSystemLoader(folders),
