@@ -10,7 +10,7 @@ from inspect import isfunction
 from pathlib import Path
 
 from ..base.words import printable
-from ..runs.arrows import with_arrows
+from ..runs.merge_notation import with_arrows
 from ..schedules.events import Event
 from ..schedules.writing import Worded, show_schedule
 from ..types import Family, find

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Any, NamedTuple
 
-from ...runs.arrows import without_arrows
+from ...runs.merge_notation import without_arrows
 from ...schedules.events import Event
 from ...schedules.parsing.formats import split_words
 from ...types import Family, find

@@ -9,7 +9,7 @@ from typing import Any
 
 from ...base.errors import ScheduleError
 from ...base.words import isolate, series, short
-from ...runs.arrows import own_or_typed
+from ...runs.merge_notation import own_or_typed
 from ...schedules.events import EVENTS, REPLICA_ROLES, Event, with_common
 from ...schedules.parsing.doubts import unsettled
 from ...schedules.parsing.formats import (

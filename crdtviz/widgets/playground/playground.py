@@ -16,7 +16,7 @@ from ...base.errors import ScheduleError, check_name
 from ...base.words import isolate, steps
 from ...pictures.arguments import STEPS, check_picture
 from ...pictures.player import Player
-from ...runs.arrows import own_or_typed, with_arrows
+from ...runs.merge_notation import own_or_typed, with_arrows
 from ...runs.possible import following, latest
 from ...runs.trace import Trace
 from ...schedules.events import Event, keyed

@@ -7,7 +7,7 @@ from typing import Any, NamedTuple
 
 from ...pictures.player.quiz import questions
 from ...records.cases import RECORDS, SOLVES, fixtures, name_in_records
-from ...runs.arrows import with_arrows
+from ...runs.merge_notation import with_arrows
 from ...schedules.reading import named_replicas, read_schedule
 from ...types import Family, find
 from .typed_steps import one_line, write_steps

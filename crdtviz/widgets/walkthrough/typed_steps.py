@@ -11,7 +11,7 @@ from typing import NamedTuple
 from ...base.errors import Place, ScheduleError, bounded
 from ...base.words import capitalized, short
 from ...pictures.arguments import STEPS, check_picture
-from ...runs.arrows import own_or_typed
+from ...runs.merge_notation import own_or_typed
 from ...runs.world import identities
 from ...schedules.events import EVENTS, Event
 from ...schedules.parsing.doubts import VAGUE, Doubt, unsettled

@@ -6,7 +6,7 @@ import pytest
 
 from crdtviz import FAMILIES, Playground, ScheduleError
 from crdtviz.pictures.arguments import STEPS
-from crdtviz.runs.arrows import with_arrows, without_arrows
+from crdtviz.runs.merge_notation import with_arrows, without_arrows
 from crdtviz.schedules.reading import parse_text
 from crdtviz.schedules.writing import show_schedule
 from crdtviz.widgets.shared.panel import close
