@@ -1,4 +1,4 @@
-"""Pages that need no kernel, script or widget: a player that steps through a schedule, a quiz, and two pictures.
+"""Pages that work without a kernel or scripts: a player that steps through a schedule, a quiz, `Laws` and `Dots`.
 
 A player's page has a radio button for each step, and its button Next is part of the following step's label. Each player
 is a form, which keeps its radio buttons apart without ids. A step only sets inherited custom properties, so the browser

@@ -1,4 +1,4 @@
-"""Lay out a timeline, and draw it with matplotlib."""
+"""Lay out a timeline, and draw it with matplotlib. A player draws its own, with the files in templates/."""
 
 from __future__ import annotations
 

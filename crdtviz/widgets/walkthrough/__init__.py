@@ -1,1 +1,1 @@
-"""The walkthrough: a player of the three versions, with controls for its steps and its columns."""
+"""The walkthrough: a player of the broken, the attempted and the fixed version, with controls that edit its steps."""
