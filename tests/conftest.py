@@ -68,7 +68,7 @@ def pytest_runtest_makereport():
 def short_limits(monkeypatch):
     """For code that never ends: give up on it after a moment, not after several seconds."""
     monkeypatch.setattr("crdtviz.search.stopping.ALONE", 0.2)
-    monkeypatch.setattr("crdtviz.records.cases.SECONDS", 0.2)
+    monkeypatch.setattr("crdtviz.records.cases.CASE_SECONDS", 0.2)
 
 
 @pytest.fixture

@@ -9,10 +9,10 @@ from typing import Any, NoReturn
 from .. import __version__
 from ..base.errors import ScheduleError
 from ..base.words import capitalized, short
-from ..homework import exam, score
 from ..runs.properties import LAWS
 from ..schedules.clocks import Clocks, WrittenClocks, in_unit_of, parse_clocks
 from ..types import KNOWN
+from ..user_code.limits import CHECK_SECONDS, MARKING_SECONDS
 from .commands import OWN, SECONDS, do_check, do_draw, do_hunt, do_marks, do_new, do_run
 from .lab import open_lab
 
@@ -61,7 +61,7 @@ def check_arguments(command: Parser) -> None:
         "(the default if you name no version)",
     )
     says = "the time limit for each stage of the search (default: %(default)s)"
-    command.add_argument("--seconds", type=count, metavar="S", default=score.SECONDS, help=says)
+    command.add_argument("--seconds", type=count, metavar="S", default=CHECK_SECONDS, help=says)
     add_shared(command, "--law", "--json")
 
 
@@ -114,7 +114,7 @@ def marks_arguments(command: Parser) -> None:
     command.add_argument("--out", type=Path, metavar="FOLDER", default="marks", help=says)
     command.add_argument("--jobs", type=count, metavar="N", help="how many to mark at once (default: one per core)")
     says = "how long the tests of one submission may compute, and then the search (default: %(default)s)"
-    command.add_argument("--seconds", type=count, metavar="S", default=exam.SECONDS, help=says)
+    command.add_argument("--seconds", type=count, metavar="S", default=MARKING_SECONDS, help=says)
     says = "let programs read and change your files: only in a container or another account, or for your own code"
     command.add_argument("--no-sandbox", dest="sandboxed", action="store_false", help=says)
 

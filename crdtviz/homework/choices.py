@@ -13,8 +13,9 @@ from threading import Event
 from typing import Any
 
 from ..base.words import amount
+from ..user_code.limits import MARKING_SECONDS
 from .downloads import REPLACED, Submission
-from .exam import SECONDS, Test, not_marked, total
+from .exam import Test, not_marked, total
 from .files import CODE, Files
 from .process import mark_file
 from .programs import Rank, has_stray_methods, ranked
@@ -34,7 +35,7 @@ def mark(
     stop: Event,
     sandbox: Sandbox | None,
     *,
-    seconds: float = SECONDS,
+    seconds: float = MARKING_SECONDS,
 ) -> Result:
     """Return the result for a submission: the points of each part, remarks, doubts, and what its page shows.
 

@@ -31,7 +31,6 @@ RANDOM = (  # part, number of schedules, replicas, and how many steps they have 
     ("together", 200, NAMES[:2], range(1, 8)),
     ("long", 100, NAMES, range(11, 21)),
 )
-SECONDS = 50  # of computing for the tests of one submission, and again for the search, unless the teacher gives more
 CHANGED = 0.75  # of a point, if all is right except that a merge changes its source: on a network, that is only a copy
 
 

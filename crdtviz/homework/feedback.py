@@ -24,8 +24,9 @@ from ..search.shrink import shrink
 from ..types import Family, find
 from ..types.playlist import task
 from ..user_code.guard import Case, Outcome, guarded
+from ..user_code.limits import MARKING_SECONDS
 from ..user_code.tracebacks import describe
-from .exam import ELEMENTS, NAMES, PARTS, SECONDS, Test, total
+from .exam import ELEMENTS, NAMES, PARTS, Test, total
 
 TEMPLATES = PAGES.overlay(loader=FileSystemLoader(Path(__file__).parent))
 FOR_ENGINEERS = "intended", "package", "other-type", "fewer-events", "reliance"  # students do not get this advice
@@ -43,7 +44,7 @@ def explain(
     failed: Sequence[tuple[Any, Test]],
     renew: Callable[[], None],
     *,
-    seconds: float = SECONDS,
+    seconds: float = MARKING_SECONDS,
 ) -> tuple[list[dict[str, Any]], str, bool]:
     """Return the examples for a page, a hint or "", and whether the search has found nothing.
 

@@ -11,11 +11,12 @@ from typing import Any
 
 from ..base.errors import ScheduleError
 from ..base.words import amount, series
+from ..user_code.limits import MARKING_SECONDS
 from . import sandbox
 from .archives import is_archive
 from .choices import mark
 from .downloads import NO_STUDENT, Download, Submission
-from .exam import SECONDS, exam, shares, total
+from .exam import exam, shares, total
 from .feedback import write_page
 from .files import CODE_ENDING
 from .namesakes import with_namesakes
@@ -30,7 +31,7 @@ def mark_folder(
     jobs: int,
     progress: Callable[[int, int], object],
     *,
-    seconds: float = SECONDS,
+    seconds: float = MARKING_SECONDS,
     sandboxed: bool = True,
 ) -> str:
     """Mark all submissions in a folder, write the tables and the feedback pages to `out`, and return a summary.

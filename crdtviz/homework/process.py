@@ -16,6 +16,7 @@ from typing import Any
 
 from ..base.errors import ScheduleError
 from ..base.words import series
+from ..user_code.limits import MARKING_SECONDS
 from . import exam
 from .sandbox import PACKAGE, REMEDY, Sandbox
 
@@ -45,7 +46,7 @@ def mark_file(
     while len(ended) < ATTEMPTS and not stop.is_set():
         text = json.dumps(job | {"ended": ended, "packages": sandbox.packages if sandbox else None})
         (folder / "job.json").write_text(text, encoding="utf-8")
-        deadline = monotonic() + SECONDS * max(job["seconds"] / exam.SECONDS, 1)
+        deadline = monotonic() + SECONDS * max(job["seconds"] / MARKING_SECONDS, 1)
         run(folder, stop, sandbox, deadline)
         if sandbox and not result.exists():
             _check_start(folder)

@@ -22,8 +22,8 @@ from ..types.family import Version
 from ..types.operations import without_log
 from ..user_code.copies import stored_size
 from ..user_code.guard import Case, Outcome, Result, goes_wrong, guarded, users_call
+from ..user_code.limits import CHECK_SECONDS
 
-SECONDS = 20  # for each stage
 TURN = (  # the steps that are repeated to measure growth
     ("add", "a", "x"),
     ("merge", "a", "b"),
@@ -37,7 +37,7 @@ SETTLED = 10  # turns after which a replica should have stopped growing
 def marks(
     family: str,
     version: Version,
-    seconds: float = SECONDS,
+    seconds: float = CHECK_SECONDS,
     *,
     law: str = "shows",
 ) -> list[dict[str, Any]]:

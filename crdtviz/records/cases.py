@@ -13,6 +13,7 @@ from ..types import Family, find, name_of_type, without_network
 from ..types.family import Version
 from ..types.subclasses import kind_of, overridden
 from ..user_code.guard import Result, guarded, users_call
+from ..user_code.limits import CASE_SECONDS
 from ..user_code.tracebacks import describe
 from .own_cases import check_arguments
 
@@ -24,7 +25,6 @@ RECORDS = {  # family -> name of its record, in the order of the lessons
     "tombstone_gc": "FA-75126",
 }
 VARIANTS = range(1, 6)
-SECONDS = 3  # for one case; it usually takes far less, but the machine may be busy
 LATE = "no answer in three seconds"
 
 
@@ -109,7 +109,7 @@ def solve(family: str | Family, version: Version, *arguments: Any) -> Any:
 
 def run_case(family: str | Family, version: Version, case: Fixture) -> Result:
     """Run a version on a case. An error may come from the class, or from what it has returned."""
-    return guarded(users_call, solve, family, version, *case.args, seconds=SECONDS)
+    return guarded(users_call, solve, family, version, *case.args, seconds=CASE_SECONDS)
 
 
 def as_answer(result: Result) -> Any:

@@ -24,6 +24,7 @@ from ..types import KNOWN, Family, find, name_of_type
 from ..types.operations import Logged
 from ..types.subclasses import kind_of
 from ..user_code.guard import Case, Outcome, guarded, users_call
+from ..user_code.limits import ADVICE_SECONDS
 from .found import Found
 from .simplify import arguments, circumstances
 from .swarm import Names, more_replicas, short_runs
@@ -56,7 +57,6 @@ CAUSAL = (
     f"It is right under causal delivery, as far as {SAMPLES} short random schedules show: in these, each delta arrives "
     "once, and after all updates that its sender had. But in this data type, deltas can arrive in any order, and twice."
 )
-SECONDS = 5  # for all experiments; what is not confirmed by then is not said
 
 
 def with_advice(
@@ -94,7 +94,9 @@ def with_advice(
             elif subject.version not in family.versions.values():
                 notes.append(right_elsewhere(trace))
 
-    guarded(users_call, experiment, seconds=min(seconds, SECONDS))  # whatever goes wrong, the find must not get lost
+    guarded(
+        users_call, experiment, seconds=min(seconds, ADVICE_SECONDS)
+    )  # whatever goes wrong, the find must not get lost
     advice = without_event(family, found.schedule[-1][0])
     if own and advice and not guarded(_last_update_works, subject, case, seconds=1).value:
         notes.append(advice)

@@ -12,8 +12,9 @@ from ..schedules.writing import plot
 from ..types.operations import NETWORKS, Logged, assumption, original, without_log
 from ..user_code.copies import DataFreezer
 from ..user_code.guard import guarded, users_call
+from ..user_code.limits import ADVICE_SECONDS
 from ..user_code.surroundings import uses
-from .advice import SECONDS, shared_state
+from .advice import shared_state
 from .exhaustive import shortest
 from .random_runs import random_schedules
 from .trial import Subject, Trial
@@ -51,7 +52,7 @@ def reliance(
             most = min(passed, SHORT)
             notes.append(on_network(subject, network, replicas[:2], elements[:1], most))
     if version not in family.versions.values():
-        notes += guarded(users_call, outside_sources, subject, replicas, elements, seconds=SECONDS).value or []
+        notes += guarded(users_call, outside_sources, subject, replicas, elements, seconds=ADVICE_SECONDS).value or []
     notes.append(shared_state(family, version, replicas, elements))
     return combined(*notes, separator=" ")
 
@@ -97,13 +98,13 @@ def on_network(
     version = family.version(original(subject.version))
     name = network_name(family, network)
     scope = family, version, subject.law, replicas, elements
-    hunted = guarded(shortest, *scope, most, lambda *_: None, seconds=SECONDS)
+    hunted = guarded(shortest, *scope, most, lambda *_: None, seconds=ADVICE_SECONDS)
     if hunted.timed_out:
         return f"On {name}, a short search did not finish."
     path = hunted.origin.schedule if hunted.failed else hunted.value[0]
     if not path:
         return f"On {name}, nothing found in up to {amount(most, 'step')}."
-    traced = guarded(Trace, family, version, path, replicas, seconds=SECONDS)  # for the sentences of its steps
+    traced = guarded(Trace, family, version, path, replicas, seconds=ADVICE_SECONDS)  # for the sentences of its steps
     steps = traced.origin.schedule if traced.failed else traced.value.schedule
     needs = Message(f"{version.__name__} needs {NETWORKS[network]}, which this network guarantees.", "network")
     return combined(needs, f"On {name}, these steps would break it: {plot(steps)}.", separator=" ")

@@ -1,4 +1,4 @@
-"""Limit the time of code, in any thread. `guard.guarded` does that for users' code."""
+"""The time limits for a student's code, and how code is interrupted, in any thread. `guard.guarded` applies a limit."""
 
 from __future__ import annotations
 
@@ -10,6 +10,15 @@ from _thread import interrupt_main
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from typing import Any
+
+RULE_SECONDS = 2  # for one call of a rule in an exercise; a longer one counts as an infinite loop
+ADVICE_SECONDS = 5  # for the experiments behind the advice on a class; in an exercise, one call may take a second more
+CASE_SECONDS = 3  # for one published case; it usually takes far less, but the machine may be busy
+EXERCISE_SECONDS = 300  # for each stage of an exercise's search, which takes seconds on a laptop
+TAP_SECONDS = 10  # for what a user's own class does after one tap or edit in a widget
+CHECK_SECONDS = 20  # for each stage of `crdtviz check`
+# Processor time for the tests of one submission, and again for its search. homework/line_limit.py ends infinite loops.
+MARKING_SECONDS = 50
 
 AGAIN = 0.5  # seconds after which an interrupt is repeated: one can get lost, as in a __del__
 clock = time.monotonic  # for all time limits; marking counts only the time in which its own process computes

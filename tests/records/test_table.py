@@ -44,7 +44,7 @@ def test_own_rules_have_columns_also_if_they_fail(monkeypatch, forever):
 
     table = Cases("or_set", {"<i>": lambda self, replica, element, counter: (counter, replica), "short": lambda: 1})
     assert table.passed == [8, 0] and "TypeError" in table.html() and "<i>" not in table.html()
-    monkeypatch.setattr("crdtviz.records.cases.SECONDS", 0.1)
+    monkeypatch.setattr("crdtviz.records.cases.CASE_SECONDS", 0.1)
     assert says(str(Cases("mv_register", loops)), "0 of 9 … loops: no answer … loops: not run")
 
 

@@ -31,7 +31,7 @@ def templates():
 
 @pytest.fixture(autouse=True)
 def short_time_for_a_tap(monkeypatch, short_limits, templates):
-    monkeypatch.setattr("crdtviz.widgets.shared.own_code.SECONDS", 0.25)
+    monkeypatch.setattr("crdtviz.user_code.limits.TAP_SECONDS", 0.25)
     gc.disable()  # the time to collect the garbage of earlier tests would count towards that limit
     yield
     gc.enable()

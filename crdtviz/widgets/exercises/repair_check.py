@@ -18,10 +18,11 @@ from ...runs.trace import Trace
 from ...schedules.events import Event
 from ...search.shrink import endless
 from ...user_code.guard import guarded, users_call
+from ...user_code.limits import EXERCISE_SECONDS
 from ...user_code.tracebacks import describe
 from .reasons import crash
 from .report import Report
-from .workshop import SECONDS, Workshop
+from .workshop import Workshop
 
 _ITEMS = [f"item{number}" for number in range(20)]
 _WRITERS = [f"writer{number}" for number in range(24)]
@@ -62,7 +63,7 @@ def check_repair(problem: Repair, design: type) -> Report:
     report = _Unmarked(problem.family, design, problem.replicas, problem.elements).report
     if not report.solved:
         return report
-    result = guarded(users_call, problem.excess, design, seconds=SECONDS, quiet=True)
+    result = guarded(users_call, problem.excess, design, seconds=EXERCISE_SECONDS, quiet=True)
     if result.failed:
         return Report(reason=crash(describe(result.error)))
     if result.value:

@@ -11,13 +11,12 @@ from inspect import isfunction
 from types import CodeType, FrameType
 
 from ...base.errors import OURS
-from ...search import advice
-from ...user_code.limits import AGAIN, TooLong, at_most
+from ...user_code.limits import ADVICE_SECONDS, AGAIN, RULE_SECONDS, TooLong, at_most
 
 # Checks during one call, half a second apart. They are counted, so that a pause of the machine is no loop.
-CHECKS = 5
+CHECKS = round(RULE_SECONDS / AGAIN) + 1
 # The advice on a class also tries it on other networks, where even a right one may loop. That limit has to come first.
-CHECKS_OF_CLASS = round(advice.SECONDS / AGAIN) + 2
+CHECKS_OF_CLASS = round(ADVICE_SECONDS / AGAIN) + 2
 
 
 class Stuck(TooLong):

@@ -27,6 +27,7 @@ from ...search.stopping import LOOP, STUCK, Tally
 from ...types import Family, find
 from ...types.operations import Logged, original
 from ...user_code.guard import Case, Outcome, guarded, origin_of, users_call
+from ...user_code.limits import EXERCISE_SECONDS
 from ...user_code.surroundings import stopped_clock
 from ...user_code.tracebacks import describe, loop_line
 from ..shared.own_code import keep_counterexample
@@ -42,7 +43,6 @@ from .variables import values_at
 from .watchdog import Stuck, watching_class, watching_rule
 
 EXAMPLE = 10  # steps of the run that shows what the code prints, if there is no counterexample and no story
-SECONDS = 300  # for each part of the search. Each ends by itself, in seconds on a laptop, and the watchdog finds loops.
 
 
 @contextmanager
@@ -109,7 +109,7 @@ class Workshop:
         rule: Callable,
         replicas: Sequence[str] = ("a", "b"),
         elements: Sequence[str] = ("x", "y"),
-        seconds: float = SECONDS,
+        seconds: float = EXERCISE_SECONDS,
     ):
         self.family = family
         self.mark = Markup("")

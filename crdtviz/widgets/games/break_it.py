@@ -27,7 +27,8 @@ from ...search.user_classes import check_class
 from ...types import FAMILIES, Family, find
 from ...types.family import Version
 from ...user_code.guard import Case, Outcome, guarded
-from ..shared.own_code import SECONDS, run_versions
+from ...user_code.limits import TAP_SECONDS
+from ..shared.own_code import run_versions
 from ..shared.panel import AGAIN, Panel, focus, paragraphs, touchable
 from ..shared.solved import solved
 from .phones import Phones, instructions
@@ -238,7 +239,7 @@ class BreakIt(Panel):
     def fewest(self) -> str:
         """Return whether fewer steps would do, as far as a short search can tell; or why the win may not count."""
         (family, version, replicas), deep = self.case, min(len(self.past) - 1, 5)
-        search = partial(hunt, family, version, self.law, replicas, self.elements, deep, SECONDS)
+        search = partial(hunt, family, version, self.law, replicas, self.elements, deep, TAP_SECONDS)
         confirm = partial(check_copies, self.subject, Case(self.past, replicas), seconds=1)
         try:
             guarded(confirm, quiet=True)

@@ -31,10 +31,10 @@ from ...search.shrink import endless, shrink
 from ...search.stopping import SLOW
 from ...types import FAMILIES, Family, find
 from ...types.roles import gone
+from ...user_code import limits
 from ...user_code.guard import Case, Outcome, guarded
 from ..games.break_it import check_own_class, play
 from ..games.phones import Phones
-from ..shared import own_code
 from ..shared.own_code import run_versions
 from ..shared.panel import close, paragraphs
 from ..walkthrough.typed_steps import shifted
@@ -341,7 +341,7 @@ class Playground(Form):
         """Search for a short counterexample. The user's own class gets the full search, as in an exercise."""
         version, replicas = self.versions[0], self.draft.listed()[:2]
         scope = self.draft.kind, version, "shows", replicas, self._items_to_offer()[:3]
-        seconds = 2 * own_code.SECONDS
+        seconds = 2 * limits.TAP_SECONDS
         if self._evidence:
             return self._evidence.search(Judge(*scope, keep_names=self._keeps_names, total=seconds))
         return guarded(partial(hunt, *scope, seconds=seconds), quiet=True).value
@@ -501,7 +501,7 @@ class Playground(Form):
         """Shrink the schedule as long as some versions violate a law, and say what has happened."""
         schedule, replicas = self.draft.read()
         family = self.draft.kind
-        search = partial(shrink, family, versions, schedule, replicas, law, seconds=own_code.SECONDS)
+        search = partial(shrink, family, versions, schedule, replicas, law, seconds=limits.TAP_SECONDS)
         try:
             short = guarded(search, quiet=True).value
         except TimeoutError as error:

@@ -1,1 +1,1 @@
-"""What all widgets share: their base class `Panel`, its scripts, and the time limit for the code of a user."""
+"""What all widgets share: their base class `Panel`, its scripts, and how they run the code of a user."""

@@ -1,4 +1,4 @@
-"""What the widgets share about a user's rule or class: its time limit, and its last counterexample.
+"""What the widgets share about a user's rule or class: how it is run, and its last counterexample.
 
 An exercise leaves that counterexample here, so that a walkthrough can offer it without importing the search.
 """
@@ -8,10 +8,9 @@ from math import inf
 
 from ...base.words import series
 from ...types.family import Family, Version
+from ...user_code import limits
 from ...user_code.guard import Case, Result, guarded
 from ...user_code.tracebacks import YOURS, describe
-
-SECONDS = 10  # for what a user's own class does after one tap
 
 _last: dict[tuple, tuple[Callable, Case]] = {}  # by `_exercise`: the code that was tested, and its counterexample
 
@@ -19,7 +18,7 @@ _last: dict[tuple, tuple[Callable, Case]] = {}  # by `_exercise`: the code that 
 def run_versions(action: Callable, versions: Sequence[Version]) -> tuple[Result, str]:
     """Call a function that runs some versions. Return its result and, if a user's own class fails, the problem."""
     has_users_code = any(map(callable, versions))
-    result = guarded(action, seconds=SECONDS if has_users_code else inf, quiet=True)
+    result = guarded(action, seconds=limits.TAP_SECONDS if has_users_code else inf, quiet=True)
     if not result.failed:
         return result, ""
     if not has_users_code:

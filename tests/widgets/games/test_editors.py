@@ -13,7 +13,6 @@ from hypothesis import strategies as st
 from crdtviz import Editors, ScheduleError
 from crdtviz.models import TextFixed
 from crdtviz.widgets.games.editors import LETTERS, edits
-from crdtviz.widgets.shared import own_code
 from tests import says
 
 
@@ -248,7 +247,7 @@ def never_ends(self, new):
 def test_an_error_in_a_rule_is_shown_and_keeps_what_was_typed(rule, said, monkeypatch):
     editors = Editors(rule, "tea")
     with monkeypatch.context() as patch:
-        patch.setattr(own_code, "SECONDS", 0.25)
+        patch.setattr("crdtviz.user_code.limits.TAP_SECONDS", 0.25)
         editors.fields["ana"].value = "tea! Now"
     assert says(editors.says.value, said) and texts(editors) == ["tea! Now", "tea"]
     assert editors.fields["ana"].disabled

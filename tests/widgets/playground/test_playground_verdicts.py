@@ -183,7 +183,7 @@ def test_a_step_that_a_class_need_not_expect_is_not_held_against_it(typed):
 
 @pytest.mark.slow
 def test_a_pass_of_a_class_that_purges_has_the_assumption_beside_it(monkeypatch):
-    monkeypatch.setattr("crdtviz.widgets.shared.own_code.SECONDS", 100)
+    monkeypatch.setattr("crdtviz.user_code.limits.TAP_SECONDS", 100)
     assumption = FAMILIES["tombstone_gc"].purging.assumption
     workshop = Workshop("tombstone_gc", PassesAcksOn)
     assert workshop.solved and assumption in " ".join(workshop.report.remarks)

@@ -181,7 +181,7 @@ def loops(self):
     ],
 )
 def test_a_rule_that_fails_is_reported_and_the_other_columns_stay(rule, message, monkeypatch):
-    monkeypatch.setattr("crdtviz.widgets.shared.own_code.SECONDS", 1 if rule is loops else 30)
+    monkeypatch.setattr("crdtviz.user_code.limits.TAP_SECONDS", 1 if rule is loops else 30)
     walkthrough = Walkthrough(*PARTY, yours=rule)
     walkthrough.shown["yours"].value = True
     assert says(walkthrough.says.value, message) and not walkthrough.shown["yours"].value
