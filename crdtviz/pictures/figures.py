@@ -15,8 +15,8 @@ from .arguments import Traces, figure_traces
 from .graphs.drawing import why_not_drawn
 from .graphs.focus import figure_graphs
 from .graphs.sheet import Sheet
-from .timelines.sheet import TimelineSheet
-from .timelines.timeline import alt_text
+from .timelines.content import alt_text
+from .timelines.states_figure import TimelineSheet
 
 with loading("matplotlib", "from crdtviz.pictures.figures import timeline"):
     from matplotlib.axes import Axes
@@ -24,7 +24,7 @@ with loading("matplotlib", "from crdtviz.pictures.figures import timeline"):
 
     from .primitives.canvas import DATES, SCREEN_DPI, canvas, image, note_own_artists, notebook_png
     from .primitives.painter import paint
-    from .timelines.figure import draw
+    from .timelines.plain_figure import draw
 
 PER_INCH = 80  # the units of a merge graph; its text then has about the size of a notebook's
 

@@ -9,7 +9,7 @@ from crdtviz.pictures.graphs.captions import captions, shape
 from crdtviz.pictures.graphs.model import StateGraph
 from crdtviz.pictures.in_transit import lost_deltas
 from crdtviz.pictures.player.transfers import transfer
-from crdtviz.pictures.timelines.timeline import Timeline
+from crdtviz.pictures.timelines.content import Timeline
 from tests import says
 from tests.runs.random_histories import NAMES, random_history
 

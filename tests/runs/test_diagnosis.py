@@ -16,8 +16,8 @@ from crdtviz.pictures.graphs.captions import captions
 from crdtviz.pictures.graphs.model import StateGraph
 from crdtviz.pictures.player.rules import calls_as_text
 from crdtviz.pictures.player.screens import screen, storage
-from crdtviz.pictures.timelines.states import StateTimeline
-from crdtviz.pictures.timelines.timeline import Timeline, alt_text
+from crdtviz.pictures.timelines.content import Timeline, alt_text
+from crdtviz.pictures.timelines.states_content import StateTimeline
 from crdtviz.runs.calls import RecordedTrace
 from crdtviz.runs.diagnosis import diagnose
 from crdtviz.runs.possible import following

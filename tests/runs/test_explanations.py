@@ -13,7 +13,7 @@ from crdtviz.models import TextFixed
 from crdtviz.pictures.graphs.captions import captions, step_caption
 from crdtviz.pictures.graphs.model import StateGraph
 from crdtviz.pictures.player.rules import Rules
-from crdtviz.pictures.timelines.states import StateTimeline
+from crdtviz.pictures.timelines.states_content import StateTimeline
 from crdtviz.runs.calls import RecordedTrace
 from crdtviz.runs.diagnosis import all_faults, diagnose
 from crdtviz.runs.merge_laws import violated_law

@@ -39,7 +39,7 @@ LENIENT = """
     schedules/events schedules/reading schedules/writing schedules/parsing/doubts schedules/parsing/formats
     schedules/parsing/forms schedules/parsing/phrases schedules/parsing/tables schedules/parsing/tokens
     schedules/parsing/structured runs/diagnosis runs/verdicts
-    pictures/player/player pictures/player/screens pictures/player/transfers pictures/timelines/timeline
+    pictures/player/player pictures/player/screens pictures/player/transfers pictures/timelines/content
 """
 STRICT = """
     runs/world runs/network runs/run runs/possible runs/trace runs/causes runs/letter_order

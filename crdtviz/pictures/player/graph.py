@@ -18,7 +18,7 @@ from ..graphs.legend import Symbol, legend
 from ..graphs.model import StateGraph
 from ..graphs.sheet import Sheet
 from ..graphs.svg import element, frames
-from ..timelines.sheet import TimelineSheet
+from ..timelines.states_figure import TimelineSheet
 from .pages import PAGES, render
 
 # In pixels: the height that graphs, lanes and calls share on a laptop's screen; that of a lane, and of a line.

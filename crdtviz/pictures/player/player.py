@@ -21,7 +21,7 @@ from ...types.family import THREE, Versions
 from ...types.roles import gone
 from ..arguments import check_picture, read_scene
 from ..replicas import Recorded
-from ..timelines.timeline import Timeline, neighbours
+from ..timelines.content import Timeline, neighbours
 from .graph import graph_view
 from .pages import PAGES, CellOutput, render
 from .quiz import question

@@ -7,7 +7,7 @@ from typing import Any, NamedTuple
 
 from ...base.words import series
 from ...schedules.events import Event
-from ..timelines.timeline import LABEL
+from ..timelines.content import LABEL
 
 Step = dict[str, Any]  # a column of a Timeline
 

@@ -7,8 +7,8 @@ from typing import Any, Literal
 from ...types.family import Versions
 from ..arguments import Traces, figure_traces
 from ..replicas import Recorded
-from ..timelines.sheet import TimelineSheet
-from ..timelines.timeline import alt_text
+from ..timelines.content import alt_text
+from ..timelines.states_figure import TimelineSheet
 from .graph import svg_output
 from .player import Player
 

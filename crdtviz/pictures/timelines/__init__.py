@@ -1,5 +1,5 @@
 """Replica timelines: a lane for each replica, and a column for each event.
 
-`timeline` decides what a column shows. `templates/` draws that in a player, and `figure` with matplotlib.
-The timeline with states has a card for each changed replica: `states` has its content, and `sheet` its layout.
+`content` decides what a column shows. `templates/` draws that in a player, and `plain_figure` with matplotlib.
+The timeline with states has a card for each changed replica; see `states_content` and `states_figure`.
 """

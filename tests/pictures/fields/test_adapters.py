@@ -12,7 +12,7 @@ from crdtviz import Recording, Trace
 from crdtviz.models import OrFixed
 from crdtviz.pictures.fields.rows import FieldHistory, snapshot
 from crdtviz.pictures.replicas import field_history
-from crdtviz.pictures.timelines.states import StateTimeline
+from crdtviz.pictures.timelines.states_content import StateTimeline
 from crdtviz.types.operations import without_log
 from tests.cases import everyday_except
 from tests.pictures.timelines.own_classes import CLASSES, DESIGNS, run_of

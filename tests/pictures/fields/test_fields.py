@@ -22,7 +22,7 @@ from crdtviz.models import GcFixed
 from crdtviz.pictures.fields.rows import MOST_ROWS, FieldHistory, snapshot
 from crdtviz.pictures.player.screens import storage
 from crdtviz.pictures.replicas import field_history
-from crdtviz.pictures.timelines.states import StateTimeline
+from crdtviz.pictures.timelines.states_content import StateTimeline
 from tests import says
 from tests.notebooks.designs import OneVector, OwnTombstones
 from tests.pictures.timelines.reading import Picture, nothing_is_crossed_or_overlapped

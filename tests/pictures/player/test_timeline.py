@@ -3,7 +3,7 @@
 import re
 
 from crdtviz.pictures.player import Player
-from crdtviz.pictures.timelines.timeline import Timeline
+from crdtviz.pictures.timelines.content import Timeline
 from crdtviz.runs.trace import Trace
 from crdtviz.types import FAMILIES
 from tests import says

@@ -6,7 +6,7 @@ from unittest.mock import patch
 from uuid import UUID
 
 from crdtviz import Trace
-from crdtviz.pictures.timelines.sheet import TimelineSheet
+from crdtviz.pictures.timelines.states_figure import TimelineSheet
 from crdtviz.runs.network import Network
 from crdtviz.runs.possible import following
 from crdtviz.runs.world import new_world

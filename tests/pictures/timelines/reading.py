@@ -5,7 +5,7 @@ from typing import NamedTuple
 
 from crdtviz.pictures.primitives.colours import replica_colours
 from crdtviz.pictures.primitives.shapes import Arrow, Rect, Text, extent
-from crdtviz.pictures.timelines.sheet import TimelineSheet
+from crdtviz.pictures.timelines.states_figure import TimelineSheet
 
 
 class SeenCard(NamedTuple):

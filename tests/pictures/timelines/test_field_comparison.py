@@ -10,7 +10,7 @@ import pytest
 from crdtviz import FAMILIES, Recording, ScheduleWarning, Trace
 from crdtviz.models import LwwFixed, OrFixed
 from crdtviz.pictures.timelines.field_comparison import FieldComparison
-from crdtviz.pictures.timelines.states import StateTimeline
+from crdtviz.pictures.timelines.states_content import StateTimeline
 from tests import says
 from tests.cases import everyday_except
 from tests.notebooks import designs

@@ -10,7 +10,7 @@ from crdtviz import Player, Trace
 from crdtviz.pictures.graphs.focus import figure_graphs
 from crdtviz.pictures.graphs.sheet import Sheet
 from crdtviz.pictures.primitives.shapes import Text
-from crdtviz.pictures.timelines.states import NOT_ISOLATED, StateTimeline
+from crdtviz.pictures.timelines.states_content import NOT_ISOLATED, StateTimeline
 from tests import says
 from tests.cases import everyday_except
 from tests.notebooks import designs

@@ -9,7 +9,7 @@ from crdtviz import FAMILIES, Trace
 from crdtviz.pictures.graphs.boxes import Content, replica_rows
 from crdtviz.pictures.graphs.model import StateGraph
 from crdtviz.pictures.primitives.shapes import Text
-from crdtviz.pictures.timelines.sheet import TimelineSheet
+from crdtviz.pictures.timelines.states_figure import TimelineSheet
 from crdtviz.runs.states import state_of
 from crdtviz.types.notation import EMPTY, Notation
 from tests.cases import everyday_except

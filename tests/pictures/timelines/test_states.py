@@ -10,8 +10,8 @@ import pytest
 import crdtviz
 from crdtviz import FAMILIES, Player, Recording, ScheduleError, ScheduleWarning, Trace, draw_merge_graph, timeline
 from crdtviz.pictures.primitives.shapes import Text
-from crdtviz.pictures.timelines.sheet import TimelineSheet
-from crdtviz.pictures.timelines.states import StateTimeline
+from crdtviz.pictures.timelines.states_content import StateTimeline
+from crdtviz.pictures.timelines.states_figure import TimelineSheet
 from crdtviz.runs.verdicts import wrong_views
 from tests import says
 from tests.pictures.examples import shared_milk

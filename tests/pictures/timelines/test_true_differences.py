@@ -11,7 +11,7 @@ import pytest
 
 from crdtviz import Trace
 from crdtviz.models import LwwFixed, OrFixed
-from crdtviz.pictures.timelines.states import StateTimeline
+from crdtviz.pictures.timelines.states_content import StateTimeline
 from tests import says
 from tests.cases import everyday_except
 from tests.runs.random_schedules import at_random

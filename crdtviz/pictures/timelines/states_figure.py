@@ -21,7 +21,7 @@ from ..graphs.legend import BOX, LINE, MISSING_DATA, WRONG_DATA, Symbol, field_s
 from ..graphs.sheet import MARGIN, ZOOM
 from ..primitives.colours import replica_colours
 from ..primitives.shapes import LEADING, Arrow, Point, Rect, Shape, Text, extent, moved, paragraph, shortened
-from .states import EMPTY_FIELDS, Box, Card, Data, Message, StateTimeline, Step, Summary
+from .states_content import EMPTY_FIELDS, Box, Card, Data, Message, StateTimeline, Step, Summary
 
 BAND_WIDTH = 760  # for the columns of a band
 NARROWEST = 480  # for the text below the bands

@@ -19,7 +19,7 @@ from ..primitives.colours import WRONG
 from ..primitives.lettering import Lettering
 from ..primitives.painter import dark
 from ..primitives.shapes import Point
-from .timeline import Timeline, neighbours
+from .content import Timeline, neighbours
 
 SIZE, LEADING, GAP = 9, 12.5, 6  # font size, line height and space between items, in points
 LOSS = 16  # the room for a lost message, above or below its lane

@@ -25,8 +25,8 @@ from ..graphs.drawing import MOST_STEPS
 from ..graphs.model import StateGraph
 from ..primitives.shapes import shortened
 from ..replicas import Replay, field_history
+from .content import Timeline
 from .field_comparison import FieldComparison
-from .timeline import Timeline
 
 LONGEST_TITLE = 40  # in characters
 EMPTY_FIELDS = "A field that is empty in all versions is left out."
