@@ -107,7 +107,8 @@ def edit_times(page: LabPage) -> list[float]:
     choose(area, "Merge graph")
     field = area.get_by_role("textbox")
     steps = field.input_value()
-    what_if = steps.replace("write noah Beach; mia -> noah", "mia -> noah; write noah Beach")
+    what_if = "write mia Park; mia -> noah; write noah Beach; noah -> pia; write pia Garden; pia -> noah"
+    assert what_if != steps  # the same steps would not be drawn again
     found = []
     for full_screen in (False, True):
         if full_screen:
