@@ -15,7 +15,7 @@ from tools.shared.lessons import run
 def test_its_counter_is_still_judged(monkeypatch):
     monkeypatch.setattr("crdtviz.widgets.shared.solved.done", set())
     starter = run(by_id(saved_playground(solved=False))["counter"].source)
-    assert not starter.solved and starter.words and not starter.mark
+    assert not starter.solved and starter.report.steps and not starter.mark
     mine = run(by_id(saved_playground())["counter"].source)
     assert mine.solved and "#Build-a-counter" in mine.mark
 
