@@ -6,7 +6,6 @@ import os
 import shutil
 from collections.abc import Iterator
 from contextlib import closing, contextmanager
-from importlib.metadata import distributions
 from pathlib import Path
 from typing import Any
 
@@ -31,9 +30,6 @@ COURSE = (
     "07_counter",
     "08_text",
 )
-# For Colab's sake, installing crdtviz does not upgrade ipywidgets 7. Whether JupyterLab 4 can display those widgets
-# depends on the version of jupyterlab_widgets.
-OLD_WIDGETS = "with ipywidgets 7, JupyterLab may not show games and playgrounds: run `pip install --upgrade ipywidgets`"
 UNTRUSTED = (
     "Jupyter will show text in place of the pictures in {names}, because only lessons that are known to be unchanged "
     "are trusted: if their content is your own, choose View > Activate Command Palette > Trust Notebook there"
@@ -176,8 +172,6 @@ def open_lab(folder: str, more: list[str]) -> None:
     from zmq import has as zmq_has
 
     lay_out(Path(folder))
-    if any(found.version.startswith("7.") for found in distributions(name="ipywidgets")):
-        complain(OLD_WIDGETS)
     root = ["--allow-root"] if getattr(os, "geteuid", lambda: 1)() == 0 else []
     # Some builds of ZeroMQ cannot encrypt what is sent to a kernel. If asked to, they start no kernel.
     encrypt = ["--KernelManager.transport_encryption=auto"] if zmq_has("curve") else []

@@ -83,8 +83,7 @@ def changes(each: int = 15) -> Iterator[dict[str, float]]:
 def steps(each: int = 5) -> Iterator[dict[str, float]]:
     """So many times a round, 50 steps in one page; after a quarter, its kernel starts again."""
     stories = [story(family) for family in FAMILIES]
-    # JupyterLab 4.6.6 leaves nodes behind whenever another cell becomes the active one (its pull request 19370), and
-    # ipywidgets whenever a cell that shows a widget runs again: so all are in one cell, and none is a widget
+    # ipywidgets leaves nodes behind whenever a cell that shows a widget runs again, so none of these is a widget
     shown = f"display(*(Player(*story) for story in {stories}))"
     with opened(f"from crdtviz import Player\n{shown}") as page:
         devtools = page.raw.context.new_cdp_session(page.raw)

@@ -29,7 +29,7 @@ from ...types.family import Version
 from ...user_code.guard import Case, Outcome, guarded
 from ...user_code.limits import TAP_SECONDS
 from ..shared.own_code import run_versions
-from ..shared.panel import AGAIN, Panel, focus, paragraphs, touchable
+from ..shared.panel import AGAIN, Panel, paragraphs, touchable
 from ..shared.solved import solved
 from .phones import Phones, instructions
 
@@ -188,7 +188,7 @@ class BreakIt(Panel):
         else:
             self.says.remove_class("won")
         if over:
-            focus(self.again)  # all buttons on the phones are disabled now
+            self.again.focus()  # all buttons on the phones are disabled now
             self.says.value = paragraphs([*said, self.fewest()])  # added later, because it takes a search
 
     def changed(self, trace: Trace) -> set[str]:

@@ -63,8 +63,8 @@ class Editors(Panel):
     version: "broken", "attempt", "fixed", your own function `place`, or a subclass of `crdtviz.models.Text`.
     text: what both see at the start.
 
-    There is room for 80 characters, including deleted ones. Where the cell's script cannot reach the fields, as in
-    Google Colab, the cursor is guessed, so a character typed next to an equal one may be recorded on its other side.
+    There is room for 80 characters, including deleted ones. Where the cell's script cannot reach the fields, the
+    cursor is guessed, so a character typed next to an equal one may be recorded on its other side.
     If the kernel takes more than a second to answer, wait for it before you press Send.
     """
 

@@ -16,7 +16,7 @@ from ...schedules.events import Event
 from ...schedules.writing import sentence, worded
 from ...types import Family
 from ...types.operations import sends_operations
-from ..shared.panel import focus, without_formulas
+from ..shared.panel import without_formulas
 
 TAPS = {  # the label of a button, by kind of event, in the order on a phone; an item is removed by a tap on it
     "add": "Add {1}",
@@ -204,7 +204,7 @@ class Phones(w.Box):
             if event in self.events:  # a second tap can come too late
                 self.tapped(self.events[event])
                 if tap.disabled and (near := self.nearest(tap)):
-                    focus(near)
+                    near.focus()
 
         tap = w.Button()
         tap.on_click(tapped)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from typing import Any
 
 import ipywidgets as w
@@ -61,7 +61,7 @@ class Form(Panel):
         settings = w.VBox([self.kind, self.report, self.names])
         rare = self._bar("Shrink", "Text ⇄ JSON", "Save", "Which data types fit?")
         tools = w.VBox([rare, self.new_item, self.graph])
-        folded = _accordion({SETTINGS: settings, TOOLS: tools})
+        folded = w.Accordion([settings, tools], titles=(SETTINGS, TOOLS))
         stage = self.stage([self.story, self._bar("Undo", "Redo", "New schedule"), folded])
         result = w.HBox([self.says, self._bar(LOAD)]).add_class("result")
         stage.children = result, *stage.children
@@ -89,11 +89,3 @@ class Form(Panel):
         if count and len(player.versions) > 1:
             heading += " The versions are compared below."
         self._heading.value = heading
-
-
-def _accordion(parts: Mapping[str, w.Widget]) -> w.Accordion:
-    """Return some widgets, each folded under its title. This way also works with ipywidgets 7."""
-    accordion = w.Accordion(list(parts.values()), selected_index=None)
-    for place, title in enumerate(parts):
-        accordion.set_title(place, title)
-    return accordion

@@ -76,8 +76,7 @@ class Panel(w.VBox):
         self.add_class("crdtviz-panel")
         without_formulas(self)
         request = cell_request()
-        metadata = request.get("metadata", {})
-        if cell := metadata.get("cellId") or metadata.get("colab", {}).get("cell_id"):
+        if cell := request.get("metadata", {}).get("cellId"):
             now = cell, request["header"]["msg_id"]
             for past in [run for run in self.made if run[0] == cell and run != now]:
                 self.kept[cell] = [panel.keeps for panel in self.made[past]]
@@ -93,10 +92,7 @@ class Panel(w.VBox):
 
     def _ipython_display_(self) -> None:
         """Show the panel in a notebook, with a result below it that stays when the notebook is saved."""
-        if hasattr(self, "_repr_mimebundle_"):
-            IPython.get_ipython().display_pub.publish(self._repr_mimebundle_())
-        else:  # ipywidgets 7
-            super()._ipython_display_()
+        IPython.get_ipython().display_pub.publish(self._repr_mimebundle_())
         self.below = Result(AGAIN)
 
     def _display_with(self, page: str) -> None:
@@ -121,12 +117,6 @@ def without_formulas(widget: w.DOMWidget) -> w.DOMWidget:
     for name in NO_FORMULAS:
         widget.add_class(name)
     return widget
-
-
-def focus(button: w.Button) -> None:
-    """Give a button the keyboard focus. With ipywidgets 7, which cannot do that, the focus stays where it is."""
-    if hasattr(button, "focus"):
-        button.focus()
 
 
 def close(widget: w.Widget) -> None:

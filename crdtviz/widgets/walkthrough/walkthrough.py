@@ -5,7 +5,6 @@ from __future__ import annotations
 import re
 from collections.abc import Callable, Mapping, Sequence
 from functools import partial
-from html import escape
 from typing import Any
 
 import IPython
@@ -402,8 +401,6 @@ def _set_options(menu: w.Dropdown, options: Sequence, value: str) -> None:
 def _checkbox(label: str) -> w.Checkbox:
     """Return the checkbox for a version. MathJax always reads its label, so what could begin a formula is escaped."""
     escaped = re.sub(r"[$\\]", r"\\\g<0>", label)
-    if not hasattr(w.Checkbox, "description_allow_html"):  # ipywidgets 7 reads every label as HTML
-        escaped = escape(escaped)
     return w.Checkbox(label != YOURS, description=escaped, indent=False)
 
 
