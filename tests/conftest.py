@@ -13,7 +13,6 @@ from tests.homework.marks import SANDBOX
 
 def set_up_hypothesis():
     from hypothesis import HealthCheck, settings
-    from hypothesis.internal.conjecture.junkdrawer import gc_cumulative_time
 
     # the same examples on every run, no deadline, and nothing written to disk
     settings.register_profile(
@@ -27,9 +26,15 @@ def set_up_hypothesis():
         "fuzz", database=None, deadline=None, max_examples=1000, suppress_health_check=list(HealthCheck)
     )
     settings.load_profile("steady")
+
+
+def start_hypothesis():
+    """Run a first test, in which Hypothesis prepares itself. After `gc.freeze`, that would cause a warning."""
+    from hypothesis import given, strategies
+
     # Hypothesis times the garbage collector, for deadlines. A time limit that interrupts its callback causes a warning.
     callbacks = list(gc.callbacks)
-    gc_cumulative_time()  # only the first call adds the callback
+    given(strategies.none())(lambda _: None)()
     gc.callbacks[:] = callbacks
 
 
@@ -50,6 +55,8 @@ def pytest_collectreport(report):
 
 def pytest_collection_finish():
     """Searches create millions of small objects. Do not let the collector go through all loaded modules each time."""
+    if find_spec("hypothesis"):
+        start_hypothesis()
     gc.freeze()
     gc.set_threshold(50_000)
 
