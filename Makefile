@@ -1,7 +1,8 @@
 # Two commands are all a learner needs: `make lab` and `make test`. Both build .venv where it is missing.
 
-# Another interpreter: make lab PYTHON=python3.12
-PYTHON ?= python3
+# The interpreter for a new .venv. On many systems, python3 stays older than a Python that was installed later.
+# Another one: make lab PYTHON=python3.14
+PYTHON ?= $(if $(shell command -v python3.15 2>/dev/null),python3.15,python3)
 # A package index that does not answer is asked again, for about two minutes.
 export PIP_RETRIES ?= 9
 # Tests start Python hundreds of times: let it keep compiled modules, even where a container image turns that off.
@@ -20,9 +21,8 @@ TESTS := $(VENV)/.installed-tests
 SITE := $(VENV)/site/.installed
 # This file exists while pip runs. If it is still there later, pip was interrupted, and a package may be incomplete.
 INSTALLING := $(VENV)/.installing
-# ESLint 10 needs a newer Node.js than Debian 12 has.
-ESLINT := eslint@9.39.5 @eslint/js@9.39.5 globals@17.15.1
-NODE_MODULES := build/eslint/node_modules
+# npm writes this file when it has installed the tools in package.json.
+NODE_TOOLS := node_modules/.package-lock.json
 # The tests of a file stay in one process, so that they share its set-up.
 PYTEST := $(BIN) -m pytest -n 2 --dist loadfile --no-loadscope-reorder
 # Lets kernels import crdtviz without the .pth file in .venv. Python skips that file if macOS has marked it as hidden.
@@ -30,14 +30,17 @@ PYTEST := $(BIN) -m pytest -n 2 --dist loadfile --no-loadscope-reorder
 PACKAGE_PATH := $(VENV)/package
 IN_CLONE := PYTHONPATH="$$PWD/$(PACKAGE_PATH)$${PYTHONPATH:+:$$PYTHONPATH}"
 
-# One line for each requirement that may be missing, with its remedy.
+IS_NEW_ENOUGH := -c 'import sys; sys.exit(sys.version_info < (3, 14))'
+# One sentence for each requirement that may be missing, with its remedy.
+define CHECK_VERSION
+$(PYTHON) $(IS_NEW_ENOUGH) 2>/dev/null || { found=$$($(PYTHON) -V 2>/dev/null) || found=missing; \
+echo "crdtviz needs Python 3.14 or newer, and '$(PYTHON)' is $$found: \
+install Python 3.15 (see docs/install.md), or set PYTHON to its path" >&2; exit 1; }
+endef
 define CHECK_PYTHON
-command -v $(PYTHON) >/dev/null || { echo "crdtviz needs Python 3.11 or newer, and '$(PYTHON)' was not found: \
-install it, or name one, as in: make lab PYTHON=python3.12" >&2; exit 1; }; \
-$(PYTHON) -c 'import sys; sys.exit(sys.version_info < (3, 11))' || { echo "crdtviz needs Python 3.11 or newer, \
-and '$(PYTHON)' is $$($(PYTHON) -V 2>&1): name a newer one, as in: make lab PYTHON=python3.12" >&2; exit 1; }; \
+$(CHECK_VERSION); \
 $(PYTHON) -c 'import venv, ensurepip' 2>/dev/null || { echo "'$(PYTHON)' comes without its venv module: \
-install it (on Debian and Ubuntu: sudo apt install python3-venv) and run make again" >&2; exit 1; }
+install it (on Debian and Ubuntu: sudo apt install $(notdir $(PYTHON))-venv) and run make again" >&2; exit 1; }
 endef
 
 ON_INTERRUPT := trap 'echo "The installation was interrupted: run make again." >&2; exit 130' INT
@@ -58,7 +61,8 @@ install_packages
 endef
 
 .DEFAULT_GOAL := help
-.PHONY: help lab test test-all eslint nbval fuzz site handouts slides worksheets links notebooks pictures bench mutants check lock clean stale
+.PHONY: help lab test test-all eslint nbval fuzz site handouts slides worksheets links notebooks pictures bench mutants check lock clean
+.PHONY: has-node stale
 
 # `make lab -- --no-browser` works too: make treats words after `--` as goals, and words with a `=` as
 # variables. Both are passed on, and these goals do nothing.
@@ -76,7 +80,7 @@ endif
 quoted = $(if $(filter-out '%' "%",$(1)),'$(subst ','\'',$(strip $(1)))',$(1))
 
 help: ## Show this list
-	@echo "make lab     needs only Python 3.11 or newer with venv; so does make test."
+	@echo "make lab     needs only Python 3.14 or newer with venv; so does make test."
 	@echo
 	@sed -n 's/^\([a-z-]*\):.*## \(.*\)/\1|\2/p' Makefile | while IFS='|' read -r name text; do printf '  make %-10s %s\n' "$$name" "$$text"; done
 	@echo
@@ -88,12 +92,11 @@ lab: $(LESSONS) ## Open the notebooks in JupyterLab
 test: $(TESTS) ## Run the tests: unit, records, notebooks, browser
 	@$(PYTEST) -m "not slow" $(ARGS_ALL)
 
-test-all: $(SITE) ## Run all slow tests too: other Pythons, clients and installations, and the web site
+test-all: $(NODE_TOOLS) $(SITE) ## Run all slow tests too: other Pythons, clients and installations, and the web site
 	@$(PYTEST) $(ARGS_ALL)
 
-eslint: ## Check the scripts of the pictures and widgets; needs npm
-	@npm install --prefix $(dir $(NODE_MODULES)) --loglevel=error --no-audit --no-fund --ignore-scripts $(ESLINT)
-	@NODE_PATH=$(NODE_MODULES) $(NODE_MODULES)/.bin/eslint --config .ci/eslint.config.cjs
+eslint: $(NODE_TOOLS) ## Check the scripts of the pictures and widgets; needs Node.js
+	@node_modules/.bin/eslint --config .ci/eslint.config.cjs
 
 # nbval_plugin.py chooses the notebooks, unless ARGS names some. Without -rN, pytest would print each difference twice in CI.
 nbval: $(NBVAL) ## Run all lessons and exercises, and compare their outputs with the stored ones
@@ -102,7 +105,7 @@ nbval: $(NBVAL) ## Run all lessons and exercises, and compare their outputs with
 fuzz: $(TESTS) ## Test with random input and classes for some minutes
 	@$(BIN) -m pytest -n 2 tests/test_fuzz.py --hypothesis-profile=fuzz $(ARGS_ALL)
 
-site: $(SITE) ## Write the whole course as a web site into build/site; needs npm
+site: has-node $(SITE) ## Write the whole course as a web site into build/site; needs Node.js
 	@$(BIN) -m tools.site.build build/site
 
 handouts: $(TESTS) ## Write only its pages, into build/handouts
@@ -115,6 +118,7 @@ worksheets: $(TESTS) ## Write a sheet to print for each lesson, and the answers;
 	@$(BIN) -m tools.worksheets.build build/worksheets $(call quoted,$(ARGS))
 
 links: ## Print the links that open the lessons on Binder; with ARGS=https://…, on that JupyterHub too
+	@$(CHECK_VERSION)
 	@$(PYTHON) -m tools.shared.links $(call quoted,$(ARGS_ALL))
 
 notebooks: $(TESTS) ## Execute the lessons and exercises again, in place
@@ -135,25 +139,33 @@ check: $(LESSONS) ## Check every version against the published cases
 # Needs only uv, so that it also works when pyproject.toml no longer allows the pinned versions.
 lock: ## Renew the versions in binder/constraints.txt; ARGS='--upgrade-package ipython' renews only one
 	@[ -e $(VENV)/bin/uv ] || $(MAKE) --no-print-directory $(TESTS)
-	@$(BIN) -m uv pip compile pyproject.toml --all-extras --universal --python-version 3.11 --quiet \
+	@$(BIN) -m uv pip compile pyproject.toml --all-extras --universal --python-version 3.14 --quiet \
 		--no-annotate --custom-compile-command 'make lock' --output-file $(CONSTRAINTS) $(or $(strip $(ARGS_ALL)),--upgrade)
 
 clean: ## Remove the environment and all caches
-	rm -rf $(VENV) build dist test-results .pytest_cache .ruff_cache .mypy_cache .hypothesis
+	rm -rf $(VENV) node_modules build dist test-results .pytest_cache .ruff_cache .mypy_cache .hypothesis
 	find . -name __pycache__ -type d -not -path './$(VENV)/*' -prune -exec rm -rf {} +
 
-# The first stamp holds the folder that the environment was built for. An environment that is unfinished, that has
-# lost its interpreter, or that was moved or copied would fail later with unclear errors: build it again.
-ifneq (yes,$(shell { [ "$$(cat $(LESSONS))" -ef . ] && [ ! -e $(INSTALLING) ] && $(BIN) -c ''; } 2>/dev/null && echo yes))
+has-node:
+	@found=$$(node --version 2>/dev/null) || found=missing; major=$${found%%.*}; [ "$${major#v}" -ge 26 ] 2>/dev/null || { \
+		echo "This command needs Node.js 26 or newer, and 'node' is $$found: install it from https://nodejs.org" >&2; exit 1; }
+
+$(NODE_TOOLS): package.json package-lock.json | has-node
+	@npm ci --loglevel=error
+
+# The first stamp holds the folder that the environment was built for. An environment that is unfinished, that was moved
+# or copied, or whose interpreter is gone or too old would fail later with unclear errors: build it again.
+ifneq (yes,$(shell { [ "$$(cat $(LESSONS))" -ef . ] && [ ! -e $(INSTALLING) ] && $(BIN) $(IS_NEW_ENOUGH); } 2>/dev/null && echo yes))
 $(LESSONS): stale
 stale:
+	@$(CHECK_PYTHON)
 	@rm -rf $(VENV)
 endif
 
 # __init__.py has the version number, which pip records.
 # pip is upgraded first: an older one is much slower, and cannot pin the versions of the tools that build a package.
 $(LESSONS): pyproject.toml crdtviz/__init__.py $(CONSTRAINTS)
-	@$(CHECK_PYTHON)
+	@[ -e $(BIN) ] || { $(CHECK_PYTHON); }
 	@echo "Setting up $(VENV) with the packages for the lessons (once; about a minute) ..."
 	@$(ON_INTERRUPT); [ -e $(BIN) ] || $(PYTHON) -m venv $(VENV)
 	@$(INSTALL) 'pip>=25.3'

@@ -5,7 +5,7 @@ name: crdtviz
 channels:
   - conda-forge
 dependencies:
-  - python=3.12
+  - python=3.15
   - pip
   - pip:
       - -c binder/constraints.txt  # the versions; remove this line if pip cannot get one of them

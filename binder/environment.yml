@@ -3,7 +3,7 @@ name: crdtviz
 channels:
   - conda-forge
 dependencies:
-  - python=3.12
+  - python=3.14  # the reason is in docs/install.md
   - pip
   - pip:
       # Because of this line, repo2docker copies the repository before it installs. The path starts at this folder.
@@ -22,9 +22,10 @@ dependencies:
       - networkx
       - notebook  # Binder comes with an older one, which does not accept this JupyterLab
       - pillow
-      - pip  # postBuild needs a newer one than Binder has
+      - pip  # postBuild needs one that knows --build-constraint
       - py-landlock
       - pycrdt
       - PyYAML
       - pyzmq
+      - tornado
       - traitlets

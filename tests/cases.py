@@ -1,12 +1,9 @@
-"""Mark tests and their cases: `make test` leaves out slow ones, and some need a library that has a wheel."""
+"""Mark tests and their cases: `make test` leaves out slow ones."""
 
 from collections.abc import Callable, Iterable
 from typing import Any
 
 import pytest
-from packaging.requirements import Requirement
-
-from tests import GROUPS
 
 
 def slow(*arguments: Any) -> Any:
@@ -33,14 +30,3 @@ def _marked_except(mark: Callable, values: Iterable, quick: tuple) -> list:
     values = [*values]
     assert all(value in values for value in quick), f"{quick} are not all among the cases"
     return [value if value in quick else mark(value) for value in values]
-
-
-def left_out(**environment: str) -> set[str]:
-    """The libraries that `make test` does not install here, or on another Python: `left_out(python_version="3.15")`."""
-    conditional = [one for one in map(Requirement, GROUPS["test"]) if one.marker]
-    return {one.name for one in conditional if not one.marker.evaluate(environment)}
-
-
-def needs(library: str) -> pytest.MarkDecorator:
-    """Skip a test where a library is left out. If it is missing for another reason, the test fails."""
-    return pytest.mark.skipif(library in left_out(), reason=f"{library} has no wheel for this version of Python")

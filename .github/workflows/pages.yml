@@ -13,14 +13,16 @@ concurrency:
 jobs:
   build:
     runs-on: ubuntu-latest
-    container: debian:13
+    container: python:3.15
     timeout-minutes: 30
     steps:
-      - run: apt-get update -qq && apt-get install -y -qq --no-install-recommends git ca-certificates make npm python3-venv
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
       - run: git config --global --add safe.directory "$PWD"
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 26
       - name: Replay the lessons with nbval
         run: make nbval ARGS=notebooks
       - name: Keep the figures that have changed

@@ -19,16 +19,19 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        debian: [12, 13]  # with Python 3.11 and 3.13
+        python: ["3.14", "3.15"]
     runs-on: ubuntu-latest
-    container: debian:${{ matrix.debian }}
+    container: python:${{ matrix.python }}
     timeout-minutes: 120
     steps:
-      - run: apt-get update -qq && apt-get install -y -qq git ca-certificates
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
+          fetch-depth: 0  # a test opens a lesson of an earlier release
       - run: git config --global --add safe.directory "$PWD"
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 26
       - if: github.event_name != 'schedule'
         run: .ci/run
       - if: github.event_name == 'schedule'
@@ -37,7 +40,7 @@ jobs:
         if: failure()
         uses: actions/upload-artifact@v7
         with:
-          name: changed-figures-debian-${{ matrix.debian }}
+          name: changed-figures-python-${{ matrix.python }}
           path: test-results/nbval
           if-no-files-found: ignore
   newest:
@@ -47,7 +50,7 @@ jobs:
     container: python:3
     timeout-minutes: 30
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
       - run: make nbval CONSTRAINTS=/dev/null

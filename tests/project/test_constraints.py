@@ -65,7 +65,7 @@ def test_the_limits_for_intel_macs_hold_back_no_other_platform():
 
 @pytest.mark.parametrize(
     ("group", "name", "vulnerable"),
-    [("lessons", "jupyter-server", "2.20.0"), ("test", "notebook", "7.6.5")],
+    [("lessons", "jupyter-server", "2.20.0"), ("lessons", "tornado", "6.6.2"), ("test", "notebook", "7.6.5")],
 )
 def test_the_groups_refuse_the_versions_that_hubs_are_warned_of(group, name, vulnerable):
     (requirement,) = [Requirement(one) for one in GROUPS[group] if distribution(one) == name]

@@ -3,10 +3,12 @@
 import os
 import signal
 import subprocess
+import sys
 
 import pytest
 
 from tests import REPOSITORY, says
+from tests.project.pythons import NEWEST, OLDEST
 from tests.project.repository import make, outside_make
 
 # A fake Python, which records each call of pip and then runs the shell code in PIP_DOES.
@@ -16,6 +18,11 @@ case "$*" in
   "-m pip "*) echo "$*" >> calls; eval "$PIP_DOES" ;;
 esac
 """
+# The real Python, which takes itself for version 3.13.
+OLD_PYTHON = f"""#!/bin/sh
+[ "$1" = -V ] && echo "Python 3.13.5" && exit
+exec "{sys.executable}" -c "import sys; sys.version_info = (3, 13, 5); $2"
+"""
 LACKS_A_PIN = 'case "$*" in *--constraint*) exit 1 ;; esac'
 IS_INTERRUPTED = "trap 'exit 1' INT; kill -INT 0"  # as with Ctrl+C, which reaches make too. pip then exits with 1.
 
@@ -24,7 +31,7 @@ IS_INTERRUPTED = "trap 'exit 1' INT; kill -INT 0"  # as with Ctrl+C, which reach
 def clone(tmp_path):
     folder = tmp_path / "my clone"
     folder.mkdir()
-    for name in ("Makefile", "pyproject.toml", "crdtviz", "binder"):
+    for name in ("Makefile", "pyproject.toml", "package.json", "package-lock.json", "crdtviz", "binder"):
         (folder / name).symlink_to(REPOSITORY / name)
     (folder / "python").write_text(PYTHON)
     (folder / "python").chmod(0o755)
@@ -91,3 +98,48 @@ def test_an_environment_for_another_folder_is_built_again(clone, tmp_path, built
     (tmp_path / "link").symlink_to(clone)
     (clone / ".venv/.installed").write_text(f"{tmp_path / built_for}\n")
     assert is_built_again(clone) == is_stale
+
+
+def test_an_environment_with_an_old_python_is_built_again(clone):
+    run(clone, "lab")
+    (clone / ".venv/bin/python").write_text(OLD_PYTHON)
+    done, calls = run(clone, "lab")
+    assert done.returncode == 0 and calls
+    assert (clone / ".venv/bin/python").read_text() == PYTHON
+
+
+def test_an_environment_that_is_new_enough_is_updated_whichever_python_make_would_choose(clone):
+    run(clone, "lab")
+    os.utime(clone / ".venv/.installed", (0, 0))
+    (clone / "python").write_text(OLD_PYTHON)
+    done, calls = run(clone, "lab")
+    assert done.returncode == 0 and calls
+
+
+@pytest.mark.parametrize("goal", ["lab", "test", "links"])
+def test_an_old_python_gets_one_sentence_and_keeps_its_environment(clone, goal):
+    run(clone, "lab")
+    for python in ("python", ".venv/bin/python"):
+        (clone / python).write_text(OLD_PYTHON)
+    done, _ = run(clone, goal)
+    sentence, _from_make = done.stderr.splitlines()
+    assert done.returncode != 0 and says(sentence, f"{OLDEST} … 3.13.5 … install Python {NEWEST}")
+    assert (clone / ".venv/.installed").exists()
+
+
+def test_a_missing_python_gets_one_sentence(clone):
+    (clone / "python").unlink()
+    done, _ = run(clone, "lab")
+    sentence, _from_make = done.stderr.splitlines()
+    assert done.returncode != 0 and says(sentence, f"missing … install Python {NEWEST}")
+
+
+@pytest.mark.parametrize("goal", ["eslint", "site", "test-all"])
+def test_an_old_node_gets_one_sentence_before_anything_is_installed(clone, goal, monkeypatch):
+    (clone / "node").write_text("#!/bin/sh\necho v24.1.0\n")
+    (clone / "node").chmod(0o755)
+    monkeypatch.setenv("PATH", str(clone), prepend=os.pathsep)
+    done, calls = run(clone, goal)
+    sentence, _from_make = done.stderr.splitlines()
+    assert done.returncode != 0 and says(sentence, "Node.js 26 … v24.1.0 … install")
+    assert calls == []

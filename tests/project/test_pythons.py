@@ -1,18 +1,17 @@
 """The commands of the README work on every Python that it promises, without a compiler."""
 
 import re
-import shutil
 import subprocess
 import sys
 
 import pytest
 
 from tests import GROUPS, README, REPOSITORY
-from tests.cases import left_out
+from tests.project.pythons import NEWEST, OLDEST, oldest_python
 from tests.project.repository import committed, make
 from tests.project.requirements import CONSTRAINTS, TEST, distribution, installed_in, not_as_listed, requirements_of
 
-PYTHONS = ["3.11", "3.12", "3.13", "3.14", "3.15"]
+PYTHONS = [OLDEST, NEWEST]
 PLATFORMS = ["x86_64-unknown-linux-gnu", "aarch64-unknown-linux-gnu", "x86_64-apple-darwin", "aarch64-apple-darwin"]
 WINDOWS = "x86_64-pc-windows-msvc"
 ONLY_WHEELS = "--only-binary", ":all:"
@@ -29,7 +28,7 @@ def check_wheels(requirements, python, platform):
     """Fail if make would need a package whose version is not pinned, or whose pinned version has no wheel."""
     flags = *ONLY_WHEELS, "--constraint", CONSTRAINTS
     done = None
-    if python != PYTHONS[0]:  # the first Python updates uv's copy of the index, and the others use it
+    if python != OLDEST:  # the first Python updates uv's copy of the index, and the others use it
         done = resolve(requirements, python, platform, "--offline", *flags)
     if not done or done.returncode:
         done = resolve(requirements, python, platform, *flags)
@@ -55,38 +54,35 @@ def test_the_lessons_and_nbval_have_wheels_for_windows(python):
 @pytest.mark.parametrize("platform", [*PLATFORMS, WINDOWS])
 def test_without_constraints_the_newest_versions_have_wheels(platform):
     # pip and uvx choose a version before they know whether its dependencies have wheels
-    newest = resolve(requirements_of(["lessons", "nbval"]), "3.13", platform)
+    newest = resolve(requirements_of(["lessons", "nbval"]), NEWEST, platform)
     assert newest.returncode == 0, newest.stderr
-    done = resolve(newest.stdout.splitlines(), "3.13", platform, *ONLY_WHEELS)
+    done = resolve(newest.stdout.splitlines(), NEWEST, platform, *ONLY_WHEELS)
     assert done.returncode == 0, done.stderr
 
 
 @pytest.mark.slow
 def test_a_missing_wheel_is_noticed():
-    assert resolve(["automerge==1.0.0rc1"], "3.12", PLATFORMS[0], *ONLY_WHEELS).returncode == 0
-    assert resolve(["automerge==1.0.0rc1"], "3.13", PLATFORMS[0], *ONLY_WHEELS).returncode != 0
+    assert resolve(["matplotlib==3.10.8"], "3.14", PLATFORMS[0], *ONLY_WHEELS).returncode == 0
+    assert resolve(["matplotlib==3.10.8"], "3.15", PLATFORMS[0], *ONLY_WHEELS).returncode != 0
 
 
 def test_these_are_the_versions_that_the_readme_names():
-    assert f"Python {PYTHONS[0]} to {PYTHONS[-1]}" in README.read_text(encoding="utf-8")
+    assert f"Python {NEWEST} or {OLDEST}" in README.read_text(encoding="utf-8")
 
 
-def test_the_oldest_python_leaves_out_no_library():
-    assert left_out(python_version=PYTHONS[0]) == set()
+def test_no_version_of_python_leaves_out_a_library_and_so_its_tests():
+    assert [asked for asked in requirements_of(GROUPS) if re.search("python_(full_)?version", asked)] == []
 
 
 @pytest.mark.slow
-@pytest.mark.skipif(not shutil.which("micromamba"), reason="micromamba is missing, which installs the newest Python")
-def test_a_fresh_clone_works_on_the_newest_python_and_each_command_adds_only_what_it_needs(tmp_path, monkeypatch):
+def test_a_fresh_clone_works_on_the_oldest_python_and_each_command_adds_only_what_it_needs(tmp_path, monkeypatch):
     monkeypatch.setenv("JUPYTER_DATA_DIR", str(tmp_path / "signatures"))
     monkeypatch.setenv("PIP_ONLY_BINARY", ":all:")  # as if there were no compiler
-    create = ["micromamba", "create", "--yes", "--quiet", "--override-channels", "--channel", "conda-forge"]
-    subprocess.run([*create, "--prefix", tmp_path / "newest", f"python={PYTHONS[-1]}"], check=True)
     clone = committed(tmp_path / "clone")
     environment = clone / ".venv"
 
-    make("lab", f"PYTHON={tmp_path / 'newest/bin/python'}", "ARGS=--version", folder=clone)
-    assert (clone / ".venv/lib" / f"python{PYTHONS[-1]}").exists()
+    make("lab", f"PYTHON={oldest_python(tmp_path / 'oldest')}", "ARGS=--version", folder=clone)
+    assert (clone / ".venv/lib" / f"python{OLDEST}").exists()
     assert set(installed_in(environment)).isdisjoint({"nbval", "pytest", "playwright", "mypy"})
 
     make(".venv/.installed-nbval", folder=clone)
@@ -103,6 +99,5 @@ def test_a_fresh_clone_works_on_the_newest_python_and_each_command_adds_only_wha
         "tests/widgets/exercises/test_hints.py tests/widgets/exercises/test_true_hints.py tests/cli/test_packages.py"
     )
     make("test", f"ARGS=-m 'slow or not slow' {paths}", folder=clone)
-    missing = {*map(distribution, TEST)} - set(installed_in(environment))
-    assert missing == left_out(python_version=PYTHONS[-1])
-    assert not_as_listed(environment, python_full_version=f"{PYTHONS[-1]}.0") == set()
+    assert {*map(distribution, TEST)} <= set(installed_in(environment))
+    assert not_as_listed(environment, python_full_version=f"{OLDEST}.0") == set()

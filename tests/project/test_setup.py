@@ -5,6 +5,7 @@ from __future__ import annotations
 import ast
 import gc
 import importlib.metadata
+import json
 import os
 import re
 import shlex
@@ -21,6 +22,7 @@ import crdtviz
 from tests import FIGURES, PROJECT, REPOSITORY, mark
 from tests.benchmarks import benchmark, course_memory, faults, open_lessons, visits
 from tests.cases import everyday, slow
+from tests.project.pythons import NEWEST, OLDEST
 from tests.project.repository import files, make
 from tests.project.requirements import DEPENDENCIES, RUNTIME, TEST, conda, distribution
 
@@ -28,7 +30,7 @@ PUBLISHED = {"nexus", "xotl"}  # the tests find them, where make has put them
 BROWSER = {"pyodide", "pyodide_js"}  # Python in a browser has them
 TOP_LEVEL = {
     "notebooks", "crdtviz", "tests", "binder", "tools", "docs", "environment.yml", "pyproject.toml", "Makefile",
-    "README.md", "CONTRIBUTING.md", "LICENSE", "CHANGELOG.md", ".ci",
+    "README.md", "CONTRIBUTING.md", "LICENSE", "CHANGELOG.md", ".ci", "package.json", "package-lock.json",
 }  # fmt: skip
 
 
@@ -52,9 +54,15 @@ def test_the_tools_of_the_web_site_are_not_in_the_way_of_jupyterlab():
     assert not (extensions / "@jupyterlite").exists()
 
 
-@pytest.mark.parametrize("path", ["environment.yml", "binder/environment.yml"])
-def test_both_ask_for_python_3_12(path):
-    assert conda(path)[0] == ["python=3.12", "pip"]
+@pytest.mark.parametrize(("path", "version"), [("environment.yml", NEWEST), ("binder/environment.yml", OLDEST)])
+def test_conda_gets_the_newest_python_and_binder_the_oldest(path, version):
+    assert conda(path)[0] == [f"python={version}", "pip"]
+
+
+def test_the_lock_file_of_npm_names_no_registry():
+    packages = json.loads((REPOSITORY / "package-lock.json").read_text(encoding="utf-8"))["packages"]
+    assert packages
+    assert [name for name, package in packages.items() if "resolved" in package] == []
 
 
 @pytest.mark.slow

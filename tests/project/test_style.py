@@ -1,5 +1,6 @@
 """Style, types and spelling, as tests: whoever runs `make test` needs no second command."""
 
+import os
 import subprocess
 import sys
 from importlib.metadata import version
@@ -16,7 +17,7 @@ from tools.shared.course import lesson_files
 )
 def test_style(command):
     tool = command.split()[0].removesuffix("_lib")
-    if version(tool) != pinned_versions()[tool]:
+    if version(tool) != pinned_versions()[tool] and not os.environ.get("CI"):
         pytest.skip(f"{tool} does not have the version in binder/constraints.txt, so its rules may differ")
     arguments = command.split()
     if tool != "mypy":

@@ -1,11 +1,7 @@
 """Adapters for the text of real libraries."""
 
-from contextlib import suppress
-
+import loro
 import pycrdt
-
-with suppress(ModuleNotFoundError):  # it has no wheel for the newest Python
-    import loro
 
 
 class Yjs:

@@ -1,16 +1,18 @@
 """Real text libraries: the search accepts them whatever their order, and our fixed text is that of Automerge."""
 
 import inspect
+import json
+import subprocess
+from pathlib import Path
 
 import pytest
 
 from crdtviz import Trace, verify
 from tests import says
-from tests.cases import needs
 from tests.runs.random_schedules import NAMES, at_random
 from tests.search.libraries import Loro, Yjs, YjsWithOneId
 
-LIBRARIES = [Yjs, pytest.param(Loro, marks=needs("loro"))]
+LIBRARIES = [Yjs, Loro]
 
 
 @pytest.mark.slow
@@ -36,34 +38,20 @@ def test_pycrdt_with_one_id_for_all_replicas_is_rejected():
     assert says(str(caught.value), "cannot tell the updates of a and b apart")
 
 
-def automerge_views(schedule):
-    """Yield what all replicas show after each event, with an Automerge list as the text."""
-    from automerge.core import ROOT, Document, ObjType, ScalarType
-
-    start = Document(b"start")
-    with start.transaction() as transaction:
-        letters = transaction.put_object(ROOT, "text", ObjType.List)
-    documents = {name: start.fork() for name in NAMES}
-    for name, document in documents.items():
-        document.set_actor(name.encode())
-    for kind, name, *rest in schedule:
-        if kind == "merge":
-            documents[rest[0]].merge(documents[name])
-        else:
-            with documents[name].transaction() as transaction:
-                if kind == "insert":
-                    transaction.insert(letters, rest[0], ScalarType.Str, rest[1])
-                else:
-                    transaction.delete(letters, rest[0])
-        values = [document.values(letters) for document in documents.values()]
-        yield ["".join(letter for (_, letter), _ in text) for text in values]
+def _automerge_views(schedules):
+    """For each schedule and each of its events, what all replicas show if their text is that of Automerge."""
+    command = ["node", Path(__file__).with_name("automerge.mjs")]
+    given = json.dumps({"names": NAMES, "schedules": schedules})
+    done = subprocess.run(command, input=given, capture_output=True, text=True)
+    assert done.returncode == 0, f"{done.stderr}\n`make test-all` installs Automerge."
+    return json.loads(done.stdout)
 
 
 @pytest.mark.slow
-@needs("automerge")
+@pytest.mark.everyday
 def test_our_fixed_text_is_that_of_automerge_after_every_step():
-    for seed in range(300):
-        schedule = [*at_random("text", 25, seed)]
+    schedules = [list(at_random("text", 25, seed)) for seed in range(300)]
+    for schedule, theirs in zip(schedules, _automerge_views(schedules), strict=True):
         trace = Trace("text", "fixed", schedule, NAMES)
-        for k, views in enumerate(automerge_views(schedule), 1):
-            assert ["".join(view) for view in trace.views(k)] == views, schedule[:k]
+        for k in range(1, len(schedule) + 1):
+            assert ["".join(view) for view in trace.views(k)] == theirs[k - 1], schedule[:k]

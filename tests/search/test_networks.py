@@ -11,7 +11,6 @@ from crdtviz.cli.entry import main
 from crdtviz.records.cases import answers
 from crdtviz.types import find, name_of_type
 from tests import says
-from tests.cases import needs
 from tests.runs.random_histories import random_history
 from tests.runs.random_schedules import NAMES
 from tests.search.corpus import example
@@ -225,11 +224,8 @@ def shown_by_pycrdt(inserts, order):
     return str(writer["text"]), str(reader["text"])
 
 
-faulty_pycrdt = pytest.mark.skipif(pycrdt.__version__ != "0.14.13", reason="the fault is known in pycrdt 0.14.13")
-
-
+# These two tests show a fault of pycrdt 0.14.13. Delete them when a newer version has fixed it.
 @pytest.mark.slow
-@faulty_pycrdt
 def test_the_search_finds_a_fault_in_pycrdt_that_happens_without_our_code():
     found = seek("text:reordered", PycrdtUpdates)
     assert [event[:2] for event in found.schedule] == [
@@ -243,7 +239,6 @@ def test_the_search_finds_a_fault_in_pycrdt_that_happens_without_our_code():
     assert written != read and says(found.result, f"b shows {read}. Should be: {written}.")
 
 
-@faulty_pycrdt
 def test_pycrdt_hides_a_letter_if_three_updates_arrive_in_reverse_order_until_the_next_one_arrives():
     """Its updates should be applicable in any order: https://docs.yjs.dev/api/document-updates"""
     inserts = [(0, "x"), (1, "y"), (1, "z"), (0, "u")]
@@ -252,13 +247,11 @@ def test_pycrdt_hides_a_letter_if_three_updates_arrive_in_reverse_order_until_th
 
 
 @pytest.mark.slow
-@needs("loro")
 def test_the_updates_of_loro_pass_on_the_hardest_network():
     assert "once or more, and out of causal order" in verify("text:repeated:reordered", LoroUpdates).note
 
 
 @pytest.mark.slow
-@needs("loro")
 @pytest.mark.parametrize("network", NETWORKS[:-1])
 def test_the_updates_of_loro_pass_on_the_milder_networks(network, small_search):
     assert "needs" not in verify(f"text{network}", LoroUpdates).note
