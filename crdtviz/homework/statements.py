@@ -1,7 +1,5 @@
 """Run a student's file or notebook, one statement at a time."""
 
-from __future__ import annotations
-
 import ast
 import sys
 from collections.abc import Iterator
@@ -19,8 +17,6 @@ from .line_limit import Guard, Stopped
 
 IMPORTS, DEFINITIONS = (ast.Import, ast.ImportFrom), (ast.FunctionDef, ast.ClassDef, ast.Assign, ast.AnnAssign)
 BLOCKS = ast.If, ast.For, ast.While, ast.With, ast.Try
-ANNOTATED = ast.FunctionDef, ast.ClassDef, ast.AnnAssign
-UNEVALUATED = annotations.compiler_flag  # for a second try: annotations may name what does not exist
 
 
 def sources(file: Path) -> Iterator[Path]:
@@ -69,12 +65,7 @@ def run(file: Path, guard: Guard, definitions: Definitions) -> Loaded:
     def execute(statement: ast.stmt, source: Path) -> None:
         guard.enter(_place(statement, source))
         code = ast.Module([statement], [])
-        try:
-            exec(compile(code, source, "exec", dont_inherit=True), vars(module))
-        except (NameError, TypeError, AttributeError):
-            if not isinstance(statement, ANNOTATED):
-                raise
-            exec(compile(code, source, "exec", UNEVALUATED), vars(module))
+        exec(compile(code, source, "exec"), vars(module))
 
     try:
         for source in sources(file):
