@@ -1,7 +1,5 @@
 """The base class of the widgets, which closes them when their cell runs again, and messages as HTML."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 from typing import Any
@@ -58,6 +56,9 @@ STYLE = SHEETS["panel"]
 AGAIN = Markup(PAGES.get_template("panel.html").render(panel_style=Markup(STYLE)))
 
 
+type _Panels = list[Panel]  # traitlets reads the annotations of a class before that class exists
+
+
 class Panel(w.VBox):
     """A box of widgets that is closed when its cell runs again. The kernel would keep it, although no page shows it.
 
@@ -65,7 +66,7 @@ class Panel(w.VBox):
     """
 
     below: Result | None = None
-    made: dict[tuple[str, str], list[Panel]] = {}  # by cell and run
+    made: dict[tuple[str, str], _Panels] = {}  # by cell and run
     kept: dict[str, list] = {}  # by cell: the `keeps` of its previous run's panels
     keeps: Any = None
     former: Any = None
