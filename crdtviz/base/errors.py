@@ -1,7 +1,5 @@
 """Check what users give: text, numbers, lists and names. Every error is a ScheduleError."""
 
-from __future__ import annotations
-
 import os
 import sys
 import warnings

@@ -1,7 +1,5 @@
 """Text that has a kind, so that code can choose or drop a message without depending on its wording."""
 
-from __future__ import annotations
-
 from typing import Self
 
 

@@ -1,7 +1,5 @@
 """Write values, lists and numbers as text: for messages, verdicts and pictures."""
 
-from __future__ import annotations
-
 import json
 import re
 import unicodedata

@@ -1,7 +1,5 @@
 """Tell the course's own lessons from other notebooks of the same name, in a clone, a ZIP file or a wheel."""
 
-from __future__ import annotations
-
 from hashlib import sha256
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """What each command does. A function `do_…` gets the parsed options, and returns its output and exit status."""
 
-from __future__ import annotations
-
 import argparse
 import json
 import os

@@ -4,8 +4,6 @@ Exit status: 0; 1 if `check` finds a mistake; 2 for invalid input or a missing p
 for each bad event; 130 after Ctrl+C.
 """
 
-from __future__ import annotations
-
 import argparse
 import sys
 

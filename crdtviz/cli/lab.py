@@ -1,7 +1,5 @@
 """Open the lessons in JupyterLab, from a clone or from an installed package."""
 
-from __future__ import annotations
-
 import os
 import shutil
 from collections.abc import Iterator

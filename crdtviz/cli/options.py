@@ -1,7 +1,5 @@
 """The commands, and the flags of each."""
 
-from __future__ import annotations
-
 import argparse
 from pathlib import Path
 from typing import Any, NoReturn

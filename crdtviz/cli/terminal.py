@@ -1,7 +1,5 @@
 """Write to the terminal: one line for an error or a warning, and a line that shows how far a hunt has come."""
 
-from __future__ import annotations
-
 import os
 import sys
 import warnings

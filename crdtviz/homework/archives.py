@@ -1,7 +1,5 @@
 """Unpack zip and tar archives that anybody may have made: within limits, without links, and only into one folder."""
 
-from __future__ import annotations
-
 import lzma
 import os
 import re

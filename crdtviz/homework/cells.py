@@ -1,7 +1,5 @@
 """Read the code cells of a notebook as plain Python. IPython is not needed, so marks are the same without it."""
 
-from __future__ import annotations
-
 import ast
 import json
 import re
@@ -65,6 +63,6 @@ def _first_error(lines: list[str]) -> int | None:
     except SyntaxError as error:
         if error.lineno:
             return min(error.lineno, len(lines)) - 1
-    except (ValueError, RecursionError, MemoryError):
+    except ValueError, RecursionError, MemoryError:
         pass
     return None

@@ -4,8 +4,6 @@ A sentence that says so is called a doubt. It is one of the remarks of a result,
 The rules for these choices are in docs/marking.md.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Sequence
 from pathlib import Path
 from tempfile import TemporaryDirectory

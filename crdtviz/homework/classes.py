@@ -1,7 +1,5 @@
 """Choose the class to mark among those that a student's file has defined."""
 
-from __future__ import annotations
-
 import inspect
 import re
 from collections.abc import Mapping
@@ -96,7 +94,7 @@ def is_empty(version: type, family: str) -> bool:
             continue
         try:
             code = unindented(inspect.getsource(getattr(version, name)))
-        except (OSError, TypeError):  # it is not written in Python
+        except OSError, TypeError:  # it is not written in Python
             return False
         if not code.startswith(f"def {name}(") or not has_only_placeholders(code, family):
             return False

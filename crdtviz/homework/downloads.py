@@ -5,8 +5,6 @@ numbers, as in `1_101_9001_set.py`, the first is read as the name of a group. Na
 not taken for those of Canvas if all begin with the same word.
 """
 
-from __future__ import annotations
-
 import os
 import re
 import shutil

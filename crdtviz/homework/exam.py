@@ -1,7 +1,5 @@
 """The schedules that homework is marked with, and what each part of them is worth."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from itertools import islice
 from random import Random

@@ -1,7 +1,5 @@
 """Explain to students what is wrong with their class, on a page of its own."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from pathlib import Path
 from shlex import quote

@@ -1,7 +1,5 @@
 """Copy the files of a submission into a folder of their own, and note where each came from or why it was left out."""
 
-from __future__ import annotations
-
 import os
 import re
 import shutil

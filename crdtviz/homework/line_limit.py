@@ -4,8 +4,6 @@ Python ends a method that runs too many lines, so the same happens in every run 
 help, a watchdog ends the process. The process notes what it is running: the next one then leaves that out.
 """
 
-from __future__ import annotations
-
 import faulthandler
 import os
 import sys

@@ -1,7 +1,5 @@
 """Mark a download of homework: each submission on a copy of its files, then a table, and a page for each student."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor, as_completed
 from pathlib import Path

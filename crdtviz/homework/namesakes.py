@@ -1,7 +1,5 @@
 """Notice rows that may belong to one student, such as those of ana.py and ana_final.py."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 from pathlib import PurePosixPath

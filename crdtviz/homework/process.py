@@ -1,7 +1,5 @@
 """Run `submission` on one file in a process of its own, and again if the student's code ends that process."""
 
-from __future__ import annotations
-
 import json
 import os
 import re

@@ -1,7 +1,5 @@
 """Find the programs among the files of a submission, the most likely first, without running any of them."""
 
-from __future__ import annotations
-
 import ast
 import re
 from pathlib import Path
@@ -82,7 +80,7 @@ def _text_in(file: Path) -> str:
         return text
     try:
         return "\n".join(sources(text, code=False).values())
-    except (ValueError, LookupError, TypeError, RecursionError):
+    except ValueError, LookupError, TypeError, RecursionError:
         return ""
 
 
@@ -117,7 +115,7 @@ def _parsed(code: str) -> ast.Module | None:
     """Return the syntax tree of some code, or None if it is not valid Python."""
     try:
         return syntax_tree(code)
-    except (SyntaxError, ValueError, RecursionError, MemoryError):
+    except SyntaxError, ValueError, RecursionError, MemoryError:
         return None
 
 
@@ -128,5 +126,5 @@ def _code_in(file: Path) -> list[str]:
         return [text]
     try:
         return list(code_cells(text).values())
-    except (ValueError, LookupError, TypeError, RecursionError):
+    except ValueError, LookupError, TypeError, RecursionError:
         return [text]

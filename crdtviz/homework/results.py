@@ -1,7 +1,5 @@
 """The folder with the marks: its tables, the names of its pages, and what an earlier run has left there."""
 
-from __future__ import annotations
-
 import csv
 import re
 from collections.abc import Collection, Iterable, Mapping, Sequence

@@ -3,8 +3,6 @@
 docs/marking.md says what this does not cover.
 """
 
-from __future__ import annotations
-
 import os
 import sys
 import sysconfig

@@ -1,7 +1,5 @@
 """Mark a version or a user's class: by the published cases, by the full search, and by random schedules."""
 
-from __future__ import annotations
-
 from math import inf
 from typing import Any
 

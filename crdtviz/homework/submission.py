@@ -1,7 +1,5 @@
 """Mark one submission. `process.py` runs this file as a process of its own."""
 
-from __future__ import annotations
-
 import json
 import os
 import sys

@@ -4,8 +4,6 @@ The sources: lib/content_zipper.rb of Canvas, mod/assign/classes/downloader.php 
 read the exports of Gradescope.
 """
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Iterable
@@ -84,7 +82,7 @@ def gradescope_students(file: Path, place: str) -> dict[str, list[Student]]:
                 Student(str(person.get(":name", "")), str(person.get(":sid") or person.get(":email", "")))
                 for person in submission[":submitters"]
             ]
-    except (yaml.YAMLError, AttributeError, KeyError, TypeError):
+    except yaml.YAMLError, AttributeError, KeyError, TypeError:
         remedy = "export the submissions again, or delete this file to mark them without names"
         raise ScheduleError(f"{place} is not a list of submissions as Gradescope writes it; {remedy}") from None
     return students

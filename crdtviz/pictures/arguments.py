@@ -4,8 +4,6 @@ A player or a walkthrough takes a recording or a schedule, and begins with `read
 finished traces, and begins with `figure_traces`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 from copy import copy
 from typing import Any, NamedTuple, Protocol, runtime_checkable

@@ -1,7 +1,5 @@
 """Pictures for slides and papers: timelines and merge graphs, drawn with matplotlib."""
 
-from __future__ import annotations
-
 from base64 import b64encode
 from pathlib import Path
 from typing import Any, Literal

@@ -1,7 +1,5 @@
 """When the messages of a run left their senders, and which of them have arrived."""
 
-from __future__ import annotations
-
 from ..runs.trace import Trace
 from ..schedules.events import Event
 

@@ -4,8 +4,6 @@ Between two calls, a replica belongs to a subclass of its version, whose methods
 call, it has its own class again. So the code of a version sees only plain objects, and its inner calls are no steps.
 """
 
-from __future__ import annotations
-
 import copy
 import inspect
 import operator

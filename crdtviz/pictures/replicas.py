@@ -1,7 +1,5 @@
 """What pictures do with real objects: they replay a recording, and refuse a replica on its own."""
 
-from __future__ import annotations
-
 from typing import Any, Protocol, runtime_checkable
 
 from ..base.errors import ScheduleError

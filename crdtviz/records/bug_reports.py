@@ -1,7 +1,5 @@
 """Public bug reports, each as a schedule."""
 
-from __future__ import annotations
-
 import re
 from typing import NamedTuple
 

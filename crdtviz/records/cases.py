@@ -1,7 +1,5 @@
 """The published cases, and the answers of a version to them."""
 
-from __future__ import annotations
-
 import json
 from importlib.resources import files
 from typing import Any, NamedTuple

@@ -1,7 +1,5 @@
 """Describe the published cases that a version fails: what each does, what it expects, and what it got."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Any, NamedTuple
 

@@ -4,8 +4,6 @@ The published rules define an answer for any state of that form, even one that n
 ScheduleError with a message that names the place, what is wrong and what would be right.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping, Sequence
 from typing import Any
 

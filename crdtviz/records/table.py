@@ -1,7 +1,5 @@
 """The table of a record: what each version answers to each of its published cases."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """Record how a run calls the rule of its version: with which arguments, and with what result."""
 
-from __future__ import annotations
-
 from typing import Any, NamedTuple
 
 from ..schedules.events import Event

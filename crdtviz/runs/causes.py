@@ -1,7 +1,5 @@
 """Find the causes of wrong screens, by running a schedule again with the fixed rule. `diagnosis.py` has an example."""
 
-from __future__ import annotations
-
 from bisect import bisect_left
 from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Sequence

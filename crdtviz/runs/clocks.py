@@ -1,7 +1,5 @@
 """Clocks that are wrong: a replica stamps other times on its events than the right ones."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Any

@@ -1,7 +1,5 @@
 """Say which operations a step delivers to an operation-based class."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 from ..types import Family, name_of_type

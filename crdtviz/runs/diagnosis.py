@@ -34,8 +34,6 @@ While no screen is wrong, these steps are hidden faults:
 - one that is not safe, if the version has done what the fixed one does until then.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from functools import partial
 from math import inf

@@ -1,7 +1,5 @@
 """Find the steps at which a rule `place` has put letters into another order than the fixed rule, RGA."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Any
 

@@ -4,8 +4,6 @@ Only states of one run are combined: two runs may use the same tag for different
 what they store. A user's class is compared only by what it shows, and a replica of it never merges its own state.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from itertools import permutations
 from typing import Any, NamedTuple

@@ -1,7 +1,5 @@
 """Step the replicas of one version through a schedule. Every run, trial and experiment does it this way."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass
 from functools import cached_property

@@ -1,7 +1,5 @@
 """List the events that can happen next."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from itertools import product
 

@@ -3,8 +3,6 @@
 Searches and pictures run each step many times. So the schedule is run once more, only for its output.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 from ..models.common import Printable

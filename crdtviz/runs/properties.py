@@ -1,7 +1,5 @@
 """The properties that a version is tested for. Each data type has its own invariant; the others are general."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Callable, Sequence
 

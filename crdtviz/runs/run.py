@@ -1,7 +1,5 @@
 """Run a version next to the fixed one, event by event, and test each step. A Trace is such a run, and so is a Trial."""
 
-from __future__ import annotations
-
 import random
 from collections.abc import Sequence
 from contextlib import ExitStack

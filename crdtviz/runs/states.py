@@ -1,7 +1,5 @@
 """Label the states of a run with letters: replicas with the same letter store the same state."""
 
-from __future__ import annotations
-
 from functools import cache
 from itertools import product
 from typing import Any

@@ -3,8 +3,6 @@
 Each of the STORAGE_LAWS takes a finished run with copies, such as a Trace, and describes the mistake or returns "".
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Sequence
 from inspect import signature
 from types import FunctionType

@@ -4,8 +4,6 @@ Real replicas share no memory: if a merge leaves two of them with the same set o
 event.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from math import inf
 from typing import Any, Self

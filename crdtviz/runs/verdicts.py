@@ -1,7 +1,5 @@
 """Put a diagnosis into words, for the phones and for printed text."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """Write what a screen shows as text, so that two different screens never read the same."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from ..base.words import series, shown, shown_item

@@ -1,7 +1,5 @@
 """A world holds all replicas. Create and copy one, find who takes part in an event, and ask a replica what it shows."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Sequence
 from typing import Any
 

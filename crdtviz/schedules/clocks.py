@@ -1,7 +1,5 @@
 """Read the text of `--clocks`, and convert its durations to the unit of a schedule's times."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping, Sequence
 from decimal import Decimal

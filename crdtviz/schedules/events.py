@@ -4,8 +4,6 @@ A schedule is a list of events. An event is a tuple: its kind, then an argument 
 data type lists for that kind, for example `("merge", source, destination)`. Each file in types/ has its own grammar.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator, Mapping
 

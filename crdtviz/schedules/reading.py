@@ -1,7 +1,5 @@
 """Read a schedule, from a list or a text, and check it against a grammar and the names of its replicas."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Mapping, Sequence
 from typing import Any

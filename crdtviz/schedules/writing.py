@@ -1,7 +1,5 @@
 """Write events: as lines that can be read again, and as sentences."""
 
-from __future__ import annotations
-
 import json
 import re
 import shlex

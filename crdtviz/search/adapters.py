@@ -1,7 +1,5 @@
 """Write a file in which users connect a class of their own, or of a package, to a data type."""
 
-from __future__ import annotations
-
 import re
 import sys
 from collections.abc import Iterator

@@ -4,8 +4,6 @@ Some advice has a kind, so that the Workshop and homework feedback can leave it 
 
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator, Sequence
 from functools import partial
 from itertools import pairwise

@@ -1,7 +1,5 @@
 """Find data that a class keeps outside its objects, where all replicas and all runs share it."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Any
 

@@ -5,8 +5,6 @@ each step of a replica and its fixed twin is run once and cached. Any class that
 random tags, because the search needs to know nothing about its data.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 
 from ..runs.run import UsersCode, blame

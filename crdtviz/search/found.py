@@ -1,7 +1,5 @@
 """The result of a hunt, and how it is described."""
 
-from __future__ import annotations
-
 from typing import Any, NamedTuple
 
 from ..base.words import amount, plain_spaces, printable, steps

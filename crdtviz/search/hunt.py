@@ -1,7 +1,5 @@
 """`hunt`: try every schedule within limits."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping, Sequence
 from functools import partial
 from typing import Any

@@ -1,7 +1,5 @@
 """The full search, which decides whether a class counts as right: for `seek`, `verify`, the Workshop and marks."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Iterator, Sequence
 from dataclasses import replace
 from math import inf

@@ -1,7 +1,5 @@
 """Load a class that the user names."""
 
-from __future__ import annotations
-
 import os
 import sys
 from collections.abc import Sequence

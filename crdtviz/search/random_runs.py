@@ -1,7 +1,5 @@
 """Uniform random schedules, the same in every run. Homework earns points for each, so they must not change."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from random import Random
 

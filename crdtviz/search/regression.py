@@ -1,7 +1,5 @@
 """Write a counterexample as a regression test for pytest."""
 
-from __future__ import annotations
-
 import json
 import re
 import sys

@@ -1,7 +1,5 @@
 """Say what a user's class relies on, after a search has found no mistake in it."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from ..base.messages import Message, combined

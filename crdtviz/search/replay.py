@@ -1,7 +1,5 @@
 """Confirm a counterexample before it is shown: it fails every time, and not only because the search made copies."""
 
-from __future__ import annotations
-
 from collections.abc import Collection
 from functools import partial
 

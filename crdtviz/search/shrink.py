@@ -1,7 +1,5 @@
 """Shorten a schedule that fails, and make it easier to follow."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Iterator, Sequence
 from itertools import count
 from typing import Any

@@ -1,7 +1,5 @@
 """Make a failing random run easy to follow: fewer events and replicas, plain names, small times."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from functools import partial
 from itertools import count, cycle, islice, product

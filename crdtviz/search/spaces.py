@@ -4,8 +4,6 @@ It answers the questions of the search: what can happen next, whether a situatio
 the same future.
 """
 
-from __future__ import annotations
-
 from collections.abc import Hashable, Sequence
 from dataclasses import dataclass, replace
 

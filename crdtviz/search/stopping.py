@@ -1,7 +1,5 @@
 """Report a search that ends early: at its time or memory limit, by an error in the class, or by an interrupt."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from typing import Any

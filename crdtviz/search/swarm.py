@@ -4,8 +4,6 @@ Each run draws its own names and clock, which kinds of events are frequent or ab
 uniform choice would seldom let one replica count to ten, or another stay silent. The same seed gives the same run.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from itertools import accumulate, cycle, islice, pairwise, permutations
 from random import Random

@@ -4,8 +4,6 @@ Unlike a Trace, a trial does not copy replicas between events. So it is many tim
 share data by mistake.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from itertools import takewhile
 from typing import NamedTuple, Self

@@ -1,7 +1,5 @@
 """Run a version and the fixed one side by side, and each step only once: the engine of a hunt."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from functools import cache, lru_cache
 from typing import Any, NamedTuple

@@ -1,7 +1,5 @@
 """Check a user's own class: before a hunt, that it can be judged at all; afterwards, that its failure is real."""
 
-from __future__ import annotations
-
 import inspect
 from collections.abc import Sequence
 from functools import partial

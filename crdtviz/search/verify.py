@@ -1,7 +1,5 @@
 """The full search as public functions: `seek` returns its result, and `verify` asserts that nothing was found."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Sequence
 
 from ..base.errors import ScheduleError

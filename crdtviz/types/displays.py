@@ -3,8 +3,6 @@
 The rest of the package handles every view as a sorted list. One value is a list with one item.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Callable
 from dataclasses import dataclass

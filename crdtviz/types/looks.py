@@ -1,7 +1,5 @@
 """The part of a data type's description that only pictures and messages need."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, field
 from typing import Any

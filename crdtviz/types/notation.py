@@ -1,7 +1,5 @@
 """How a data type writes a state in pictures: as rows of short fields, the same in a box and under a phone."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any, NamedTuple

@@ -10,8 +10,6 @@ read as a schedule, the network decides their order again. In a player with both
 for the operation-based one.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Sequence
 from functools import wraps
 from random import Random

@@ -3,8 +3,6 @@
 They also rely on the names of its events, which are those of `tombstone_gc`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Sequence
 from typing import Any, NamedTuple
 

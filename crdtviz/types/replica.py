@@ -1,7 +1,5 @@
 """The contract of a replica: what our models, and a class of your own, have to offer."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Sequence
 from typing import Any, Protocol, Self
 

@@ -1,7 +1,5 @@
 """What the roles in a grammar mean: which arguments are tried for each, and when an event with them is possible."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Iterator, Sequence
 from itertools import cycle

@@ -1,7 +1,5 @@
 """Decide how much of a class is ours, without running it, and what follows from that."""
 
-from __future__ import annotations
-
 from enum import Enum
 from inspect import isfunction, unwrap
 from typing import Any

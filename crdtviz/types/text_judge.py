@@ -24,8 +24,6 @@ Positions refer to the text of the class that is judged, but a schedule must als
 the judged text is the shorter one, an insert beyond its end appends, and a delete there does nothing.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Mapping, Sequence
 from functools import lru_cache

@@ -5,8 +5,6 @@ thread would write a signal. Here this buffer is an object that reads the clock.
 signal arrives as it does elsewhere.
 """
 
-from __future__ import annotations
-
 import signal
 import sys
 from collections.abc import Callable, Iterator

@@ -1,7 +1,5 @@
 """Copy objects of any class, and tell whether two of them behave alike."""
 
-from __future__ import annotations
-
 import sys
 from functools import lru_cache
 from io import BytesIO

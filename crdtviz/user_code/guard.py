@@ -4,8 +4,6 @@ An error counts as the user's only if it passed through their code: `record_orig
 package and of callbacks are raised as usual, and so is a Ctrl+C.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from contextlib import nullcontext
 from enum import Enum

@@ -1,7 +1,5 @@
 """The time limits for a student's code, and how code is interrupted, in any thread. `guard.guarded` applies a limit."""
 
-from __future__ import annotations
-
 import signal
 import sys
 import threading

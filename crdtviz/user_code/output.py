@@ -1,7 +1,5 @@
 """Capture what code prints or displays, in any thread."""
 
-from __future__ import annotations
-
 import builtins
 import sys
 import threading

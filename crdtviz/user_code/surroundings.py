@@ -1,7 +1,5 @@
 """Notice what a user's code takes from outside its arguments, such as the time, and stop the clock for it."""
 
-from __future__ import annotations
-
 import builtins
 import datetime
 import gc

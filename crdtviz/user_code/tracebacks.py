@@ -1,7 +1,5 @@
 """Describe an error in a user's code on one line, with the place where it was raised."""
 
-from __future__ import annotations
-
 import ast
 import linecache
 import os

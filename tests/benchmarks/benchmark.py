@@ -13,8 +13,6 @@ python -m tests.benchmarks.benchmark tabs    # what it costs to open five lesson
 python -m tests.benchmarks.benchmark timelines  # how long a timeline takes, with and without states
 """
 
-from __future__ import annotations
-
 import asyncio
 import re
 import sys

@@ -1,7 +1,5 @@
 """The memory that one student needs for all lessons: `make bench ARGS=course` writes it into docs/benchmarks.md."""
 
-from __future__ import annotations
-
 from contextlib import ExitStack
 from pathlib import Path
 from tempfile import TemporaryDirectory

@@ -1,7 +1,5 @@
 """How many wrong classes each search finds, and how fast. `make bench ARGS=faults` writes it into the manual."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from functools import partial
 from itertools import chain
@@ -93,7 +91,7 @@ def successes(search: Callable, examples: list[Example]) -> list[float]:
         version, began, accepted = example.load(), process_time(), True
         try:
             search(example.family, version)
-        except (AssertionError, ScheduleError):
+        except AssertionError, ScheduleError:
             accepted = False
         if accepted == example.right:
             seconds.append(process_time() - began)

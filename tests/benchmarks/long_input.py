@@ -1,7 +1,5 @@
 """Measure how the time to read a line grows with its length. A test cannot count the work of a regular expression."""
 
-from __future__ import annotations
-
 from time import process_time
 
 from tests.schedules.forms import PIECES, read_long_line

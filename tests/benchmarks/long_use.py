@@ -1,7 +1,5 @@
 """Whether anything piles up in long use of the lessons, the playground and a page. `make bench ARGS=long` asks that."""
 
-from __future__ import annotations
-
 import gc
 import os
 from collections.abc import Iterator

@@ -5,8 +5,6 @@ mutant that `verify` accepts gets a much longer search, and is known to be wrong
 search checks only views, so it does not notice a tombstone that is kept too long.
 """
 
-from __future__ import annotations
-
 import ast
 import subprocess
 import sys

@@ -1,7 +1,5 @@
 """What it costs to open lessons 01 to 05 in one window: `make bench ARGS=tabs` writes it into docs/benchmarks.md."""
 
-from __future__ import annotations
-
 import sys
 from pathlib import Path
 from statistics import median

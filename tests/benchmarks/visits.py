@@ -1,7 +1,5 @@
 """What a visit of the web site costs: `make bench ARGS=site` writes it into docs/benchmarks.md."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Callable
 from pathlib import Path

@@ -1,7 +1,5 @@
 """A real JupyterLab in a real Chromium, both private to the tests: see lab.py for what a page can do."""
 
-from __future__ import annotations
-
 import os
 import threading
 from contextlib import closing

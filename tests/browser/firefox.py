@@ -1,7 +1,5 @@
 """Debian's Firefox, driven by WebDriver BiDi: Playwright needs a Firefox of its own, which it would download."""
 
-from __future__ import annotations
-
 import json
 import os
 import re

@@ -1,7 +1,5 @@
 """What the browser tests do in JupyterLab, in the words of someone who uses it."""
 
-from __future__ import annotations
-
 import json
 import os
 import re

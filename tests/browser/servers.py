@@ -1,7 +1,5 @@
 """Web servers for a folder, on a free port of this computer. Each gives its address to a `with` block."""
 
-from __future__ import annotations
-
 import socket
 import subprocess
 import threading

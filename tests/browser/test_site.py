@@ -1,7 +1,5 @@
 """The web site, as a learner meets it: from its first page to a solved exercise, without a network."""
 
-from __future__ import annotations
-
 import hashlib
 import inspect
 import json

@@ -1,7 +1,5 @@
 """Whatever a student does on the web site, what they typed is in the lesson or in a copy."""
 
-from __future__ import annotations
-
 import json
 import os
 import shutil

@@ -1,7 +1,5 @@
 """A visitor of a web page, in Chromium, Firefox or WebKit, who taps and types as on a phone."""
 
-from __future__ import annotations
-
 import json
 import time
 from math import dist

@@ -1,7 +1,5 @@
 """Debian's WebKitGTK, which has Safari's engine. It runs on a virtual screen, and is driven by WebDriver."""
 
-from __future__ import annotations
-
 import json
 import os
 import subprocess

@@ -1,7 +1,5 @@
 """Find the cells of a lesson that tests rely on. If an edit has removed one, the message says so."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import nbformat

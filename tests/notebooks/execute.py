@@ -5,8 +5,6 @@ python -m tests.notebooks.execute 01 02       # two lessons, by the beginning of
 python -m tests.notebooks.execute my_02       # a notebook that is not a lesson
 """
 
-from __future__ import annotations
-
 import argparse
 import os
 import re

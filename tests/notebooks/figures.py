@@ -1,7 +1,5 @@
 """Compare the figures that a notebook stores with newly drawn ones."""
 
-from __future__ import annotations
-
 from base64 import b64decode
 from io import BytesIO
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Do the exercises of a lesson as a learner would, and print what the learner is told. exercises.ipynb uses this."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from typing import Any

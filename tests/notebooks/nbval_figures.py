@@ -1,7 +1,5 @@
 """The part of our plugin for nbval that checks the figures of a cell, and says where it could not."""
 
-from __future__ import annotations
-
 import shutil
 from pathlib import Path
 from typing import Any

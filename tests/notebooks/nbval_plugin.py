@@ -4,8 +4,6 @@ It ignores styles and scripts, and notices stripped outputs and unknown magic co
 pyproject.toml loads this plugin. A conftest.py would have to be in the learners' folder.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Generator
 from difflib import unified_diff

@@ -4,8 +4,6 @@
 matplotlib can change a figure as much as a bug does.
 """
 
-from __future__ import annotations
-
 from ast import literal_eval
 from functools import cache
 from hashlib import sha256

@@ -1,7 +1,5 @@
 """The set-up: make's commands, nothing imported that is not asked for, and a tidy top level."""
 
-from __future__ import annotations
-
 import ast
 import gc
 import importlib.metadata

@@ -10,8 +10,6 @@ and so is what stands outside functions. No file is changed: the tests are loade
 process of its own, where the tests that run its function try it, the quickest first.
 """
 
-from __future__ import annotations
-
 import ast
 import gc
 import os

@@ -3,8 +3,6 @@
 This needs only the standard library. nbdime is not used, because it also compares the HTML of pictures line by line.
 """
 
-from __future__ import annotations
-
 import json
 import sys
 from collections.abc import Iterator
@@ -41,7 +39,7 @@ def as_text(content: bytes) -> bytes:
     """Return the text of a notebook. A damaged one, such as one with a merge conflict, is returned as it is."""
     try:
         return "\n".join(_parts(json.loads(content))).encode()
-    except (ValueError, KeyError, TypeError):
+    except ValueError, KeyError, TypeError:
         return content
 
 

@@ -6,8 +6,6 @@ python -m tests.tools.pictures animation  # the animation too
 The animation is large, and git keeps each one, so record it only when its screen has changed.
 """
 
-from __future__ import annotations
-
 import argparse
 from collections.abc import Iterator
 from contextlib import chdir

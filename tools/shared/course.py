@@ -3,8 +3,6 @@
 This needs only the standard library, because `make links` and the build of a wheel run before anything is installed.
 """
 
-from __future__ import annotations
-
 import ast
 from pathlib import Path
 

@@ -3,8 +3,6 @@
 Slides and worksheets are made from it, so that no question or program is written twice.
 """
 
-from __future__ import annotations
-
 import ast
 import re
 from collections.abc import Container

@@ -4,8 +4,6 @@ python -m tools.shared.links                          # on Binder and on the pub
 python -m tools.shared.links https://hub.example.edu  # on a JupyterHub with nbgitpuller too
 """
 
-from __future__ import annotations
-
 import re
 import shutil
 import subprocess

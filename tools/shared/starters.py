@@ -1,7 +1,5 @@
 """Keep the answers to exercises from being published. A teacher who tries a rule in class writes it into the lesson."""
 
-from __future__ import annotations
-
 import ast
 import sys
 from collections.abc import Iterator

@@ -3,8 +3,6 @@
 All of it comes from this environment and from package indexes, in pinned versions: a page loads nothing from elsewhere.
 """
 
-from __future__ import annotations
-
 import json
 import re
 import shutil

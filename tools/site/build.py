@@ -5,8 +5,6 @@ python -m tools.site.build build/site
 Any web server can serve the folder, under any address.
 """
 
-from __future__ import annotations
-
 import re
 import shutil
 import sys

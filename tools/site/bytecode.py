@@ -7,8 +7,6 @@ Bytecode makes the download larger, so only the modules that a lesson imports ge
 tracebacks.
 """
 
-from __future__ import annotations
-
 import py_compile
 import site
 import sys

@@ -4,8 +4,6 @@ A browser may keep a file for a tenth of its age without asking the server. So t
 code for the build, its edition, and pages.js checks that its page is of the newest one.
 """
 
-from __future__ import annotations
-
 import re
 from hashlib import sha256
 from pathlib import Path

@@ -3,8 +3,6 @@
 python -m tools.site.handouts build/handouts
 """
 
-from __future__ import annotations
-
 import re
 import sys
 from base64 import b64decode, b64encode

@@ -1,7 +1,5 @@
 """Build the live notebooks of the web site with JupyterLite, which is JupyterLab in the browser."""
 
-from __future__ import annotations
-
 import gzip
 import json
 import os

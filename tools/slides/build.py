@@ -3,8 +3,6 @@
 python -m tools.slides.build build/slides
 """
 
-from __future__ import annotations
-
 import re
 import sys
 import tomllib

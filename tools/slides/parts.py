@@ -1,7 +1,5 @@
 """Find what a slide shows in a lesson: a section, question, exercise or test, and the text around it."""
 
-from __future__ import annotations
-
 import re
 from itertools import takewhile
 from typing import Any, NamedTuple

@@ -1,7 +1,5 @@
 """A build hook that adds the lessons to a wheel."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from runpy import run_path
 from typing import Any

@@ -4,8 +4,6 @@ python -m tools.worksheets.build build/worksheets         # with PDFs for A4, if
 python -m tools.worksheets.build build/worksheets letter  # with PDFs for US Letter
 """
 
-from __future__ import annotations
-
 import ast
 import re
 import sys

@@ -1,7 +1,5 @@
 """Print web pages into PDFs, with the Chromium, Chrome or Edge of this computer."""
 
-from __future__ import annotations
-
 import os
 import re
 import shutil

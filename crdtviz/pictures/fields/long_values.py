@@ -1,7 +1,5 @@
 """Shorten the text of a stored value, so that different values still look different."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Iterator
 from zlib import crc32

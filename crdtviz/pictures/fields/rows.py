@@ -1,7 +1,5 @@
 """The fields of any replica as rows, with a mark on what a step has changed. Timelines and phones both show them."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Collection, Iterator, Sequence
 from copy import copy

@@ -3,8 +3,6 @@
 Unlike `words.shown`, this distinguishes values that a program can confuse, such as 9 and "9".
 """
 
-from __future__ import annotations
-
 import re
 import sys
 from collections import UserDict, UserList

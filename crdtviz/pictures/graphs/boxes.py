@@ -1,7 +1,5 @@
 """What is in the box of a state: its rows of fields, and their shapes."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from itertools import groupby
 

@@ -1,7 +1,5 @@
 """Choose the words of a merge graph: labels of arrows, the step at fault, and descriptions for screen readers."""
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from ...base.words import capitalized, series

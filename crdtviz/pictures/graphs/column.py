@@ -1,7 +1,5 @@
 """What the graph of one version shows after each step: its boxes, its arrows and its fault, but not where they are."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 

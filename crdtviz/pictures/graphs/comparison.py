@@ -1,7 +1,5 @@
 """The merge graphs of several versions on one grid: where their boxes, arrows and step numbers are."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Sequence
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """The merge graph of one version as shapes, after each step. Boxes and arrows never move; only the tokens do."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from functools import lru_cache
 from importlib.util import find_spec

@@ -1,7 +1,5 @@
 """Merge graphs as networkx graphs."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from ...base.errors import ScheduleError, pick

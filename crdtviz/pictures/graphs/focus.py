@@ -1,7 +1,5 @@
 """Choose the states that a figure of a single step shows."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 

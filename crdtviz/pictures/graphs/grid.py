@@ -3,8 +3,6 @@
 Two states correspond if the same replica has them after the same step.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from itertools import product
 from typing import NamedTuple

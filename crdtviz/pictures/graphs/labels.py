@@ -1,7 +1,5 @@
 """Place words in a merge graph: at the current arrow, at the faulty one, and at the state that a replica missed."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from itertools import chain, product
 

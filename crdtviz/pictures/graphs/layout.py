@@ -4,8 +4,6 @@ An arrow has a slot of its own in every row that it passes, and moves across onl
 is why no arrow crosses a box. The tokens of replicas have their room on the top edge of a box, between its arrows.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 from itertools import combinations, pairwise

@@ -1,7 +1,5 @@
 """The legend of some merge graphs: each symbol that they have, with its meaning."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from math import ceil
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """Find the row of each state, given which states must be below it and which should be beside it."""
 
-from __future__ import annotations
-
 from collections.abc import Hashable, Iterable, Mapping, Sequence
 
 import networkx as nx

@@ -1,7 +1,5 @@
 """The different states of a run, which of them include each other, and the steps that lead from one to another."""
 
-from __future__ import annotations
-
 from collections.abc import Sized
 from functools import cached_property
 from itertools import pairwise

@@ -1,7 +1,5 @@
 """A figure with the merge graphs of some versions side by side, finished or at one step, with captions and a legend."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from ...base.words import amount

@@ -4,8 +4,6 @@ One rule holds for the labels of arrows. A label is beside its arrow only if all
 is no such spot, its number is on the arrow. Likewise, "should be here" is left out unless its own box is the nearest.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import chain, count, pairwise, product
 from math import dist, fsum, hypot, inf

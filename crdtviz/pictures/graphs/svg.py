@@ -1,7 +1,5 @@
 """Write the shapes of a merge graph as SVG inside a page. Their styles are classes of templates/plot.css."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from functools import cache
 from html import escape

@@ -3,8 +3,6 @@
 dots.html contains what follows every order of delivery; dots.css shows the one that the reader has chosen.
 """
 
-from __future__ import annotations
-
 from copy import deepcopy
 from typing import Any, NamedTuple
 

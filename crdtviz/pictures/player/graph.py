@@ -1,7 +1,5 @@
 """Merge graphs in a page: for each step of a player, and as a figure where there is no matplotlib."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Any
 

@@ -3,8 +3,6 @@
 laws.html contains the routes for several ways to merge a shopping list; laws.css shows those of the chosen one.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import NamedTuple
 

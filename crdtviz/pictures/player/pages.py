@@ -3,8 +3,6 @@
 The files are indented for readability. `shrink` and `Unindent` remove that white space from the pages.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator, Sequence
 from functools import cache

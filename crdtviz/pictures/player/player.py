@@ -1,7 +1,5 @@
 """The player: a page that steps through a schedule. page.html contains all steps; steps.css shows the chosen one."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import Any, Literal, cast

@@ -3,8 +3,6 @@
 quiz.html contains all replies; quiz.css shows the chosen one.
 """
 
-from __future__ import annotations
-
 import tomllib
 from collections.abc import Iterable, Sequence
 from functools import cache

@@ -1,7 +1,5 @@
 """The code of each version in a player: the source of its rule or its methods, and what its rule returned."""
 
-from __future__ import annotations
-
 import ast
 import inspect
 import re
@@ -251,7 +249,7 @@ def source_lines(method: Any, *, always_named: bool = False) -> list[str]:
     try:
         source = unindented(inspect.getsource(method))
         definition = ast.parse(source).body[0]
-    except (OSError, TypeError, SyntaxError):  # no such method, no file, or a lambda within a line
+    except OSError, TypeError, SyntaxError:  # no such method, no file, or a lambda within a line
         return []
     lines = source.splitlines()
     if isinstance(definition, ast.FunctionDef) and definition.body[0].lineno > definition.lineno:

@@ -1,7 +1,5 @@
 """What the replicas of one version show and store after a step."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterator, Mapping
 from typing import Any

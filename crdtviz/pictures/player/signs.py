@@ -1,7 +1,5 @@
 """What a player's timeline shows where it has no room for all words: signs, and their meanings for the legend."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Any, NamedTuple
 

@@ -1,7 +1,5 @@
 """A player or an SVG in place of a timeline figure, for notebooks in a browser that has not loaded matplotlib."""
 
-from __future__ import annotations
-
 from typing import Any, Literal
 
 from ...types.family import Versions

@@ -1,7 +1,5 @@
 """What a step sent from one replica to another, as the words between their phones."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterable, Sequence
 from typing import Any, NamedTuple

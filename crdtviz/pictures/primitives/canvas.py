@@ -1,7 +1,5 @@
 """Prepare a matplotlib figure of an exact size, and turn it into the same bytes in every run."""
 
-from __future__ import annotations
-
 from io import BytesIO
 from math import sqrt
 from typing import Any

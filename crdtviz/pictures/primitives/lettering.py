@@ -1,7 +1,5 @@
 """Choose the fonts for the texts of a figure, and replace characters that no installed font has."""
 
-from __future__ import annotations
-
 import logging
 import re
 import unicodedata

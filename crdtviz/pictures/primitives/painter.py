@@ -1,7 +1,5 @@
 """Draw the shapes of a merge graph with matplotlib."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Any
 

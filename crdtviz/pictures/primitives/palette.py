@@ -3,8 +3,6 @@
 Pillow can choose a palette itself, but its fast methods merge the pale backgrounds, which carry meaning here.
 """
 
-from __future__ import annotations
-
 from io import BytesIO
 from itertools import chain
 from math import dist

@@ -1,7 +1,5 @@
 """The three shapes that make up a merge graph, and the width of text. All sizes are in pixels."""
 
-from __future__ import annotations
-
 import re
 import unicodedata
 from collections.abc import Iterable

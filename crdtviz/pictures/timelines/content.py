@@ -1,7 +1,5 @@
 """The timeline of a schedule: a lane for each replica, a column for each event. Pages and figures both draw it."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from itertools import groupby

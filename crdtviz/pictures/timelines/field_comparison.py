@@ -1,7 +1,5 @@
 """Compare the fields of several versions with those of the first one."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 from functools import partial

@@ -1,7 +1,5 @@
 """Lay out a timeline, and draw it with matplotlib. A player draws its own, with the files in templates/."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator, Sequence
 from functools import partial
 from itertools import accumulate, chain

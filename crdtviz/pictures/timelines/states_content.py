@@ -1,7 +1,5 @@
 """What a timeline with states shows: a card for each replica that a step changes, the messages, and the causes."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from functools import cached_property
 from typing import NamedTuple

@@ -4,8 +4,6 @@ Cards are on the lanes, in columns. A long story continues in further bands, one
 text, because they run only in the gaps between columns, and on tracks between lanes.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, field
 from math import ceil

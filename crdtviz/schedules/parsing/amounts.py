@@ -1,7 +1,5 @@
 """Words and amounts, which stand for their single steps: `a inserts "Hi" at 0`, `a increments by 10`."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 from copy import copy

@@ -1,7 +1,5 @@
 """Read dates and times of day, as people and programs write them, as integers."""
 
-from __future__ import annotations
-
 import re
 from contextlib import suppress
 from datetime import datetime, timedelta, timezone

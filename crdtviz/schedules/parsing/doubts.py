@@ -4,8 +4,6 @@ A sentence can match a form by accident, as `phone pushes later` does. The rest 
 there treats "later" as a replica.
 """
 
-from __future__ import annotations
-
 import re
 from collections import Counter, defaultdict
 from collections.abc import Collection, Iterator, Mapping, Sequence

@@ -5,8 +5,6 @@ text, each line or record is understood on its own (see `phrases` and `structure
 together.
 """
 
-from __future__ import annotations
-
 import json
 import re
 import shlex
@@ -198,7 +196,7 @@ def own_lines(text: str, grammar: Grammar) -> Parsed | None:
             if linking & {*plain.split()}:
                 return None
             found = single_steps(with_counts(words, roles), grammar, len(events))
-        except (ScheduleError, KeyError):
+        except ScheduleError, KeyError:
             return None
         events += found
         numbers += [number] * len(found)

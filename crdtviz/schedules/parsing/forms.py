@@ -7,8 +7,6 @@ marks a place where a word can only be a replica, and `{1}?` one where it is mor
 not part of a form.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from enum import IntEnum

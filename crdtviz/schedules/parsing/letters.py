@@ -3,8 +3,6 @@
 Everywhere else, curly quotes become straight ones, `#` begins a comment, and white space only separates.
 """
 
-from __future__ import annotations
-
 import csv
 import re
 from collections.abc import Sequence

@@ -1,7 +1,5 @@
 """Read one line as people write it: `phone: add milk`, `sync phone tablet`, `ben reads ana's list`."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from itertools import pairwise

@@ -3,8 +3,6 @@
 No message proposes what a line may have meant: without some of its words, it would often mean something else.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 from contextlib import suppress

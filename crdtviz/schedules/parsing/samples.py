@@ -1,7 +1,5 @@
 """Examples of steps for error messages, with the names that the schedule uses."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 
 from ..events import REPLICA_ROLES, Grammar, with_common

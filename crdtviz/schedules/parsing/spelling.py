@@ -1,7 +1,5 @@
 """Notice likely mistakes in names: one replica spelled in two ways, or a replica swapped with an item."""
 
-from __future__ import annotations
-
 import unicodedata
 from collections.abc import Collection, Mapping, Sequence
 from itertools import combinations

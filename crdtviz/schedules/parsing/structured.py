@@ -1,7 +1,5 @@
 """Read a step whose parts are already separate: a JSON array, a JSON object, or a row below a header."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Mapping, Sequence
 from typing import Any

@@ -1,7 +1,5 @@
 """Find the columns of a table, or the keys of a JSON object, that hold the parts of an event."""
 
-from __future__ import annotations
-
 import csv
 import re
 from collections.abc import Mapping, Sequence

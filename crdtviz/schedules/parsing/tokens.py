@@ -3,8 +3,6 @@
 Text in quotes is one token, and nothing in it is changed. All of this takes time in proportion to the line's length.
 """
 
-from __future__ import annotations
-
 import re
 import unicodedata
 from collections.abc import Sequence

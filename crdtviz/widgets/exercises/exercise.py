@@ -1,7 +1,5 @@
 """Small exercises that are checked at once, with a hint for the first mistake."""
 
-from __future__ import annotations
-
 from collections import deque
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import suppress

@@ -1,7 +1,5 @@
 """Write the result of a search into a report: a counterexample, an error, a pass, or a limit that was reached."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Literal
 

@@ -1,7 +1,5 @@
 """Hints that fit what went wrong in a learner's rule. hints.toml has their text."""
 
-from __future__ import annotations
-
 import re
 import tomllib
 from collections.abc import Callable, Sequence

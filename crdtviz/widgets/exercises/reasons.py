@@ -1,7 +1,5 @@
 """Say in one sentence why a learner's code is not right yet."""
 
-from __future__ import annotations
-
 import re
 from difflib import get_close_matches
 

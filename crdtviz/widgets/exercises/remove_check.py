@@ -4,8 +4,6 @@ The lesson states the requirements. They are tested on problem 1, then on small 
 A dot with a high number causes a loss only after many adds, so the check also looks at the dots that a remove claims.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Iterator, Sequence
 from copy import deepcopy
 from itertools import chain, combinations, islice, product

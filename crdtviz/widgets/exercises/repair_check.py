@@ -3,8 +3,6 @@
 A class may store its data in any form. To measure it, we write a replica as text, and count the words and numbers.
 """
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Callable, Sequence

@@ -1,7 +1,5 @@
 """The result of an exercise as a page: a card with the verdict, then the counterexample, the hints and the tests."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 

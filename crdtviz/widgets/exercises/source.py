@@ -1,7 +1,5 @@
 """Show source code in a lesson, exactly as it runs."""
 
-from __future__ import annotations
-
 import ast
 import inspect
 import linecache
@@ -40,7 +38,7 @@ def _source(part: Any) -> str:
     """Return the source of a class or function. Raises ScheduleError if it has none."""
     try:
         return inspect.getsource(part)
-    except (OSError, TypeError):
+    except OSError, TypeError:
         if isinstance(part, type) and (source := _class_in_cell(part)):
             return source
     raise ScheduleError(f"{short(part)} has no source code; pass a class or function that a cell or a file defines")

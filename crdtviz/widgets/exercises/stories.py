@@ -1,7 +1,5 @@
 """Replay the story with which a lesson opens, with a learner's solution next to the broken version."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from ...pictures.player import Player

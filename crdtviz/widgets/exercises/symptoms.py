@@ -1,7 +1,5 @@
 """Run a learner's rule and read its source, to choose a hint or a remark, or to reject the rule early."""
 
-from __future__ import annotations
-
 import ast
 from collections.abc import Callable, Sequence
 from inspect import getattr_static, getsource, isfunction, signature, unwrap
@@ -72,7 +70,7 @@ def _definition(rule: Any) -> ast.FunctionDef | None:
     rule = unwrap(rule)
     try:
         statement = ast.parse(unindented(getsource(rule))).body[0]
-    except (OSError, TypeError, SyntaxError, IndexError):
+    except OSError, TypeError, SyntaxError, IndexError:
         return None
     if isinstance(statement, ast.FunctionDef) and statement.name == rule.__name__:
         return statement

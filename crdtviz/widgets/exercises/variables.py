@@ -1,7 +1,5 @@
 """Show the values that the variables of a learner's function had when it raised an error."""
 
-from __future__ import annotations
-
 from reprlib import Repr
 from traceback import FrameSummary, walk_tb
 from types import FrameType, NoneType

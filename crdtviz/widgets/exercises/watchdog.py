@@ -1,7 +1,5 @@
 """Notice that one call of a learner's code does not end, however long the whole search may take."""
 
-from __future__ import annotations
-
 import sys
 import threading
 from collections import deque

@@ -1,7 +1,5 @@
 """The Workshop: test a learner's rule or class, search for a counterexample, and give a hint that fits the mistake."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager, suppress

@@ -1,7 +1,5 @@
 """The table of lesson 05: choose what each device has reported, and see the minimum that decides a purge."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from copy import deepcopy
 from typing import Any, NamedTuple

@@ -1,7 +1,5 @@
 """The game BreakIt: tap on phones what happens next, until a screen is wrong."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from functools import partial
 from typing import Any

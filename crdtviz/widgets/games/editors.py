@@ -1,7 +1,5 @@
 """Editors: a text field for each of two replicas of a text, with the tree of its letters."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Callable, Sequence
 from time import monotonic

@@ -1,7 +1,5 @@
 """Phones as widgets: each shows its items, and a button for every event that can happen there next."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from typing import Any

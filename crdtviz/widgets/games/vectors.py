@@ -1,7 +1,5 @@
 """The game Vectors: write and merge on phones, and watch which version vector covers which."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """The one value that a playground holds. Its controls show this value, and undo goes back to an earlier one."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Any, NamedTuple
 

@@ -1,7 +1,5 @@
 """Edit the text of a schedule: rename replicas, or translate it to another data type. Comments stay."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Callable, Mapping, Sequence

@@ -1,7 +1,5 @@
 """The verdict on a user's own class. It gets a tick only if it has passed the search."""
 
-from __future__ import annotations
-
 from itertools import takewhile
 
 from ...base.errors import ScheduleError

@@ -1,7 +1,5 @@
 """Find the data types that fit a class, by its methods, or a schedule, by its events."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """The widgets of a playground, and how they are arranged. What they do is in playground.py."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Undo and redo."""
 
-from __future__ import annotations
-
 from typing import Any
 
 MOST = 500  # at most so many states are kept

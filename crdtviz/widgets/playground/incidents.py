@@ -1,7 +1,5 @@
 """Describe public bug reports: what users noticed, what happened, and a link to the report."""
 
-from __future__ import annotations
-
 from collections.abc import Container
 
 from markupsafe import Markup

@@ -1,7 +1,5 @@
 """The playground: build or paste a schedule, and see how each version of a data type handles it."""
 
-from __future__ import annotations
-
 from base64 import b64encode
 from collections.abc import Callable, Sequence
 from contextlib import suppress

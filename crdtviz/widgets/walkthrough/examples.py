@@ -1,7 +1,5 @@
 """The examples that a walkthrough offers."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 

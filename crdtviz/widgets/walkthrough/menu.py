@@ -1,7 +1,5 @@
 """The menu of next steps in a walkthrough: what it offers, and how a choice changes the text of the steps."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import replace

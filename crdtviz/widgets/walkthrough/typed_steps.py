@@ -1,7 +1,5 @@
 """Read, write and remark on the steps of a walkthrough: one line of text, with semicolons between them."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 from contextlib import suppress

@@ -1,7 +1,5 @@
 """The walkthrough: a player of the three versions, below controls for its steps and its columns."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Mapping, Sequence
 from functools import partial
