@@ -6,7 +6,7 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import suppress
 from functools import partial, wraps
 from math import inf
-from typing import Any, Self, TypeVar, cast
+from typing import Any, Self, cast
 
 from ..models.text import Text
 from ..schedules.events import Event
@@ -23,10 +23,9 @@ from .run import LONG, Run, step_number
 from .world import as_version
 
 Violation = tuple[Any, str]  # an element, and a sentence
-Function = TypeVar("Function", bound=Callable[..., Any])
 
 
-def remembered(function: Function) -> Function:
+def remembered[Function: Callable[..., Any]](function: Function) -> Function:
     """Let a function of a run be computed only once for the same other arguments, until the run grows."""
 
     @wraps(function)

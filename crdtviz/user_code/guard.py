@@ -8,12 +8,10 @@ from collections.abc import Callable, Sequence
 from contextlib import nullcontext
 from enum import Enum
 from math import inf
-from typing import Any, Generic, NamedTuple, TypeVar
+from typing import Any, NamedTuple
 
 from .limits import TooLong, at_most, now
 from .output import captured
-
-Value = TypeVar("Value")
 
 
 class Outcome(Enum):
@@ -33,7 +31,7 @@ class Case(NamedTuple):
     replicas: Sequence[str] = ()
 
 
-class Result(NamedTuple, Generic[Value]):
+class Result[Value](NamedTuple):
     """The result of `guarded`: what the call returned or, if it has `failed`, the error and its origin."""
 
     outcome: Outcome
@@ -53,7 +51,7 @@ class Result(NamedTuple, Generic[Value]):
         return self.outcome is Outcome.UNFINISHED
 
 
-def guarded(
+def guarded[Value](
     action: Callable[..., Value],
     *arguments: Any,
     seconds: float = inf,
@@ -112,7 +110,7 @@ def never_fails(test: Callable, *arguments: Any) -> bool:
     return not any(test(*arguments) for _ in range(20))
 
 
-def in_time(seconds: float, action: Callable[..., Value], *arguments: Any) -> Value:
+def in_time[Value](seconds: float, action: Callable[..., Value], *arguments: Any) -> Value:
     """Return the value of a call. Raises TimeoutError after `seconds`, and passes on the errors of the user's code."""
     result = guarded(action, *arguments, seconds=seconds)
     if result.timed_out:

@@ -74,7 +74,7 @@ def pytest_runtest_setup(item: Any) -> None:
 
 
 @pytest.hookimpl(wrapper=True)
-def pytest_runtest_call(item: Any) -> Generator[None, None, None]:
+def pytest_runtest_call(item: Any) -> Generator[None]:
     """Fail a cell if the kernel replies with an error. nbval sees only outputs, and a UsageError is just printed."""
     if not hasattr(item, "cell") or item.options["check_exception"]:
         return (yield)
@@ -95,7 +95,7 @@ def pytest_runtest_call(item: Any) -> Generator[None, None, None]:
 
 
 @pytest.hookimpl(wrapper=True, specname="pytest_runtest_call")
-def pytest_runtest_call_with_figures(item: Any) -> Generator[None, None, None]:
+def pytest_runtest_call_with_figures(item: Any) -> Generator[None]:
     """Compare the figures of a cell whenever nbval compares its other outputs."""
     if not hasattr(item, "cell"):
         return (yield)

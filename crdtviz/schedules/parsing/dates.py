@@ -2,7 +2,7 @@
 
 import re
 from contextlib import suppress
-from datetime import datetime, timedelta, timezone
+from datetime import UTC, datetime, timedelta
 
 from ...base.errors import ScheduleError
 from ...base.words import short
@@ -17,7 +17,7 @@ MOMENT = rf"(?:(?:{DAY}(?:T|,? )|{LONG} ){CLOCK}{ZONE}?|{DAY})"
 SCIENTIFIC = re.compile(r"(\d)(?:[.,](\d{1,30}))?[Ee]\+(\d\d?)", re.ASCII)  # as a spreadsheet may write a number
 GROUPED = re.compile(r"\+?[1-9]\d{0,2}\.000", re.ASCII)  # in many languages, 1.000 is a thousand
 TWO_NUMBERS = "{} can mean two numbers; write it without a point"
-EPOCH = datetime(1970, 1, 1, tzinfo=timezone.utc)
+EPOCH = datetime(1970, 1, 1, tzinfo=UTC)
 LEAP_YEAR = 1972  # in which a log without years begins
 CLASH = [{"clock", "date"}, {"clock", "s"}, {"clock", "ms"}, {"clock", "n"}, {"date", "n"}, {"date", "ms"}, {"s", "ms"}]
 
@@ -112,11 +112,11 @@ class Calendar:
         if not year:
             return self.day_without_year(int(month), int(day))
         full = int(year[0]) + 2000 * (len(year[0]) == 2)
-        return datetime(full, int(month), int(day), tzinfo=timezone.utc)
+        return datetime(full, int(month), int(day), tzinfo=UTC)
 
     def day_without_year(self, month: int, day: int) -> datetime:
         """Return the day that follows the previous date. Lines can be a little out of order, also around new year."""
-        named = datetime(LEAP_YEAR, month, day, tzinfo=timezone.utc)
+        named = datetime(LEAP_YEAR, month, day, tzinfo=UTC)
         if self.previous is None:
             return named
         year = self.previous.year
