@@ -1,5 +1,6 @@
 """Imports run one way, so a newcomer can read the package from the ground up; and the core stays cheap to import."""
 
+import inspect
 import subprocess
 import sys
 from graphlib import TopologicalSorter
@@ -61,3 +62,9 @@ def test_no_file_imports_a_file_of_tests():
     for module in tests:
         importers = graph.find_modules_that_directly_import(module)
         assert not importers, f"Move what they need from {module} into a module that is named after its job."
+
+
+def test_help_can_read_the_signature_of_every_public_function():
+    exports = [getattr(crdtviz, name) for name in crdtviz.__all__]
+    signatures = [inspect.signature(export) for export in exports if inspect.isfunction(export)]
+    assert signatures

@@ -1,6 +1,6 @@
 """Merge graphs as networkx graphs."""
 
-from typing import TYPE_CHECKING
+import networkx
 
 from ...base.errors import ScheduleError, pick
 from ...base.words import short, shown
@@ -12,9 +12,6 @@ from ..replicas import Recorded, as_trace, refuse_replicas
 from .captions import limitation
 from .grid import Grid
 from .model import StateGraph
-
-if TYPE_CHECKING:
-    import networkx
 
 
 def merge_graph(trace: Trace | Recorded, *, nodes: str = "events") -> networkx.DiGraph:
@@ -61,8 +58,6 @@ def merge_graph(trace: Trace | Recorded, *, nodes: str = "events") -> networkx.D
     trace = as_trace(trace)
     if not isinstance(trace, Trace):
         raise ScheduleError(f"merge_graph needs one Trace or Recording, not {short(trace)}; call it for each version")
-    import networkx
-
     graph = networkx.DiGraph()
     if pick(nodes, ("events", "states"), "kind of nodes") == "states":
         add_states(graph, StateGraph(trace))
