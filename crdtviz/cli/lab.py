@@ -2,8 +2,6 @@
 
 import os
 import shutil
-from collections.abc import Iterator
-from contextlib import closing, contextmanager
 from pathlib import Path
 from typing import Any
 
@@ -50,17 +48,6 @@ def _configuration() -> Any:
     return reader.config
 
 
-@contextmanager
-def _notary(config: Any) -> Iterator[Any]:
-    """Open Jupyter's store of signatures."""
-    from nbformat.sign import NotebookNotary
-
-    notary = NotebookNotary(config=config)
-    # nbformat 5.11 asks for `with notary`, which older versions do not support
-    with notary if hasattr(notary, "__enter__") else closing(notary.store):
-        yield notary
-
-
 def trust(path: Path) -> None:
     """Sign a notebook, so that JupyterLab shows its saved players before any cell has run."""
     _sign(path, _configuration())
@@ -68,17 +55,19 @@ def trust(path: Path) -> None:
 
 def _sign(path: Path, config: Any) -> None:
     from nbformat import NO_CONVERT, read
+    from nbformat.sign import NotebookNotary
 
-    with _notary(config) as notary:
+    with NotebookNotary(config=config) as notary:
         notary.sign(read(path, as_version=NO_CONVERT))
 
 
 def _is_trusted(path: Path, config: Any) -> bool:
     """Return whether a notebook is signed as it is now."""
     from nbformat.reader import reads
+    from nbformat.sign import NotebookNotary
 
     notebook = reads(path.read_text(encoding="utf-8"))
-    with _notary(config) as notary:
+    with NotebookNotary(config=config) as notary:
         try:
             return bool(notary.check_signature(notebook))
         except UnicodeError:  # JSON can contain half of a character, and then has no signature

@@ -118,7 +118,6 @@ def members(archive: Path) -> Iterator[Member]:
 def tar_members(archive: Path) -> Iterator[Member]:
     """Yield what is in a tar archive."""
     with tarfile.open(archive) as opened:
-        opened.extraction_filter = getattr(tarfile, "data_filter", None)  # Debian 12 has Python 3.11.2, which lacks it
         for info in opened:
             info.name = _usable_name(info.name)
             extract = partial(opened.extract, info, set_attrs=False)

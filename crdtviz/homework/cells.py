@@ -10,9 +10,7 @@ from threading import Lock
 IPYTHON_LINE = re.compile(r"(?P<indent>\s*)(([\w, ]+=\s*)?[%!]|\?|(pip|conda) \w|[\w.*]+\?+\s*$)")
 OTHER_LANGUAGE = re.compile(r"\s*%%(bash|sh|script|html|javascript|js|latex|markdown|svg)\b")
 
-# Threads have to take turns: they share the filters for warnings, and on some versions of Python, `ast.parse` fails
-# with a SystemError if another thread calls it too (https://github.com/python/cpython/issues/106905).
-_PARSING = Lock()
+_PARSING = Lock()  # threads have to take turns, because they share the filters for warnings
 
 
 def sources(notebook: str, *, code: bool) -> dict[int, str]:

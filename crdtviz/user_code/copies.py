@@ -1,6 +1,5 @@
 """Copy objects of any class, and tell whether two of them behave alike."""
 
-import sys
 from functools import lru_cache
 from io import BytesIO
 from pickle import Pickler, Unpickler
@@ -16,7 +15,6 @@ REMEDY = (
     "and __setstate__, which restores the object from that data"
 )
 FLATTEN = "Let __getstate__ return its data as a flat list, and let __setstate__ restore the object from that"
-DEPTH = 6000  # pickle needs five levels for each node of a tree, and a schedule has up to 1,000 steps
 
 
 class Freezer:
@@ -26,38 +24,31 @@ class Freezer:
     `object()` instances.
     """
 
+    pickler: Any = Pickler
+
     def __init__(self) -> None:
         self.places: dict[Any, int] = {}
         self.kept: list = []
-        # as classes: in Python 3.13.0 these methods cannot be set on an object (cpython#125631)
-        self.pickler = type("Freezer", (Pickler,), {"persistent_id": staticmethod(self.place)})
-        self.unpickler = type("Thawer", (Unpickler,), {"persistent_load": staticmethod(self.kept.__getitem__)})
 
     def freeze(self, held: Any) -> bytes:
         """Return an object as bytes. Raises TypeError if it cannot be copied."""
+        file = BytesIO()
+        pickler = self.pickler(file)
+        pickler.persistent_id = self.place
         try:
-            self.pickler(file := BytesIO(), protocol=5).dump(held)
+            pickler.dump(held)
         except RecursionError:
-            return self.freeze_deep(held)
+            raise TypeError(f"the object cannot be copied, because it is nested too deeply. {FLATTEN}") from None
         except Exception as error:
             raise TypeError(f"the object cannot be copied ({error}). {REMEDY}") from None
         return file.getvalue()
 
-    def freeze_deep(self, held: Any) -> bytes:
-        """Freeze an object that is nested too deeply for Python's usual limit, such as a tree of letters."""
-        usual = sys.getrecursionlimit()
-        if usual >= DEPTH:
-            raise TypeError(f"the object cannot be copied, because it is nested too deeply. {FLATTEN}")
-        sys.setrecursionlimit(DEPTH)
-        try:
-            return self.freeze(held)
-        finally:
-            sys.setrecursionlimit(usual)
-
     def thaw(self, frozen: bytes) -> Any:
         """Return a new object made from bytes. Raises TypeError if it cannot be restored."""
+        unpickler: Any = Unpickler(BytesIO(frozen))
+        unpickler.persistent_load = self.kept.__getitem__
         try:
-            return self.unpickler(BytesIO(frozen)).load()
+            return unpickler.load()
         except Exception as error:
             raise TypeError(f"the copy of the object cannot be restored ({error}). {REMEDY}") from error
 
@@ -80,12 +71,20 @@ class Freezer:
         return place
 
 
+class _LiteralPickler(Pickler):
+    def reducer_override(self, held: Any) -> Any:
+        """Rebuild an object from its attributes, if it is a plain one with a `__getstate__` of its own."""
+        kind: Any = type(held)
+        has_own_state = isinstance(getattr(kind, "__getstate__", None), FunctionType)
+        if not has_own_state or kind.__new__ is not object.__new__ or not hasattr(held, "__dict__"):
+            return NotImplemented
+        return object.__new__, (kind,), vars(held), None, None, set_attributes
+
+
 class LiteralFreezer(Freezer):
     """A Freezer that copies all attributes of an object, including those that its `__getstate__` leaves out."""
 
-    def __init__(self) -> None:
-        super().__init__()
-        self.pickler = type("LiteralFreezer", (self.pickler,), {"reducer_override": staticmethod(by_attributes)})
+    pickler = _LiteralPickler
 
 
 class DataFreezer(Freezer):
@@ -93,15 +92,6 @@ class DataFreezer(Freezer):
 
     def place(self, held: Any) -> int | None:
         return -1 if isinstance(held, SHARED) else super().place(held)
-
-
-def by_attributes(held: Any) -> Any:
-    """Tell pickle to rebuild an object from its attributes, if it is a plain one with a `__getstate__` of its own."""
-    kind: Any = type(held)
-    has_own_state = isinstance(getattr(kind, "__getstate__", None), FunctionType)
-    if not has_own_state or kind.__new__ is not object.__new__ or not hasattr(held, "__dict__"):
-        return NotImplemented
-    return object.__new__, (kind,), vars(held), None, None, set_attributes
 
 
 def set_attributes(held: Any, attributes: dict) -> None:

@@ -6,7 +6,6 @@ import os
 import re
 from pathlib import Path
 from traceback import FrameSummary, TracebackException, walk_tb
-from types import TracebackType
 
 from ..base.errors import OURS
 from ..base.messages import Message, combined, parts
@@ -92,24 +91,11 @@ def _users_frames(error: BaseException) -> list[FrameSummary]:
         code = entry.tb_frame.f_code
         linecache.checkcache(code.co_filename)  # the file may have been edited
         linecache.lazycache(code.co_filename, entry.tb_frame.f_globals)
-        frame = FrameSummary(code.co_filename, _line_number(entry), code.co_name)
+        frame = FrameSummary(code.co_filename, entry.tb_lineno, code.co_name)
         if place(frame):
             frames.append(frame)
         entry = entry.tb_next
     return frames
-
-
-def _line_number(entry: TracebackType) -> int:
-    """Return the line of an entry in a traceback.
-
-    An interrupt often arrives at the jump back to the start of a loop. If that has no line, the one before it counts.
-    """
-    code = entry.tb_frame.f_code
-    number = code.co_firstlineno
-    for offset, _, line in code.co_lines():
-        if line and offset <= entry.tb_lasti:
-            number = line
-    return number
 
 
 def place(frame: FrameSummary) -> str:

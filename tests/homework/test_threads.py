@@ -13,7 +13,7 @@ from tests.homework.mocks import RIGHT, lay_out, notebook
 
 @pytest.fixture
 def switching_threads():
-    """Switch threads at each garbage collection. On Python 3.11, one can happen in the middle of `ast.parse`."""
+    """Switch threads at each garbage collection. One can happen while the filters for warnings are changed."""
 
     def pause(phase, info):
         time.sleep(0.0001)

@@ -15,8 +15,9 @@ def test_a_clone_on_windows_has_the_same_bytes(tmp_path):
     assert changed == []
 
 
-def test_a_template_with_crlf_gives_the_same_page():
-    # Jinja2 3.1.2 passes the line endings of a file on, as from_string does.
+def test_a_template_with_crlf_gives_the_same_page(tmp_path):
     source = "<p>\\\n  <b>milk</b>\n</p>"
-    with_lf, with_crlf = (environment().from_string(text).render() for text in (source, source.replace("\n", "\r\n")))
-    assert with_crlf == with_lf
+    (tmp_path / "lf.html").write_text(source, newline="\n")
+    (tmp_path / "crlf.html").write_text(source, newline="\r\n")
+    templates = environment(tmp_path)
+    assert templates.get_template("crlf.html").render() == templates.get_template("lf.html").render()

@@ -2,7 +2,6 @@
 
 import cProfile
 import random
-import sys
 import time
 from pathlib import Path
 
@@ -68,10 +67,8 @@ def test_a_right_text_is_accepted(version):
 @pytest.mark.slow
 @pytest.mark.everyday
 def test_a_deep_tree_of_objects_is_copied():
-    limit = sys.getrecursionlimit()
     schedule = [*(("insert", "a", position, "x") for position in range(230)), ("merge", "a", "b")]
     assert Trace("text", subject("right_text_node_tree"), schedule, TWO).view(231, "b") == ["x" * 230]
-    assert sys.getrecursionlimit() == limit
 
 
 def test_an_object_that_is_too_deep_even_so_is_not_blamed_on_locks():

@@ -7,7 +7,7 @@ is why no arrow crosses a box. The tokens of replicas have their room on the top
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 from itertools import combinations, pairwise
-from math import fsum, inf
+from math import inf
 from typing import NamedTuple
 
 from ..primitives.shapes import LEADING, Point, Rect
@@ -335,8 +335,8 @@ def mean_x(slot: Slot, others: list[tuple[Slot, float]]) -> float:
     """Return the weighted mean x of some slots, or the x of `slot` if there are none."""
     if not others:
         return slot.x
-    total = fsum(weight for _, weight in others)  # sum rounds differently from Python 3.12 on
-    return fsum(other.x * weight for other, weight in others) / total
+    total = sum(weight for _, weight in others)
+    return sum(other.x * weight for other, weight in others) / total
 
 
 def number(row: list[Slot]) -> None:
@@ -347,7 +347,7 @@ def number(row: list[Slot]) -> None:
 
 def needed_width(row: list[Slot]) -> float:
     """Return the least width of a row."""
-    return fsum(slot.width + slot.margin + GAP for slot in row) - GAP
+    return sum(slot.width + slot.margin + GAP for slot in row) - GAP
 
 
 def channel_above(row: list[Slot]) -> float:

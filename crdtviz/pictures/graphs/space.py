@@ -6,7 +6,7 @@ is no such spot, its number is on the arrow. Likewise, "should be here" is left 
 
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import chain, count, pairwise, product
-from math import dist, fsum, hypot, inf
+from math import dist, hypot, inf
 from typing import NamedTuple
 
 from ..primitives.shapes import HEAD, LEADING, Arrow, Point, Rect, Shape, Text, extent, moved, text_width
@@ -333,7 +333,7 @@ def digits(number: str) -> Rect:
 
 def length(points: Points) -> float:
     """Return the length of the line of an arrow."""
-    return fsum(dist(*line) for line in pairwise(points))
+    return sum(dist(*line) for line in pairwise(points))
 
 
 def along(points: Points) -> list[Point]:

@@ -67,7 +67,6 @@ class Unindent(Extension):
     def preprocess(self, source: str, name: str | None, filename: str | None = None) -> str:
         if name and name.endswith(".js"):
             return re.sub(r"^ *//.*\n", "", source, flags=re.MULTILINE)
-        source = source.replace("\r\n", "\n")  # older versions of Jinja2 pass on the CRLF of a file
         # with the line break inside a comment, errors still name the right line
         return re.sub(r"^ +", "", source, flags=re.MULTILINE).replace("\\\n", "{#\n#}")
 

@@ -23,7 +23,7 @@ SCREEN_DPI = 96  # pixels per inch in a page
 MARGIN = 0.05  # in inches, around a figure that had to grow
 MOST_PIXELS = 20_000_000  # a larger figure gets no palette, because that would need too much memory
 LARGEST_IMAGE = 100_000_000  # in pixels, each of which needs 4 bytes
-LONGEST_SIDE = 65_000  # in pixels; browsers and older versions of matplotlib allow little more
+LONGEST_SIDE = 65_000  # in pixels; browsers allow little more
 LOWEST_DPI = 50  # with fewer dots per inch, the text cannot be read
 MAKE_SMALLER = "use shorter names, fewer steps or fewer versions, or write an .html page"
 
