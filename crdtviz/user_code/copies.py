@@ -1,7 +1,11 @@
 """Copy objects of any class, and tell whether two of them behave alike."""
 
+import ast
+import copyreg
 from functools import lru_cache
 from io import BytesIO
+from itertools import count, repeat
+from operator import length_hint
 from pickle import Pickler, Unpickler
 from threading import Lock, RLock
 from types import FunctionType, ModuleType, NoneType
@@ -15,6 +19,24 @@ REMEDY = (
     "and __setstate__, which restores the object from that data"
 )
 FLATTEN = "Let __getstate__ return its data as a flat list, and let __setstate__ restore the object from that"
+
+
+def _reduce_count(counter: count) -> tuple:
+    """Tell pickle how to rebuild a counter. Only its `repr`, such as `count(3, 2)`, shows the next number and step."""
+    arguments = repr(counter).removeprefix("count(").removesuffix(")")
+    return count, ast.literal_eval(f"({arguments},)")
+
+
+def _reduce_repeat(repeater: repeat) -> tuple:
+    """Tell pickle how to rebuild an endless `repeat`, as in `zip(repeat(me), count())`."""
+    if length_hint(repeater, -1) != -1:  # asking for its value would use one up
+        raise TypeError("cannot pickle an 'itertools.repeat' object that ends")
+    return repeat, (next(repeater),)
+
+
+# Python cannot copy these, but classes number their tags with them. This also applies to a user's `copy.deepcopy`.
+copyreg.pickle(count, _reduce_count)
+copyreg.pickle(repeat, _reduce_repeat)
 
 
 class Freezer:

@@ -1,0 +1,104 @@
+"""A class is searched, drawn and marked like any other, whichever features of Python it uses."""
+
+import copy
+from fractions import Fraction
+from itertools import count, cycle, islice, repeat
+
+import pytest
+
+from crdtviz import Outcome, Player, Recording, Trace, hunt, load, marks, timeline
+from crdtviz.user_code.copies import Freezer
+from tests import says
+from tests.homework.marks import marks_of
+from tests.homework.mocks import RIGHT, notebook
+
+
+def _changed(before="", **replacements):
+    """The source of a right OR-Set, with some lines before it, and with some of its parts replaced."""
+    parts = {
+        "name": "class MySet:",
+        "start": "self.counter = 0",
+        "step": "self.counter += 1",
+        "tag": "self.me, self.counter))",
+        "added": "self.added = set()",
+        "merge": "merge(self, source)",
+    }
+    source = RIGHT.decode()
+    for part, text in replacements.items():
+        assert parts[part] in source
+        source = source.replace(parts[part], text)
+    return f"{before}\n{source}".encode()
+
+
+COUNTS = {"start": "self.counter = itertools.count(1)", "step": "pass", "tag": "self.me, next(self.counter)))"}
+SOURCES = {
+    "count": _changed("import itertools", **COUNTS),
+    "repeat": _changed(
+        "from itertools import count, repeat",
+        start="self.tags = zip(repeat(me), count())",
+        step="pass",
+        tag="*next(self.tags)))",
+    ),
+}
+
+
+def _loaded(source, folder):
+    (folder / "mine.py").write_bytes(source)
+    return load(f"{folder / 'mine.py'}:MySet")
+
+
+@pytest.mark.parametrize("name", SOURCES)
+def test_it_is_searched_and_recorded(name, tmp_path):
+    version = _loaded(SOURCES[name], tmp_path)
+    assert hunt("or_set", version, max_events=3).outcome is Outcome.PASSED
+
+    story = Recording("or_set", version, ["ana", "ben"])
+    ana, ben = story.replicas
+    ana.add("milk")
+    message = copy.deepcopy(ana)
+    ana.add("eggs")
+    ben.merge(message)
+    assert ben.view() == ["milk"]
+    assert "eggs" in Player(story).html()
+
+
+@pytest.mark.slow
+@pytest.mark.everyday
+def test_they_get_full_marks_in_files_and_notebooks(tmp_path, exams):
+    files = {f"{name}.py": source for name, source in SOURCES.items()}
+    files |= {f"{name}_notebook.ipynb": notebook(source) for name, source in SOURCES.items()}
+    _, rows = marks_of(tmp_path, files, lambda family: exams(family)[:40])
+    assert {name: row["total"] for name, row in rows.items()} == dict.fromkeys(files, "100")
+
+
+@pytest.mark.slow
+def test_a_count_passes_the_full_check(tmp_path):
+    assert all(part["passed"] for part in marks("or_set", _loaded(SOURCES["count"], tmp_path)))
+
+
+def test_a_count_without_the_name_of_the_replica_gets_the_same_counterexample_as_a_number(tmp_path):
+    def schedule(source):
+        same_tags = source.replace(b"self.me = me", b"self.me = ''")
+        return hunt("or_set", _loaded(same_tags, tmp_path), max_events=4).schedule
+
+    assert schedule(RIGHT)
+    assert schedule(SOURCES["count"]) == schedule(RIGHT)
+
+
+def test_a_timeline_shows_how_far_a_count_has_come(tmp_path):
+    trace = Trace("or_set", _loaded(SOURCES["count"], tmp_path), "add ana milk; add ana eggs")
+    texts = [text.get_text() for text in timeline(trace, states=True).texts]
+    assert says(" ".join(texts), "count(2) … count(3)")
+
+
+@pytest.mark.parametrize("original", [count(), count(-3, 2), count(0.5, 0.25), count(10**30), repeat(("a", 1))])
+def test_a_copy_goes_on_like_its_original(original):
+    next(original)
+    twin = Freezer().copy(original)
+    assert list(islice(twin, 3)) == list(islice(original, 3))
+
+
+@pytest.mark.parametrize("iterator", [cycle("ab"), repeat("a", 2), count(Fraction(1, 2))])
+def test_an_iterator_that_cannot_be_copied_gets_a_remedy(iterator):
+    with pytest.raises(TypeError, match="cannot be copied.*__getstate__"):
+        Freezer().copy(iterator)
