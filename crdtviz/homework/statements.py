@@ -1,8 +1,9 @@
 """Run a student's file or notebook, one statement at a time."""
 
 import ast
+import codeop
 import sys
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from pathlib import Path
 from types import ModuleType
 from typing import Any, NamedTuple
@@ -62,10 +63,12 @@ def run(file: Path, guard: Guard, definitions: Definitions) -> Loaded:
     sys.path.insert(0, str(file.parent))
     sys.path += [str(folder) for folder in file.parents[1:] if folder.is_relative_to(Path.cwd())]  # for `import src.a`
 
+    compiled: Callable = codeop.Compile()  # it applies an import from __future__ to the statements that follow
+
     def execute(statement: ast.stmt, source: Path) -> None:
         guard.enter(_place(statement, source))
         code = ast.Module([statement], [])
-        exec(compile(code, source, "exec"), vars(module))
+        exec(compiled(code, str(source), "exec"), vars(module))
 
     try:
         for source in sources(file):

@@ -29,6 +29,7 @@ from ..types.replica import World
 from ..types.roles import IMPLICIT, refusal
 from ..user_code.copies import Freezer
 from ..user_code.output import captured
+from ..user_code.signatures import signature
 from .fields.rows import FieldHistory, Snapshots, fields_in_run, snapshot
 from .graphs.drawing import MOST_STEPS
 from .player import Player
@@ -321,11 +322,11 @@ class Recording:
         """Return the arguments of a call by their roles in its event."""
         roles = [role for role in self._family.events[kind] if role not in IMPLICIT]
         roles.sort(key=lambda role: role != "source")  # a method takes its source first
-        signature = inspect.signature(getattr(self._world[me], kind))
+        parameters = signature(getattr(self._world[me], kind))
         try:
-            given = signature.bind(*arguments, **named)
+            given = parameters.bind(*arguments, **named)
         except TypeError as error:
-            raise located(where, f"{error}; call it as {kind}{signature}") from None
+            raise located(where, f"{error}; call it as {kind}{parameters}") from None
         if given.kwargs or len(given.args) != len(roles):
             raise located(where, f"this data type has other arguments; call it as {kind}({', '.join(roles)})")
         return dict(zip(roles, given.args))

@@ -4,7 +4,6 @@ Each of the STORAGE_LAWS takes a finished run with copies, such as a Trace, and 
 """
 
 from collections.abc import Callable, Iterator, Sequence
-from inspect import signature
 from types import FunctionType
 from typing import Any
 
@@ -14,6 +13,7 @@ from ..types.operations import original
 from ..user_code.copies import stored_size
 from ..user_code.guard import Case, guarded
 from ..user_code.limits import TooLong
+from ..user_code.signatures import signature
 from ..user_code.surroundings import Use, stopped_clock, uses
 from ..user_code.tracebacks import describe
 from .run import Run, UsersCode

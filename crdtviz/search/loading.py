@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from importlib import import_module
 from importlib.machinery import ModuleSpec, PathFinder, SourceFileLoader
 from importlib.util import module_from_spec, spec_from_file_location
-from inspect import isfunction, signature
+from inspect import isfunction
 from itertools import count
 from pathlib import Path
 from types import ModuleType
@@ -15,6 +15,7 @@ from typing import Any
 from ..base.errors import ScheduleError
 from ..base.words import listed, short
 from ..user_code.guard import guarded, users_call
+from ..user_code.signatures import signature
 from ..user_code.tracebacks import THEIRS, describe
 
 _folders: set[Path] = set()  # from which files were loaded

@@ -19,6 +19,7 @@ from ..types.operations import Logged, original
 from ..types.roles import IMPLICIT
 from ..user_code.copies import Freezer
 from ..user_code.guard import Case, guarded, users_call
+from ..user_code.signatures import signature
 from ..user_code.tracebacks import describe
 from .advice import IDS, IGNORED, RANDOM, SHARED, STORE, changes, clock_use, without_event
 from .class_data import shared_container
@@ -60,7 +61,7 @@ def takes(version: type, name: str, arguments: Sequence[str]) -> bool:
     """Return whether a class has a method `name` that accepts these arguments."""
     method = getattr(version, name, None)
     try:
-        inspect.signature(method).bind(None, *arguments)  # type: ignore[arg-type]
+        signature(method).bind(None, *arguments)
     except TypeError:
         return False
     except ValueError:  # no signature is known, for example because the method is written in C
@@ -132,7 +133,7 @@ def remark_on(error: BaseException, family: Family, version: type) -> str:
 def _second_argument(version: type) -> inspect.Parameter | None:
     """Return the argument that receives the names of all replicas, unless it is called `members`."""
     try:
-        _, second, *_ = inspect.signature(original(version)).parameters.values()
+        _, second, *_ = signature(original(version)).parameters.values()
     except ValueError:  # it has no second one, or is written in C
         return None
     return None if second.name == "members" else second

@@ -6,7 +6,7 @@ from itertools import count, cycle, islice, repeat
 
 import pytest
 
-from crdtviz import Outcome, Player, Recording, Trace, hunt, load, marks, timeline
+from crdtviz import Outcome, Player, Recording, ScheduleError, Trace, hunt, load, marks, timeline
 from crdtviz.user_code.copies import Freezer
 from tests import says
 from tests.homework.marks import marks_of
@@ -38,6 +38,13 @@ SOURCES = {
         start="self.tags = zip(repeat(me), count())",
         step="pass",
         tag="*next(self.tags)))",
+    ),
+    "undefined_annotation": _changed(merge="merge(self, source: Undefined)"),
+    "invalid_annotation": _changed(merge="merge(self, source: 'MySet' | None)"),
+    "future": _changed(
+        "from __future__ import annotations\nfrom dataclasses import dataclass\n"
+        "@dataclass\nclass Box:\n    next: 'Box' | None = None",
+        start="self.counter, self.box = 0, Box()",
     ),
 }
 
@@ -102,3 +109,16 @@ def test_a_copy_goes_on_like_its_original(original):
 def test_an_iterator_that_cannot_be_copied_gets_a_remedy(iterator):
     with pytest.raises(TypeError, match="cannot be copied.*__getstate__"):
         Freezer().copy(iterator)
+
+
+def test_a_rule_is_checked_whatever_its_annotations_are(tmp_path):
+    rule = "def tag(self, replica: Name, element, counter: 'int' | None) -> Tag:\n    return replica, counter\n"
+    (tmp_path / "rule.py").write_text(rule)
+    assert hunt("or_set", load(f"{tmp_path / 'rule.py'}:tag"), max_events=3).outcome is Outcome.PASSED
+
+
+def test_a_wrong_constructor_is_explained_whatever_its_annotations_are(tmp_path):
+    source = RIGHT.replace(b"me, members):", b"me: Name, added: Tags = None):")
+    source = source.replace(b"self.added = set()", b"self.added = added or set()")
+    with pytest.raises(ScheduleError, match="`added`"):
+        hunt("or_set", _loaded(source, tmp_path))

@@ -2,7 +2,7 @@
 
 import ast
 from collections.abc import Callable, Sequence
-from inspect import getattr_static, getsource, isfunction, signature, unwrap
+from inspect import getattr_static, getsource, isfunction, unwrap
 from types import NoneType
 from typing import Any
 
@@ -20,6 +20,7 @@ from ...types import Family
 from ...types.displays import NO_RETURN
 from ...types.operations import original
 from ...user_code.guard import Outcome, guarded, users_call
+from ...user_code.signatures import signature
 from .variables import as_python
 
 
