@@ -1,5 +1,6 @@
 """Write values, lists and numbers as text: for messages, verdicts and pictures."""
 
+import builtins
 import json
 import re
 import unicodedata
@@ -8,6 +9,7 @@ from contextlib import suppress
 from reprlib import recursive_repr
 from typing import Any
 
+DICTIONARIES = dict, getattr(builtins, "frozendict", dict)  # frozendict is new in Python 3.15
 RIGHT_TO_LEFT = "\u2068?([\u0590-\u08ff\ufb1d-\ufefc]+(?: [\u0590-\u08ff\ufb1d-\ufefc]+)*)\u2069?"
 HIDDEN_SPACE = re.compile(r"[^\S ]| (?= )|(?<= ) ")  # all but a single space
 SPACE_SIGNS = {"\n": "↵", "\r": "↵", "\t": "⇥"}
@@ -111,7 +113,7 @@ def printable(line: str) -> str:
 
 def shown(held: Any) -> str:
     """Return stored data as short text, always in the same order: tables as `milk: 1`, tags and dots in brackets."""
-    if isinstance(held, dict):
+    if isinstance(held, DICTIONARIES):
         entries = [f"{visible(key)}: {shown(item)}" for key, item in held.items()]
         return "{" + ", ".join(sorted(entries)) + "}" if entries else "nothing"
     if isinstance(held, tuple):

@@ -16,7 +16,8 @@ from .cells import code_cells
 from .classes import Definitions
 from .line_limit import Guard, Stopped
 
-IMPORTS, DEFINITIONS = (ast.Import, ast.ImportFrom), (ast.FunctionDef, ast.ClassDef, ast.Assign, ast.AnnAssign)
+IMPORTS = ast.Import, ast.ImportFrom
+DEFINITIONS = ast.FunctionDef, ast.ClassDef, ast.Assign, ast.AnnAssign, ast.TypeAlias
 BLOCKS = ast.If, ast.For, ast.While, ast.With, ast.Try
 
 

@@ -12,7 +12,7 @@ from numbers import Integral
 from typing import Any
 
 from ..base.errors import is_integer
-from ..base.words import short
+from ..base.words import DICTIONARIES, short
 from ..schedules.events import EVENTS
 from .text_judge import TextJudge
 
@@ -81,18 +81,18 @@ class Items:
 
     def read(self, view: Any) -> list:
         """Return a view as a sorted list. Raises TypeError if it cannot be compared."""
-        if isinstance(view, dict):
+        if isinstance(view, DICTIONARIES):
             if all(isinstance(value, self.entries) for value in view.values()):
                 view = [entry(f"{key}", f"{value}") for key, value in view.items()]
         try:
             some = view if type(view) is list else islice(view, EVENTS + 1)  # it may have no end
             items = sorted(some)
             hash((*items,))  # arrays and the like cannot be compared
-            if isinstance(view, (str, dict)) or len(items) > EVENTS:
+            if isinstance(view, (str, *DICTIONARIES)) or len(items) > EVENTS:
                 raise TypeError
         except TypeError:
             remedy = "It must return a list of the visible items"
-            if isinstance(view, dict):
+            if isinstance(view, DICTIONARIES):
                 remedy += ": for a set, such as the keys, list(…); for a map, each key with only its visible value"
             elif isinstance(view, (list, tuple, set, frozenset)):
                 remedy += ", which can be sorted and hashed, such as strings"

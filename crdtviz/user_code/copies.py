@@ -1,6 +1,7 @@
 """Copy objects of any class, and tell whether two of them behave alike."""
 
 import ast
+import builtins
 import copyreg
 from functools import lru_cache
 from io import BytesIO
@@ -9,9 +10,12 @@ from operator import length_hint
 from pickle import Pickler, Unpickler
 from threading import Lock, RLock
 from types import FunctionType, ModuleType, NoneType
-from typing import Any
+from typing import Any, TypeAliasType, TypeVar
 
-SHARED = type, FunctionType, ModuleType, type(Lock()), type(RLock()), type(lru_cache(len))
+SHARED: tuple[type, ...] = type, FunctionType, ModuleType, type(Lock()), type(RLock()), type(lru_cache(len))
+SHARED += TypeVar, TypeAliasType  # pickle finds these only if they have a global name
+if hasattr(builtins, "sentinel"):  # new in Python 3.15
+    SHARED += (builtins.sentinel,)
 # recognized first, because searches spend much of their time here
 PLAIN = {int, tuple, list, set, frozenset, dict, bool, float, bytes, NoneType}
 REMEDY = (
@@ -42,8 +46,8 @@ copyreg.pickle(repeat, _reduce_repeat)
 class Freezer:
     """A converter between objects and bytes. Objects with equal bytes behave alike.
 
-    Objects that copies may share are stored as references: strings, classes, functions, modules, locks, and plain
-    `object()` instances.
+    Objects that copies may share are stored as references: strings, classes and other types, functions, modules,
+    locks, and markers such as `object()`.
     """
 
     pickler: Any = Pickler

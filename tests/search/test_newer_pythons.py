@@ -1,12 +1,13 @@
 """A class is searched, drawn and marked like any other, whichever features of Python it uses."""
 
+import builtins
 import copy
 from fractions import Fraction
 from itertools import count, cycle, islice, repeat
 
 import pytest
 
-from crdtviz import Outcome, Player, Recording, ScheduleError, Trace, hunt, load, marks, timeline
+from crdtviz import FAMILIES, Outcome, Player, Recording, ScheduleError, Trace, hunt, load, marks, timeline
 from crdtviz.user_code.copies import Freezer
 from tests import says
 from tests.homework.marks import marks_of
@@ -45,6 +46,17 @@ SOURCES = {
         "from __future__ import annotations\nfrom dataclasses import dataclass\n"
         "@dataclass\nclass Box:\n    next: 'Box' | None = None",
         start="self.counter, self.box = 0, Box()",
+    ),
+    "alias": _changed("type Tag = tuple[str, str, int]", added="self.added = set[Tag]()"),
+    "type_parameter": _changed(
+        "class Box[T]: pass",
+        name="class MySet[T]:\n    type Tag = tuple[T, str, int]",
+        start="self.counter, self.boxes = 0, [Box[T](), Box[self.Tag]()]",
+    ),
+    "sentinel": _changed(
+        "import builtins\n_NONE = builtins.sentinel('NONE') if hasattr(builtins, 'sentinel') else object()",
+        start="self.counter, self.last = 0, _NONE",
+        step="self.counter += self.last is _NONE",
     ),
 }
 
@@ -122,3 +134,13 @@ def test_a_wrong_constructor_is_explained_whatever_its_annotations_are(tmp_path)
     source = source.replace(b"self.added = set()", b"self.added = added or set()")
     with pytest.raises(ScheduleError, match="`added`"):
         hunt("or_set", _loaded(source, tmp_path))
+
+
+def test_a_map_may_show_a_frozendict():
+    frozendict = getattr(builtins, "frozendict", dict)  # new in Python 3.15
+
+    class Frozen(FAMILIES["lww_map"].fixed):
+        def view(self):
+            return frozendict(entry.split(": ") for entry in super().view())
+
+    assert hunt("lww_map", Frozen, max_events=2).outcome is Outcome.PASSED

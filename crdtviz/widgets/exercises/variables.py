@@ -5,10 +5,10 @@ from traceback import FrameSummary, walk_tb
 from types import FrameType, NoneType
 from typing import Any
 
-from ...base.words import ADDRESS, series
+from ...base.words import ADDRESS, DICTIONARIES, series
 from ...user_code.tracebacks import place
 
-DATA = NoneType, int, float, str, tuple, list, set, frozenset, dict
+DATA = NoneType, int, float, str, tuple, list, set, frozenset, *DICTIONARIES
 
 
 def values_at(error: BaseException | None) -> str:
