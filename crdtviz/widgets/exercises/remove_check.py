@@ -28,7 +28,7 @@ from ...user_code.guard import Case, Result, guarded, users_call
 from ...user_code.tracebacks import describe, loop_line
 from .reasons import crash, endless
 from .report import TRIED, Report
-from .variables import values_at
+from .variables import noting_variables, values_at
 
 _Key = tuple[str, int]  # of a delta: who made the update, and its number there
 _Examine = Callable[[Trace], list]  # returns what is wrong in a run, or an empty list
@@ -347,7 +347,9 @@ def _failure(
         report.reason = endless("Your code does not finish", loop_line(result.error))
     elif result.failed:
         report.reason = crash(describe(result.error))
-        if values := values_at(result.error):
+        with noting_variables():
+            again = answer.run(schedule, examine)
+        if values := values_at(again.error):
             report.remarks = [values]
     else:
         report.reason, *report.remarks = result.value

@@ -21,7 +21,7 @@ from ...types.displays import NO_RETURN
 from ...types.operations import original
 from ...user_code.guard import Outcome, guarded, users_call
 from ...user_code.signatures import signature
-from .variables import as_python
+from .variables import as_python, noting_variables
 
 
 def returned(family: Family, rule: Callable, *, base: type | None = None) -> list:
@@ -175,7 +175,8 @@ def error_in(family: Family, version: type, found: Found) -> BaseException | Non
     """If a search has ended with an error, run its steps again, and return that error with its traceback."""
     if found.outcome is not Outcome.ERROR:
         return None
-    result = guarded(users_call, Trace, family, version, *found.case, seconds=5, quiet=True)
+    with noting_variables():
+        result = guarded(users_call, Trace, family, version, *found.case, seconds=5, quiet=True)
     return result.error if result.outcome is Outcome.ERROR else None
 
 

@@ -37,7 +37,7 @@ from .hints import LOOP_HINTS, hints
 from .report import TRIED, Report
 from .stories import opening_story
 from .symptoms import error_in, faults, misfit, missing_self, other_method, returned, source_of, unusual
-from .variables import values_at
+from .variables import noting_variables, values_at
 from .watchdog import Stuck, watching_class, watching_rule
 
 EXAMPLE = 10  # steps of the run that shows what the code prints, if there is no counterexample and no story
@@ -213,7 +213,7 @@ class Workshop:
 
     def judge(self, version: type) -> None:
         """Report how many cases pass, then the result of the search, with a player of the counterexample."""
-        with meanwhile([], "Running the tests …"):
+        with meanwhile([], "Running the tests …"), noting_variables():
             cases = run_cases(self.family, version)
         failing = []
         for case, result in cases:

@@ -27,6 +27,11 @@ def wrong_key(self, counter, known):
     return counter == self.vector.get(counter) + 1
 
 
+def same_name_in_a_comprehension(self):
+    name = "outside"
+    return {name: name - 1 for name in "b"} or {name: 0}
+
+
 def no_time(self, source):
     self.adds = joined(self.adds, source.adds)
     for item in source.removes:
@@ -41,7 +46,8 @@ def no_time(self, source):
         ("lww_element_set", no_time, "item = 'x'"),
         ("lww_element_set", lambda self, source: self.adds.union(source.adds), "source.adds = {}"),
         ("mv_register", lambda self: self.siblings[1][1] if self.siblings else {}, "self.siblings = [("),
-        ("mv_register", lambda self: {title: vector[0] for title, vector in self.siblings}, "self.siblings = [("),
+        ("mv_register", lambda self: {title: vector[0] for title, vector in self.siblings}, "vector = {'a': 1}"),
+        ("mv_register", same_name_in_a_comprehension, "name = 'b'"),
         ("or_set", lambda self, replica, element, counter: replica.name, "replica = 'a'"),
         ("or_set", lambda self, replica, element, counter: replica - counter, "counter = 1"),
         ("causal_context", wrong_key, "counter = 1"),
