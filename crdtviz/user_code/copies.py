@@ -12,7 +12,8 @@ from threading import Lock, RLock
 from types import FunctionType, ModuleType, NoneType
 from typing import Any, TypeAliasType, TypeVar
 
-SHARED: tuple[type, ...] = type, FunctionType, ModuleType, type(Lock()), type(RLock()), type(lru_cache(len))
+SHARED: tuple[type, ...] = type, FunctionType, ModuleType
+SHARED += Lock, type(RLock()), type(lru_cache(len))
 SHARED += TypeVar, TypeAliasType  # pickle finds these only if they have a global name
 if hasattr(builtins, "sentinel"):  # new in Python 3.15
     SHARED += (builtins.sentinel,)
