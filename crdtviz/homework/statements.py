@@ -64,12 +64,13 @@ def run(file: Path, guard: Guard, definitions: Definitions) -> Loaded:
     sys.path.insert(0, str(file.parent))
     sys.path += [str(folder) for folder in file.parents[1:] if folder.is_relative_to(Path.cwd())]  # for `import src.a`
 
-    compiled: Callable = codeop.Compile()  # it applies an import from __future__ to the statements that follow
+    # Unlike `compile`, this applies an import from __future__ to the statements that follow.
+    compile_statement: Callable = codeop.Compile()
 
     def execute(statement: ast.stmt, source: Path) -> None:
         guard.enter(_place(statement, source))
         code = ast.Module([statement], [])
-        exec(compiled(code, str(source), "exec"), vars(module))
+        exec(compile_statement(code, str(source), "exec"), vars(module))
 
     try:
         for source in sources(file):

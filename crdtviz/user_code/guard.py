@@ -110,7 +110,11 @@ def never_fails(test: Callable, *arguments: Any) -> bool:
     return not any(test(*arguments) for _ in range(20))
 
 
-def in_time[Value](seconds: float, action: Callable[..., Value], *arguments: Any) -> Value:
+def in_time[Value](
+    seconds: float,
+    action: Callable[..., Value],
+    *arguments: Any,
+) -> Value:
     """Return the value of a call. Raises TimeoutError after `seconds`, and passes on the errors of the user's code."""
     result = guarded(action, *arguments, seconds=seconds)
     if result.timed_out:

@@ -16,7 +16,7 @@ DATA = NoneType, int, float, str, tuple, list, set, frozenset, *DICTIONARIES
 
 @contextmanager
 def noting_variables() -> Iterator[None]:
-    """Note the variables of each call in an error that it raises. Afterwards, those of a comprehension are gone."""
+    """Save the local variables at the moment of each error. Those of a comprehension would be gone afterwards."""
     former = sys.gettrace()
     sys.settrace(_note)
     try:
@@ -37,7 +37,7 @@ def _note(frame: FrameType, event: str, raised: Any) -> Any:
 def values_at(error: BaseException | None) -> str:
     """Return a sentence with the variables of the learner's function in which an error was raised, or "".
 
-    The error has to have been raised while `noting_variables`.
+    The values are complete only if the error was raised inside a `noting_variables` block.
     """
     variables: dict[str, Any] = {}
     noted = getattr(error, "_variables", {})
