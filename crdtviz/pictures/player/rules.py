@@ -17,6 +17,7 @@ from ...runs.diagnosis import diagnose
 from ...runs.trace import Trace
 from ...types.operations import Logged, original
 from ...types.subclasses import Kind, kind_of
+from ...user_code.signatures import signature
 from ..primitives.shapes import shortened
 
 COLUMNS = 38  # the characters in a line, if three versions share a laptop's screen
@@ -127,7 +128,7 @@ def _call_as_text(trace: Trace, arguments: tuple) -> str:
     texts = [as_text(value) for value in arguments]
     sets = [value for value in arguments if isinstance(value, (set, frozenset))]
     if len(sets) > 1:
-        _, *names = inspect.signature(getattr(trace.family.fixed, rule)).parameters
+        _, *names = signature(getattr(trace.family.fixed, rule)).parameters
         if len(names) == len(texts):
             return ", ".join(f"{name}:\xa0{text}" for name, text in zip(names, texts))
     return f"{rule}({', '.join(texts)})"
