@@ -61,12 +61,12 @@ install_packages
 endef
 
 .DEFAULT_GOAL := help
-.PHONY: help lab test test-all eslint nbval fuzz site handouts slides worksheets links notebooks pictures bench mutants check lock clean
+.PHONY: help lab edit test test-all eslint nbval fuzz site handouts slides worksheets links notebooks pictures bench mutants check lock clean
 .PHONY: has-node stale
 
 # `make lab -- --no-browser` works too: make treats words after `--` as goals, and words with a `=` as
 # variables. Both are passed on, and these goals do nothing.
-TAKES_ARGS := lab test test-all nbval fuzz check links notebooks bench mutants lock
+TAKES_ARGS := lab edit test test-all nbval fuzz check links notebooks bench mutants lock
 ifneq (,$(filter $(TAKES_ARGS),$(firstword $(MAKECMDGOALS))))
 GOALS_AFTER := $(filter-out $(TAKES_ARGS) clean help,$(MAKECMDGOALS))
 ARGS_ALL := $(or $(ARGS),$(GOALS_AFTER) $(filter --%,$(MAKEOVERRIDES)))
@@ -86,7 +86,10 @@ help: ## Show this list
 	@echo
 	@echo "Arguments pass through: make lab ARGS=--no-browser, or make lab -- --no-browser"
 
-lab: $(LESSONS) ## Open the notebooks in JupyterLab
+lab: $(LESSONS) ## Open your copies of the lessons, in crdtviz-lessons, in JupyterLab
+	@$(IN_CLONE) $(BIN) -m crdtviz lab $(ARGS_ALL)
+
+edit: $(LESSONS) ## Open the lessons themselves, in notebooks, to change the course
 	@$(IN_CLONE) $(BIN) -m crdtviz lab notebooks $(ARGS_ALL)
 
 test: $(TESTS) ## Run the tests: unit, records, notebooks, browser
@@ -144,7 +147,7 @@ lock: ## Renew the versions in binder/constraints.txt; ARGS='--upgrade-package i
 
 clean: ## Remove the environment and all caches
 	rm -rf $(VENV) node_modules build dist test-results .pytest_cache .ruff_cache .mypy_cache .hypothesis
-	find . -name __pycache__ -type d -not -path './$(VENV)/*' -prune -exec rm -rf {} +
+	find crdtviz notebooks tests tools -name __pycache__ -type d -prune -exec rm -rf {} +
 
 has-node:
 	@found=$$(node --version 2>/dev/null) || found=missing; major=$${found%%.*}; [ "$${major#v}" -ge 26 ] 2>/dev/null || { \

@@ -1,6 +1,6 @@
 # What the lessons and nbval need, for conda users, in place of make's .venv:
 #   conda env create -f environment.yml && conda activate crdtviz
-#   crdtviz lab notebooks
+#   crdtviz lab
 name: crdtviz
 channels:
   - conda-forge

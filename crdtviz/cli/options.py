@@ -138,7 +138,7 @@ def draw_arguments(command: Parser) -> None:
 
 def lab_arguments(command: Parser) -> None:
     command.add_argument(
-        "folder", nargs="?", default="crdtviz-lessons", help="where the lessons are (default: %(default)s)"
+        "folder", nargs="?", default="crdtviz-lessons", help="where your copies are (default: %(default)s)"
     )
 
 
@@ -183,7 +183,7 @@ COMMANDS = {  # the function that carries a command out, the one that adds its a
     "lab": (
         open_lab,
         lab_arguments,
-        "copy the lessons to FOLDER, except those already there, and open them; all other arguments go to JupyterLab",
+        "open your copies of the lessons, and update those that you have not changed; other arguments go to JupyterLab",
     ),
 }
 SHARED: dict[str, dict] = {  # the arguments that several commands have

@@ -41,8 +41,8 @@ def interrupt(clone, pattern):
 
 def opens_a_lesson_with_widgets(context, clone, folder):
     make("lab", "ARGS=--version", folder=clone)
-    command = [clone / ".venv/bin/python", "-m", "crdtviz", "lab", "notebooks"]
-    with Lab(folder, command, clone / "notebooks") as server, closing(LabPage(context, server)) as page:
+    command = [clone / ".venv/bin/python", "-m", "crdtviz", "lab"]
+    with Lab(folder, command, clone / "crdtviz-lessons") as server, closing(LabPage(context, server)) as page:
         page.open("00_start_here.ipynb")
         page.run_all()
         page.notebook.get_by_role("button", name="Add milk").first.click()

@@ -1,22 +1,34 @@
-"""`crdtviz lab` signs only the unchanged lessons of the course, and a damaged file does not stop it."""
+"""`crdtviz lab` keeps the copies of the lessons up to date, never replaces work, and signs only what it has copied."""
 
-import re
 import shutil
 import subprocess
 
 import nbformat
 import pytest
 from nbformat.sign import NotebookNotary
-from nbformat.v4 import new_code_cell, new_notebook, new_output
+from nbformat.v4 import new_code_cell, new_markdown_cell, new_notebook, new_output
 
-from crdtviz.cli import checksums
-from crdtviz.cli.lab import COURSE, lay_out, trust
-from tests import says
+from crdtviz.cli.copies import lay_out
+from crdtviz.cli.lab import COURSE
+from crdtviz.cli.trust import trust
+from tests import REPOSITORY, says
 from tools.shared.course import lesson_files
 
 FIRST, SECOND = "00_start_here.ipynb", "01_lww_element_set.ipynb"
 SCRIPT = "<script>alert(1)</script>"
-DAMAGED = [b"", b'{"cells": [', b"[]", b"{}", b'{"nbformat": 4}', b"\xff\xfe{"]
+HALF_AN_EMOJI = rb'{"nbformat": 4, "nbformat_minor": 5, "cells": [], "metadata": {"title": "\ud83d"}}'
+DAMAGED = [b"", b'{"cells": [', b"[]", b"{}", b'{"nbformat": 4}', b"\xff\xfe{", b"<<<<<<< HEAD\n{}", HALF_AN_EMOJI]
+CHANGES = {
+    "code": lambda notebook: notebook.cells[0].update(source="answer = 42"),
+    "a result": lambda notebook: notebook.cells[0].outputs.append(new_output("stream", text="won")),
+    "a new cell": lambda notebook: notebook.cells.append(new_markdown_cell("My answer")),
+    "a tag": lambda notebook: notebook.cells[0].metadata.update(tags=["ask"]),
+    "the author": lambda notebook: notebook.metadata.update(authors=[{"name": "Ana"}]),
+}
+
+
+def read(path):
+    return nbformat.read(path, as_version=4)
 
 
 def write(path, page):
@@ -25,173 +37,200 @@ def write(path, page):
     nbformat.write(new_notebook(cells=[new_code_cell(id="cell", outputs=[output])]), path)
 
 
+def work_in(path, change=CHANGES["code"]):
+    """Change a trusted notebook, and save it as Jupyter does."""
+    notebook = read(path)
+    change(notebook)
+    nbformat.write(notebook, path)
+    trust(notebook)
+
+
 def is_trusted(path, **settings):
     with NotebookNotary(**settings) as notary:
-        return notary.check_signature(nbformat.read(path, as_version=4))
+        return notary.check_signature(read(path))
 
 
-def git(lessons, command, check=True):
-    author = ["-c", "user.name=test", "-c", "user.email=test@example.org"]
-    subprocess.run(["git", *author, *command.split()], cwd=lessons.parent, check=check, capture_output=True)
+def is_copy(path, source):
+    return read(path).cells == read(source / path.name).cells and is_trusted(path)
 
 
 @pytest.fixture
-def download(tmp_path, monkeypatch):
-    """The folder `notebooks` of a project without git, with two lessons."""
-    lessons = tmp_path / "project" / "notebooks"
-    lessons.mkdir(parents=True)
-    monkeypatch.setattr(checksums, "CHECKSUMS", tmp_path / "lessons.sha256")
-    checksums.CHECKSUMS.touch()
+def source(tmp_path, monkeypatch):
+    """The folder of a course with two lessons."""
+    folder = tmp_path / "notebooks"
+    folder.mkdir()
     for name in (FIRST, SECOND):
-        write(lessons / name, name)
-        checksums.record(lessons / name)
+        write(folder / name, name)
     monkeypatch.setenv("JUPYTER_DATA_DIR", str(tmp_path / "signatures"))
     monkeypatch.setenv("JUPYTER_CONFIG_DIR", str(tmp_path))
-    monkeypatch.setattr("crdtviz.cli.lab.LESSONS", lessons)
-    return lessons
+    return folder
 
 
 @pytest.fixture
-def clone(download):
-    """The same folder, with its lessons committed."""
-    for command in ("init", "add .", "commit -m lessons"):
-        git(download, command)
-    return download
+def mine(tmp_path):
+    """A student's folder."""
+    (tmp_path / "mine").mkdir()
+    return tmp_path / "mine"
+
+
+@pytest.fixture
+def start(source, mine, capsys):
+    """Lays out the course, by default in the student's folder, and returns the lines that were printed."""
+
+    def call(folder=mine):
+        lay_out([source / FIRST, source / SECOND], folder)
+        return capsys.readouterr().err.splitlines()
+
+    return call
 
 
 def test_every_lesson_of_the_course_exists():
     assert sorted(COURSE) == [path.stem for path in lesson_files()]
 
 
-def test_the_checksums_are_those_of_the_lessons():
-    assert [path.name for path in lesson_files() if not checksums.is_unchanged(path)] == [], "run `make notebooks`"
+def test_only_the_lessons_are_copied_and_signed(start, source, mine):
+    write(source / "ana.ipynb", SCRIPT)
+    assert start() == []
+    assert sorted(path.name for path in mine.iterdir()) == [FIRST, SECOND]
+    assert is_copy(mine / FIRST, source) and is_copy(mine / SECOND, source)
+    assert not is_trusted(source / "ana.ipynb")
 
 
-def test_lessons_are_copied_once_and_never_over_what_somebody_wrote(download, tmp_path):
-    mine = tmp_path / "mine"
-    lay_out(mine)
-    write(mine / FIRST, SCRIPT)
-    (mine / SECOND).unlink()
-    lay_out(mine)
-    assert SCRIPT in (mine / FIRST).read_text()
-    assert is_trusted(mine / SECOND) and not is_trusted(mine / FIRST)
+def test_starting_again_writes_no_file(start, mine):
+    start()
+    work_in(mine / FIRST)
+    before = {path: path.stat().st_mtime_ns for path in mine.iterdir()}
+    assert start() == []
+    assert {path: path.stat().st_mtime_ns for path in mine.iterdir()} == before
 
 
-@pytest.mark.parametrize("project", ["download", "clone"])
-@pytest.mark.parametrize("name", ["ana.ipynb", "01_lww_element_set_ana.ipynb", "09_homework.ipynb"])
-def test_a_submission_next_to_the_lessons_is_neither_signed_nor_copied(request, tmp_path, project, name):
-    lessons = request.getfixturevalue(project)
-    write(lessons / name, SCRIPT)
-    lay_out(lessons)
-    lay_out(tmp_path / "mine")
-    assert is_trusted(lessons / FIRST) and not is_trusted(lessons / name)
-    assert not (tmp_path / "mine" / name).exists()
+@pytest.mark.parametrize("change", CHANGES.values(), ids=CHANGES)
+def test_an_update_replaces_only_the_untouched_copy_and_names_the_other(start, source, mine, change):
+    start()
+    work_in(mine / FIRST, change)
+    work = (mine / FIRST).read_bytes()
+    for name in (FIRST, SECOND):
+        write(source / name, "a new picture")
+    (line,) = start()
+    assert says(line, f"newer … {FIRST} … rename") and SECOND not in line
+    assert (mine / FIRST).read_bytes() == work and is_copy(mine / SECOND, source)
+
+    (mine / FIRST).rename(mine / "my_answers.ipynb")
+    assert start() == []
+    assert is_copy(mine / FIRST, source) and (mine / "my_answers.ipynb").read_bytes() == work
 
 
-@pytest.mark.parametrize("project", ["download", "clone"])
-@pytest.mark.parametrize("name", [FIRST, "02_or_set.ipynb"])
-def test_a_submission_under_a_lessons_name_is_not_signed_and_neither_is_its_copy(request, tmp_path, project, name):
-    lessons = request.getfixturevalue(project)
-    write(lessons / name, SCRIPT)
-    lay_out(lessons)
-    lay_out(tmp_path / "mine")
-    assert is_trusted(lessons / SECOND) and not is_trusted(lessons / name)
+def test_work_survives_several_updates(start, source, mine):
+    start()
+    for picture in ("second", "third"):
+        write(source / FIRST, picture)
+        start()
+    assert is_copy(mine / FIRST, source)
+    work_in(mine / FIRST)
+    for picture in ("fourth", "third", "fifth"):
+        write(source / FIRST, picture)
+        assert bool(start()) == (picture != "third")
+        assert read(mine / FIRST).cells[0].source == "answer = 42"
 
 
-def test_a_submission_is_not_signed_just_because_it_was_committed(clone):
-    write(clone / FIRST, SCRIPT)
-    git(clone, "commit -a -m everything")
-    lay_out(clone)
-    assert not is_trusted(clone / FIRST)
+def test_another_kernel_and_other_line_endings_are_no_work(start, source, mine):
+    start()
+    kernel = {"kernelspec": {"name": "conda", "display_name": "Conda"}, "language_info": {"name": "python"}}
+    work_in(mine / FIRST, lambda notebook: notebook.metadata.update(kernel))
+    (mine / FIRST).write_bytes((mine / FIRST).read_bytes().replace(b"\n", b"\r\n"))
+    write(source / FIRST, "a new picture")
+    assert start() == [] and is_copy(mine / FIRST, source)
 
 
-def test_line_endings_are_no_change(download):
-    for file in (download / FIRST, checksums.CHECKSUMS):
-        file.write_bytes(file.read_bytes().replace(b"\n", b"\r\n"))
-    lay_out(download)
-    assert is_trusted(download / FIRST)
+def test_untouched_copies_are_trusted_on_another_computer(start, source, mine, tmp_path):
+    start()
+    shutil.rmtree(tmp_path / "signatures")
+    assert start() == [] and is_copy(mine / FIRST, source)
 
 
-def test_the_new_version_of_a_lesson_takes_the_place_of_the_old_one(download, tmp_path):
-    old = shutil.copytree(download, tmp_path / "old")
-    write(download / FIRST, "a new picture")
-    checksums.record(download / FIRST)
-    lay_out(old)
-    lay_out(download)
-    assert is_trusted(download / FIRST) and is_trusted(download / SECOND) and not is_trusted(old / FIRST)
+def test_a_copy_that_a_teacher_has_made_the_lesson_gets_later_updates(start, source, mine):
+    start()
+    work_in(mine / FIRST)
+    shutil.copy(mine / FIRST, source / FIRST)
+    assert start() == []
+    write(source / FIRST, "a new picture")
+    assert start() == [] and is_copy(mine / FIRST, source)
 
 
-def test_a_changed_lesson_that_was_signed_stays_trusted(clone, capsys):
-    write(clone / FIRST, "a new picture")
-    trust(clone / FIRST)  # as `make notebooks` does
-    lay_out(clone)
-    assert capsys.readouterr().err == "" and is_trusted(clone / FIRST)
-
-
-@pytest.mark.parametrize("place", ["project/notebooks", "mine"])
-def test_one_line_names_the_lessons_that_are_not_trusted_and_the_remedy(clone, tmp_path, capsys, place):
-    folder = tmp_path / place
-    folder.mkdir(exist_ok=True)
-    for name in (FIRST, SECOND, "notes.ipynb"):
-        write(folder / name, SCRIPT)
-    lay_out(folder)
+@pytest.mark.slow
+@pytest.mark.everyday
+def test_a_folder_of_release_0_15_is_updated_and_keeps_its_work(source, mine, capsys):
+    for name in COURSE[:9]:
+        shown = subprocess.run(["git", "show", f"bab5819:notebooks/{name}.ipynb"], cwd=REPOSITORY, capture_output=True)
+        if shown.returncode:
+            pytest.skip("this clone does not have that release")
+        (mine / f"{name}.ipynb").write_bytes(shown.stdout)
+        write(source / f"{name}.ipynb", "a new picture")
+    work_in(mine / FIRST)
+    work = (mine / FIRST).read_bytes()
+    lay_out(lesson_files(source), mine)
     (line,) = capsys.readouterr().err.splitlines()
+    assert says(line, f"newer … {FIRST} … rename") and (mine / FIRST).read_bytes() == work
+    assert [path.name for path in mine.iterdir() if not is_copy(path, source)] == [FIRST]
+
+
+@pytest.mark.parametrize("name", [FIRST, "ana.ipynb"])
+def test_a_file_that_someone_put_into_the_folder_is_never_signed(start, mine, name):
+    write(mine / name, SCRIPT)
+    start()
+    assert SCRIPT in (mine / name).read_text() and not is_trusted(mine / name)
+
+
+def test_one_line_names_the_copies_that_were_changed_elsewhere_and_the_remedy(start, mine):
+    start()
+    write(mine / "notes.ipynb", SCRIPT)
+    for name in (FIRST, SECOND):
+        (mine / name).write_text((mine / name).read_text().replace(name, SCRIPT))
+    (line,) = start()
     assert says(line, f"{FIRST} … {SECOND} … Trust Notebook") and "notes" not in line
+    assert not is_trusted(mine / FIRST)
+
+
+def test_the_lessons_themselves_are_signed_and_stay_as_they_are(start, source):
+    write(source / "ana.ipynb", SCRIPT)
+    before = {path: path.read_bytes() for path in source.iterdir()}
+    assert start(source / ".." / source.name) == []
+    assert {path: path.read_bytes() for path in source.iterdir()} == before
+    assert is_trusted(source / FIRST) and not is_trusted(source / "ana.ipynb")
 
 
 @pytest.mark.parametrize("file", ["jupyter_config.py", "jupyter_server_config.py", "jupyter_lab_config.py"])
-def test_lessons_are_signed_where_jupyters_configuration_says(download, tmp_path, capsys, file):
+def test_lessons_are_signed_where_jupyters_configuration_says(start, mine, tmp_path, file):
     database = str(tmp_path / "elsewhere.db")
     (tmp_path / file).write_text(f"c.NotebookNotary.db_file = {database!r}")
-    lay_out(download)
-    assert is_trusted(download / FIRST, db_file=database) and not is_trusted(download / FIRST)
-    assert capsys.readouterr().err == ""
+    assert start() == []
+    assert is_trusted(mine / FIRST, db_file=database) and not is_trusted(mine / FIRST)
 
 
-def test_lessons_are_named_if_jupyter_keeps_no_signatures(download, tmp_path, capsys):
+def test_lessons_are_named_if_jupyter_keeps_no_signatures(start, tmp_path):
     (tmp_path / "jupyter_config.json").write_text('{"NotebookNotary": {"db_file": ":memory:"}}')
-    lay_out(download)
-    (line,) = capsys.readouterr().err.splitlines()
+    (line,) = start()
     assert says(line, f"{FIRST} … {SECOND} … db_file")
 
 
-def test_a_lesson_that_cannot_be_signed_does_not_stop_the_others(clone, capsys):
-    half_an_emoji = (clone / FIRST).read_text().replace(FIRST, r"\ud83d")
-    (clone / FIRST).write_text(half_an_emoji)
-    lay_out(clone)
-    assert FIRST in capsys.readouterr().err and is_trusted(clone / SECOND)
-
-
 @pytest.mark.parametrize("content", DAMAGED)
-@pytest.mark.parametrize(("place", "remedy"), [("project/notebooks", "download"), ("mine", "this command again")])
-def test_a_damaged_lesson_gets_one_line_and_stays_as_it_is(download, tmp_path, capsys, content, place, remedy):
-    folder = tmp_path / place
-    folder.mkdir(exist_ok=True)
-    (folder / FIRST).write_bytes(content)
-    lay_out(folder)
-    (line,) = capsys.readouterr().err.splitlines()
-    assert says(line, f"{FIRST} … rename … {remedy}")
-    assert (folder / FIRST).read_bytes() == content and is_trusted(folder / SECOND)
+@pytest.mark.parametrize(("place", "remedy"), [("notebooks", "restore"), ("mine", "rename … again")])
+def test_a_damaged_file_gets_one_line_and_stays_as_it_is(start, mine, tmp_path, content, place, remedy):
+    (tmp_path / place / FIRST).write_bytes(content)
+    (line,) = start()
+    assert says(line, f"{FIRST} … {remedy}")
+    assert (tmp_path / place / FIRST).read_bytes() == content and is_trusted(mine / SECOND)
 
 
-def test_other_damaged_files_are_ignored(clone, capsys):
-    (clone / "notes.ipynb").touch()
-    (clone / "folder.ipynb").mkdir()
-    (clone / "link.ipynb").symlink_to("nowhere")
-    lay_out(clone)
-    assert capsys.readouterr().err == "" and is_trusted(clone / FIRST)
+def test_a_missing_lesson_gets_one_line_and_its_copy_stays(start, source, mine):
+    start()
+    (source / FIRST).unlink()
+    (line,) = start()
+    assert says(line, f"{FIRST} … missing") and is_trusted(mine / FIRST)
 
 
-def test_the_remedy_restores_a_lesson_with_conflict_markers(clone, capsys):
-    write(clone / FIRST, "my answer")
-    git(clone, "stash")
-    write(clone / FIRST, "an update")
-    checksums.record(clone / FIRST)
-    git(clone, "commit -a -m update")
-    git(clone, "stash pop", check=False)
-    lay_out(clone)
-    (command,) = re.findall("`git (.*)`", capsys.readouterr().err)
-    shutil.move(clone / FIRST, clone / "mine.ipynb")
-    git(clone, command)
-    lay_out(clone)
-    assert capsys.readouterr().err == "" and is_trusted(clone / FIRST)
+def test_other_damaged_files_are_ignored(start, mine):
+    (mine / "notes.ipynb").touch()
+    (mine / "folder.ipynb").mkdir()
+    (mine / "link.ipynb").symlink_to("nowhere")
+    assert start() == [] and is_trusted(mine / FIRST)

@@ -16,8 +16,7 @@ import nbformat
 from nbclient import NotebookClient
 from nbclient.exceptions import CellExecutionError
 
-from crdtviz.cli.checksums import record
-from crdtviz.cli.lab import trust
+from crdtviz.cli.trust import trust
 from crdtviz.widgets.shared.panel import WIDGET_VIEW
 from tests.notebooks.figures import figures_in
 from tests.notebooks.renderer import DRAWN_WITH, renderer_in
@@ -144,9 +143,7 @@ def main(arguments: list[str] | None = None, folder: Path = NOTEBOOKS) -> int:
             beside.write_text(after, encoding="utf-8")
             os.replace(beside, path)
         print(f"{path.name}: {'saved' if after != before else 'unchanged'}", flush=True)
-        trust(path)
-        if path in EVERY:
-            record(path)
+        trust(nbformat.reads(after, as_version=4))
     return 0
 
 

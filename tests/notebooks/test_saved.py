@@ -6,8 +6,9 @@
 import nbformat
 import pytest
 
-from crdtviz.cli.lab import lay_out
+from crdtviz.cli.copies import lay_out
 from tests.notebooks.saved import by_id, saved_playground
+from tools.shared.course import lesson_files
 from tools.shared.lessons import run
 
 
@@ -26,6 +27,6 @@ def test_its_folder_gets_the_new_lessons_and_keeps_it(tmp_path, monkeypatch):
     mine.parent.mkdir()
     nbformat.write(saved_playground(), mine)
     before = mine.read_bytes()
-    lay_out(mine.parent)
+    lay_out(lesson_files(), mine.parent)
     assert mine.read_bytes() == before
     assert {"07_counter", "08_text"} <= {path.stem for path in mine.parent.iterdir()}

@@ -127,25 +127,27 @@ def test_one_version_number():
 def test_help_lists_every_target():
     listed = re.findall(r"^  make ([\w-]+) +\S", make("help"), re.MULTILINE)
     pages = "site handouts slides worksheets links notebooks pictures"
-    assert listed == f"help lab test test-all eslint nbval fuzz {pages} bench mutants check lock clean".split()
+    assert listed == f"help lab edit test test-all eslint nbval fuzz {pages} bench mutants check lock clean".split()
     assert make() == make("help")
 
 
-def test_make_clean_keeps_the_backups_of_notebooks(tmp_path):
+def test_make_clean_keeps_students_work_and_the_backups_of_notebooks(tmp_path):
     shutil.copy(REPOSITORY / "Makefile", tmp_path)
-    backup, cache = tmp_path / "notebooks/.ipynb_checkpoints/mine-checkpoint.ipynb", tmp_path / "build/index.html"
-    for path in (backup, cache):
-        path.parent.mkdir(parents=True)
-        path.touch()
+    work = ["notebooks/.ipynb_checkpoints/mine.ipynb", "crdtviz-lessons/mine.ipynb", "crdtviz-lessons/build/notes.txt"]
+    caches = ["build/index.html", *(f"{folder}/__pycache__/a.pyc" for folder in ("crdtviz", "tests", "tools"))]
+    for name in work + caches:
+        (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)
+        (tmp_path / name).touch()
     make("clean", folder=tmp_path)
-    assert backup.exists() and not cache.exists()
+    assert [name for name in work + caches if (tmp_path / name).exists()] == work
 
 
 @pytest.mark.parametrize(
     "arguments", [["ARGS=--no-browser --port=9"], ["--", "--no-browser", "--port=9"]], ids=" ".join
 )
-def test_arguments_reach_jupyterlab(arguments):
-    (line,) = [line for line in make("-n", "lab", *arguments).splitlines() if "-m crdtviz lab notebooks" in line]
+@pytest.mark.parametrize("goal", ["lab", "edit"])
+def test_arguments_reach_jupyterlab(goal, arguments):
+    (line,) = [line for line in make("-n", goal, *arguments).splitlines() if "-m crdtviz lab" in line]
     assert line.split()[-2:] == ["--no-browser", "--port=9"] and line.count("--port") == 1
 
 
