@@ -14,13 +14,15 @@ CONSTRAINTS := binder/constraints.txt
 
 VENV := .venv
 BIN := $(VENV)/bin/python
-# The environment is set up in four stages, each of which adds to the one before and leaves a stamp file.
-LESSONS := $(VENV)/.installed
+# When make creates the environment, it writes the clone's folder into this file. It removes no other environment.
+OURS := $(VENV)/.installed
+# The packages are installed in four stages, each of which adds to the one before and leaves a stamp file.
+LESSONS := $(VENV)/.installed-lessons
 NBVAL := $(VENV)/.installed-nbval
 TESTS := $(VENV)/.installed-tests
 SITE := $(VENV)/site/.installed
-# This file exists while pip runs. If it is still there later, pip was interrupted, and a package may be incomplete.
-INSTALLING := $(VENV)/.installing
+# A stage that was interrupted leaves such a file instead, and any package may then be incomplete.
+UNFINISHED := $(VENV)/.installed-*.unfinished
 # npm writes this file when it has installed the tools in package.json.
 NODE_TOOLS := node_modules/.package-lock.json
 # The tests of a file stay in one process, so that they share its set-up.
@@ -43,26 +45,40 @@ $(PYTHON) -c 'import venv, ensurepip' 2>/dev/null || { echo "'$(PYTHON)' comes w
 install it (on Debian and Ubuntu: sudo apt install $(notdir $(PYTHON))-venv) and run make again" >&2; exit 1; }
 endef
 
-ON_INTERRUPT := trap 'echo "The installation was interrupted: run make again." >&2; exit 130' INT
-PIP := $(BIN) -m pip install --quiet --disable-pip-version-check
-# Installs the pinned versions, and tries again without pins if that fails. It is used as: $(INSTALL) ARGUMENTS
-# The pins for build tools are passed in a variable, because an old pip does not know --build-constraint.
-define INSTALL
-$(ON_INTERRUPT); \
-install_packages() { \
-  touch $(INSTALLING); \
-  PIP_BUILD_CONSTRAINT=$(CONSTRAINTS) $(PIP) --only-binary=:all: --constraint $(CONSTRAINTS) "$$@" || { \
-    echo "pip could not install the versions in $(CONSTRAINTS), so it now tries without them ..." >&2; \
-    $(PIP) --prefer-binary "$$@"; }; \
-  result=$$?; \
-  rm $(INSTALLING); \
-  return $$result; }; \
-install_packages
+# Only one make may change the environment at a time. The lock lasts as long as the shell, however that ends.
+define LOCK
+exec 9<.; \
+if $(PYTHON) -c 'import fcntl; fcntl.flock(9, fcntl.LOCK_EX | fcntl.LOCK_NB)' 2>&1 | grep -q BlockingIOError; then \
+  echo "Another make is installing into $(VENV): wait until it has finished, and run make again." >&2; exit 1; fi
 endef
+
+PIP := $(BIN) -m pip install --quiet --disable-pip-version-check
+# The pins for build tools are passed in a variable, because an old pip does not know --build-constraint.
+PINNED_PIP := PIP_BUILD_CONSTRAINT=$(CONSTRAINTS) $(PIP) --only-binary=:all: --constraint $(CONSTRAINTS)
+# pip's error is the same for a version that does not exist and for an index that it cannot reach, but its log is not.
+LACKS_A_PIN := $(PINNED_PIP) --dry-run --no-input --retries 0 -vvv "$$@" 2>&1 | awk \
+  '/DistributionNotFound/ { lacks = 1 } /Could not fetch URL/ && !/: 404 / { cut = 1 } END { exit cut || !lacks }'
+
+# A stage is: $(START); add ARGUMENTS OF PIP; $(FINISH). After an interruption, it installs all its packages again.
+define START
+$(LOCK); \
+trap 'echo "The installation was interrupted: run make again." >&2; exit 130' INT; \
+repair=$$(ls $(UNFINISHED) >/dev/null 2>&1 && echo --force-reinstall); \
+add() { \
+  $(PINNED_PIP) $$repair "$$@" && return; \
+  if $(LACKS_A_PIN); then \
+    echo "The package index lacks a version in $(CONSTRAINTS), so pip now tries without that file ..." >&2; \
+    $(PIP) --prefer-binary $$repair "$$@" && return; \
+  fi; \
+  [ "$$repair" ] || rm $@.unfinished; \
+  exit 1; }; \
+mkdir -p $(@D) && touch $@.unfinished
+endef
+FINISH = rm -f $@.unfinished && touch $@
 
 .DEFAULT_GOAL := help
 .PHONY: help lab edit test test-all eslint nbval fuzz site handouts slides worksheets links notebooks pictures bench mutants check lock clean
-.PHONY: has-node stale
+.PHONY: has-node environment
 
 # `make lab -- --no-browser` works too: make treats words after `--` as goals, and words with a `=` as
 # variables. Both are passed on, and these goals do nothing.
@@ -145,8 +161,9 @@ lock: ## Renew the versions in binder/constraints.txt; ARGS='--upgrade-package i
 	@$(BIN) -m uv pip compile pyproject.toml --all-extras --universal --python-version 3.14 --quiet \
 		--no-annotate --custom-compile-command 'make lock' --output-file $(CONSTRAINTS) $(or $(strip $(ARGS_ALL)),--upgrade)
 
-clean: ## Remove the environment and all caches
-	rm -rf $(VENV) node_modules build dist test-results .pytest_cache .ruff_cache .mypy_cache .hypothesis
+clean: ## Remove all caches, and the environment if make has created it
+	@$(LOCK); if [ -e $(OURS) ]; then rm -rf $(VENV); else rm -f $(LESSONS); fi
+	rm -rf node_modules build dist test-results .pytest_cache .ruff_cache .mypy_cache .hypothesis
 	find crdtviz notebooks tests tools -name __pycache__ -type d -prune -exec rm -rf {} +
 
 has-node:
@@ -156,42 +173,48 @@ has-node:
 $(NODE_TOOLS): package.json package-lock.json | has-node
 	@npm ci --loglevel=error
 
-# The first stamp holds the folder that the environment was built for. An environment that is unfinished, that was moved
-# or copied, or whose interpreter is gone or too old would fail later with unclear errors: build it again.
-ifneq (yes,$(shell { [ "$$(cat $(LESSONS))" -ef . ] && [ ! -e $(INSTALLING) ] && $(BIN) $(IS_NEW_ENOUGH); } 2>/dev/null && echo yes))
-$(LESSONS): stale
-stale:
-	@$(CHECK_PYTHON)
-	@rm -rf $(VENV)
+# An environment whose Python is gone or too old, or that was moved or copied, would fail later with unclear errors.
+IS_USABLE := $(BIN) $(IS_NEW_ENOUGH) && { [ ! -e $(OURS) ] || [ "$$(cat $(OURS))" -ef . ]; }
+ifeq (yes,$(shell { $(IS_USABLE); } 2>/dev/null && echo yes))
+$(LESSONS): $(wildcard $(UNFINISHED))
+else
+$(LESSONS): environment
 endif
+
+environment:
+	@[ -e $(OURS) ] || [ ! -e $(VENV) ] || { echo "$(VENV) has no Python 3.14 or newer, and make has not created it: \
+	rename or delete it, and run make again" >&2; exit 1; }
+	@$(CHECK_PYTHON)
+	@$(LOCK); rm -rf $(VENV) && mkdir $(VENV) && pwd > $(OURS) && $(PYTHON) -m venv --without-pip $(VENV)
 
 # __init__.py has the version number, which pip records.
 # pip is upgraded first: an older one is much slower, and cannot pin the versions of the tools that build a package.
 $(LESSONS): pyproject.toml crdtviz/__init__.py $(CONSTRAINTS)
-	@[ -e $(BIN) ] || { $(CHECK_PYTHON); }
-	@echo "Setting up $(VENV) with the packages for the lessons (once; about a minute) ..."
-	@$(ON_INTERRUPT); [ -e $(BIN) ] || $(PYTHON) -m venv $(VENV)
-	@$(INSTALL) 'pip>=25.3'
-	@$(INSTALL) -e '.[lessons]'
-	@mkdir -p $(PACKAGE_PATH) && ln -sfn ../../crdtviz $(PACKAGE_PATH)/crdtviz
-	@pwd > $@
+	@$(START); \
+	echo "Setting up $(VENV) with the packages for the lessons (once; about a minute) ..."; \
+	$(BIN) -m ensurepip --default-pip >/dev/null; \
+	add 'pip>=25.3'; \
+	add -e '.[lessons]'; \
+	mkdir -p $(PACKAGE_PATH) && ln -sfn ../../crdtviz $(PACKAGE_PATH)/crdtviz; \
+	$(FINISH)
 
 $(NBVAL): $(LESSONS)
-	@echo "Adding nbval to $(VENV) (once) ..."
-	@$(INSTALL) -e '.[lessons,nbval]'
-	@touch $@
+	@$(START); \
+	echo "Adding nbval to $(VENV) (once) ..."; \
+	add -e '.[lessons,nbval]'; \
+	$(FINISH)
 
-# The two folders may hold old versions, which pip would not remove.
+# pip would not remove old versions from a folder that is its --target.
 $(TESTS): $(NBVAL)
-	@echo "Adding the tools for tests and teaching material to $(VENV) (once) ..."
-	@$(INSTALL) -e '.[lessons,test]'
-	@rm -rf $(VENV)/published $(VENV)/site
-	@$(INSTALL) --no-deps --target $(VENV)/published \
-		$$(sed -n '/^published/,/^]/s/ *"\(.*\)",/\1/p' pyproject.toml)
-	@touch $@
+	@$(START); \
+	echo "Adding the tools for tests and teaching material to $(VENV) (once) ..."; \
+	add -e '.[lessons,test]'; \
+	rm -rf $(VENV)/published $(VENV)/site; \
+	add --no-deps --target $(VENV)/published $$(sed -n '/^published/,/^]/s/ *"\(.*\)",/\1/p' pyproject.toml); \
+	$(FINISH)
 
 $(SITE): $(TESTS)
-	@rm -rf $(@D)
-	@$(INSTALL) --no-deps --target $(@D) \
-		$$(sed -n '/^site = /,/^]/s/ *"\(.*\)",/\1/p' pyproject.toml)
-	@touch $@
+	@$(START); \
+	rm -rf $(@D)/*; \
+	add --no-deps --target $(@D) $$(sed -n '/^site = /,/^]/s/ *"\(.*\)",/\1/p' pyproject.toml); \
+	$(FINISH)

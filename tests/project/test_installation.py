@@ -1,4 +1,4 @@
-"""make installs the pinned versions if it can, and builds an environment again if it cannot be trusted."""
+"""make keeps to the pinned versions, repairs its environment, and removes only one that it has created."""
 
 import os
 import signal
@@ -9,11 +9,12 @@ import pytest
 
 from tests import REPOSITORY, says
 from tests.project.pythons import NEWEST, OLDEST
-from tests.project.repository import make, outside_make
+from tests.project.repository import outside_make
 
 # A fake Python, which records each call of pip and then runs the shell code in PIP_DOES.
-PYTHON = """#!/bin/sh
+PYTHON = f"""#!/bin/sh
 case "$*" in
+  *flock*) exec "{sys.executable}" "$@" ;;
   "-m venv "*) mkdir -p .venv/bin && cp "$0" .venv/bin/python ;;
   "-m pip "*) echo "$*" >> calls; eval "$PIP_DOES" ;;
 esac
@@ -23,7 +24,8 @@ OLD_PYTHON = f"""#!/bin/sh
 [ "$1" = -V ] && echo "Python 3.13.5" && exit
 exec "{sys.executable}" -c "import sys; sys.version_info = (3, 13, 5); $2"
 """
-LACKS_A_PIN = 'case "$*" in *--constraint*) exit 1 ;; esac'
+LACKS_A_PIN = 'case "$*" in *--constraint*) echo DistributionNotFound; exit 1 ;; esac'
+FAILS_ONCE = "[ -e failed ] || { touch failed; exit 1; }"
 IS_INTERRUPTED = "trap 'exit 1' INT; kill -INT 0"  # as with Ctrl+C, which reaches make too. pip then exits with 1.
 
 
@@ -33,6 +35,8 @@ def clone(tmp_path):
     folder.mkdir()
     for name in ("Makefile", "pyproject.toml", "package.json", "package-lock.json", "crdtviz", "binder"):
         (folder / name).symlink_to(REPOSITORY / name)
+    for name in ("notebooks", "tests", "tools"):
+        (folder / name).mkdir()
     (folder / "python").write_text(PYTHON)
     (folder / "python").chmod(0o755)
     return folder
@@ -53,8 +57,21 @@ def run(clone, *arguments, pip=""):
     return done, (clone / "calls").read_text().splitlines()
 
 
-def is_built_again(clone):
-    return "rm -rf .venv\n" in make("-n", "lab", folder=clone)
+def own_environment(clone, python=PYTHON):
+    """Create an environment as a user would, and return a file that they have installed there."""
+    (clone / ".venv/bin").mkdir(parents=True)
+    (clone / ".venv/bin/python").write_text(python)
+    (clone / ".venv/bin/python").chmod(0o755)
+    return add_package(clone)
+
+
+def add_package(clone):
+    (clone / ".venv/mine.py").touch()
+    return clone / ".venv/mine.py"
+
+
+def repairs(calls, extras):
+    return any("--force-reinstall" in call and f".[{extras}]" in call for call in calls)
 
 
 def test_the_pinned_versions_are_installed_once(clone):
@@ -71,25 +88,69 @@ def test_without_a_pinned_version_make_says_so_and_takes_others(clone):
     assert ".[lessons]" in calls[-1] and "--constraint" not in calls[-1]
 
 
-def test_a_failed_installation_stops_make_and_keeps_a_working_environment(clone):
+def test_the_pins_stay_if_pip_fails_once(clone):
+    done, calls = run(clone, "lab", pip=FAILS_ONCE)
+    again, more_calls = run(clone, "lab", pip=FAILS_ONCE)
+    assert done.returncode != 0 and again.returncode == 0
+    assert all("--constraint" in call for call in calls + more_calls)
+
+
+def test_after_a_failed_installation_the_lessons_open_without_pip(clone):
     run(clone, "lab")
     done, _ = run(clone, "test", pip="exit 1")
-    assert done.returncode != 0 and not is_built_again(clone)
+    again, calls = run(clone, "lab")
+    assert done.returncode != 0 and again.returncode == 0 and calls == []
 
 
 @pytest.mark.parametrize("shell", ["sh", "bash"])  # on macOS, sh is bash, which goes on if pip handles the interrupt
 @pytest.mark.parametrize("stage", ["first", "update", "tools"])
-def test_after_an_interrupt_the_environment_is_built_again(clone, stage, shell):
+def test_after_an_interrupt_the_packages_are_installed_again(clone, stage, shell):
     if stage != "first":
         run(clone, "lab")
     if stage == "update":
-        os.utime(clone / ".venv/.installed", (0, 0))
+        os.utime(clone / ".venv/.installed-lessons", (0, 0))
     goal = "test" if stage == "tools" else "lab"
     done, calls = run(clone, goal, f"SHELL={shell}", pip=IS_INTERRUPTED)
     assert done.returncode != 0 and len(calls) == 1
-    assert is_built_again(clone)
+    package = add_package(clone)
+    run(clone, "lab", pip="exit 1")  # a repair that fails is tried again
+    done, calls = run(clone, "lab")
+    assert done.returncode == 0 and repairs(calls, "lessons") and package.exists()
+    _, calls = run(clone, "lab")
+    assert calls == []
+    _, calls = run(clone, "test")
+    assert repairs(calls, "lessons,nbval") == (stage == "tools")
+
+
+@pytest.mark.parametrize("goal", ["lab", "test", "clean"])
+def test_a_second_make_leaves_alone_what_the_first_is_installing(clone, goal):
+    second = f"[ -e said ] || {{ touch said .venv/mine.py; make {goal} PYTHON=./python 2> said; }}; true"
+    done, calls = run(clone, "lab", pip=second)
+    assert says((clone / "said").read_text(), "Another make … wait")
+    assert done.returncode == 0 and len(calls) == len(set(calls)) and (clone / ".venv/mine.py").exists()
+
+
+def test_make_installs_into_a_users_own_environment_and_never_removes_it(clone):
+    package = own_environment(clone)
+    run(clone, "lab", pip=IS_INTERRUPTED)
+    for _ in range(2):
+        done, calls = run(clone, "lab")
+        assert done.returncode == 0 and any(".[lessons]" in call for call in calls)
+        done, _ = run(clone, "clean")
+        assert done.returncode == 0 and package.exists()
+
+
+def test_a_users_own_environment_with_an_old_python_gets_one_sentence(clone):
+    package = own_environment(clone, OLD_PYTHON)
     done, _ = run(clone, "lab")
-    assert done.returncode == 0 and not is_built_again(clone)
+    sentence, _from_make = done.stderr.splitlines()
+    assert done.returncode != 0 and says(sentence, f".venv … {OLDEST} … rename") and package.exists()
+
+
+def test_make_clean_removes_the_environment_that_make_has_created(clone):
+    run(clone, "lab")
+    run(clone, "clean")
+    assert not (clone / ".venv").exists()
 
 
 @pytest.mark.parametrize(("built_for", "is_stale"), [("my clone", False), ("link", False), ("elsewhere", True)])
@@ -97,7 +158,8 @@ def test_an_environment_for_another_folder_is_built_again(clone, tmp_path, built
     run(clone, "lab")
     (tmp_path / "link").symlink_to(clone)
     (clone / ".venv/.installed").write_text(f"{tmp_path / built_for}\n")
-    assert is_built_again(clone) == is_stale
+    _, calls = run(clone, "lab")
+    assert bool(calls) == is_stale
 
 
 def test_an_environment_with_an_old_python_is_built_again(clone):
@@ -110,7 +172,7 @@ def test_an_environment_with_an_old_python_is_built_again(clone):
 
 def test_an_environment_that_is_new_enough_is_updated_whichever_python_make_would_choose(clone):
     run(clone, "lab")
-    os.utime(clone / ".venv/.installed", (0, 0))
+    os.utime(clone / ".venv/.installed-lessons", (0, 0))
     (clone / "python").write_text(OLD_PYTHON)
     done, calls = run(clone, "lab")
     assert done.returncode == 0 and calls
