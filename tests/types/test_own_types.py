@@ -36,7 +36,7 @@ def test_a_flag_works_in_the_player_the_game_and_the_playground(on, off, monkeyp
         game.phones.taps[event, 0].click()
         playground.phones.taps[event, 0].click()
     assert "You broke it" in game.says.value
-    assert playground.draft.events == schedule and says(playground.says.value, "✗ … broken")
+    assert playground.draft.read()[0] == schedule and says(playground.says.value, "✗ … broken")
 
 
 def test_an_event_can_have_only_a_time():

@@ -17,7 +17,6 @@ class Draft(NamedTuple):
     names: str  # "Who takes part", as typed
     replicas: Sequence[str]  # the names that can be renamed: those in `names`, and former ones that are still in use
     story: str = ""  # the schedule, as typed
-    events: Sequence[Event] = ()  # the schedule when it was last valid
     report: Any = ""  # the public report that it is from
     offered: tuple[str, ...] = ()  # items that the user typed, for the buttons on the phones
     translation: tuple[str, str] = ("", "")  # the schedule before and after the data type was changed

@@ -96,6 +96,14 @@ class _Work(NamedTuple):
             return draft
         return None
 
+    def past_for(self, kind: str) -> History:
+        """Return the history without its examples, for a playground that may be limited to another data type."""
+        past = History()
+        for draft in self.past:
+            if draft.text not in self.examples:
+                past.add(draft._replace(kind=kind, report=""))
+        return past
+
 
 class Playground(Form):
     """A widget to build a schedule by tapping phones, or to paste one, and see how each version handles it.
@@ -118,8 +126,8 @@ class Playground(Form):
     tap, and 20 in a search that a tap starts.
 
     If the cell runs again with the same `schedule` and `replicas`, the playground keeps the schedule that was built,
-    also for another class or data type. Raises ScheduleError for an unknown data type, and for a class that fits no
-    data type or fails on the simplest schedule.
+    also for another class or data type. *Undo* also reaches the schedules of earlier runs. Raises ScheduleError for an
+    unknown data type, and for a class that fits no data type or fails on the simplest schedule.
     """
 
     def __init__(
@@ -163,6 +171,7 @@ class Playground(Form):
             check_picture(Trace(kind, "fixed", self.start or [], replicas).schedule, replicas)
         story = with_arrows(self.start, find(kind))
         self.draft = Draft(kind, in_line(replicas), replicas, story)
+        self._last_valid: Sequence[Event] = ()  # the schedule that the picture shows
         self.past = History()  # of drafts
         self.examples: set[str] = set()  # schedules that a hunt found, not the user
         self.good, self.busy = True, False  # whether the draft is valid; whether an action is running
@@ -206,7 +215,10 @@ class Playground(Form):
     def begin(self, schedule: str, arguments: tuple, types: tuple) -> None:
         """Show a schedule or an example; or what was built before, if the cell ran with the same arguments."""
         former = self.former
-        is_same = isinstance(former, _Work) and former.arguments == arguments
+        is_same = False
+        if isinstance(former, _Work):
+            is_same = former.arguments == arguments
+            self.past = former.past_for(self.draft.kind)
         if is_same and former.types == types:
             self.past = former.past
             self.examples = former.examples
@@ -224,7 +236,7 @@ class Playground(Form):
 
     def _take_over(self, built: Draft) -> None:
         """Translate a schedule from another data type. If it does not fit, show an example; Undo brings it back."""
-        self.draft = built._replace(kind=self.draft.kind, events=())
+        self.draft = built._replace(kind=self.draft.kind)
         self.perform(self.retype)
         if not self.good:
             self.perform(self.example)
@@ -292,7 +304,7 @@ class Playground(Form):
         """Draw the schedule, offer on each phone the events that can happen next, and return the verdict."""
         self.new_item.layout.display = None if self.draft.family.item_roles else "none"
         player, trouble = self.player()
-        self.draft = self.draft._replace(events=player.schedule)
+        self._last_valid = player.schedule
         self.picture = player.html() if player.schedule else ""
         shows_own = self._evidence and not trouble
         self.show_phones(player, version=0 if shows_own else -1)
@@ -408,7 +420,7 @@ class Playground(Form):
             self.take_part(replicas)
         with suppress(ScheduleError):  # `show` reports it
             events, _ = self.draft.read()
-            warnings.append(shifted(self.draft.events, events, family))
+            warnings.append(shifted(self._last_valid, events, family))
         return "\n".join(filter(None, warnings))
 
     def _spell_as_listed(self) -> None:

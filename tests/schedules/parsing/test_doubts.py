@@ -243,7 +243,7 @@ def test_the_playground_refuses_a_doubtful_step_and_keeps_the_text(text):
 def test_the_playground_reads_a_doubtful_name_once_it_takes_part():
     playground = Playground("or_set", "ana adds tea\nana pushes backup")
     playground.names.value = "ana, ben, backup"
-    assert playground.good and playground.draft.events[-1] == ("merge", "ana", "backup")
+    assert playground.good and playground.draft.read()[0][-1] == ("merge", "ana", "backup")
 
 
 def test_the_playground_warns_and_keeps_the_doubtful_line_as_a_comment():

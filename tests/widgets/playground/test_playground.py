@@ -270,6 +270,36 @@ def test_undo_brings_back_a_schedule_that_does_not_fit_the_new_data_type(run_cel
     assert ground.story.value == "add ana tea"
 
 
+def undone(ground):
+    """Press Undo once for each state of the history, and return the schedules on the way."""
+    stories = []
+    for _ in range(len(ground.past)):
+        press(ground, "Undo")
+        stories.append(ground.story.value)
+    return stories
+
+
+@pytest.mark.parametrize("counter", [("counter",), (find("counter").versions["broken"],), ("counter", "increment kim")])
+def test_undo_reaches_every_schedule_after_a_run_with_another_data_type(run_cell, request, counter):
+    typed = ["add ana tea", "increment ana", "add ana tea\nana -> ben"]
+    (ground,) = run_cell((Forgetful,), cell=request.node.name)
+    for story in typed:
+        ground.story.value = story
+    (ground,) = run_cell(counter, cell=request.node.name)
+    assert ground.good and set(typed) <= set(undone(ground))
+    (ground,) = run_cell((Forgetful,), cell=request.node.name)
+    assert set(typed) <= set(undone(ground))
+
+
+def test_undo_after_a_class_of_another_data_type_gives_a_schedule_that_runs(run_cell):
+    (ground,) = run_cell((Forgetful,), cell="of a set, a counter and a set")
+    ground.story.value = "add ana tea"
+    for version in (find("counter").versions["broken"], Forgetful):
+        (ground,) = run_cell((version,), cell="of a set, a counter and a set")
+    press(ground, "Undo")
+    assert ground.good and ground.story.value == "add ana tea"
+
+
 def test_running_a_cell_again_leaves_no_widgets_or_states_behind(run_cell):
     run_cell(("or_set", SCHEDULE), ("or_set", SCHEDULE))
     before = len(live._instances), len(run_cell(("or_set", SCHEDULE), ("or_set", SCHEDULE))[0].past)

@@ -38,18 +38,18 @@ def test_undo_removes_steps_until_none_is_left_and_start_again_brings_the_first_
     choose(ground, "ben removes milk")
     for count in (2, 1, 0):
         press(ground, "Undo")
-        assert ground.draft.events == START[:count]
+        assert ground.draft.read()[0] == START[:count]
     assert ground.buttons["Undo"].disabled
     press(ground, "Start again")
-    assert ground.draft.events == START and not ground.buttons["Undo"].disabled
+    assert ground.draft.read()[0] == START and not ground.buttons["Undo"].disabled
 
 
 def test_start_again_brings_the_example_back():
     ground = Playground("or_set", simple=True)
-    example = ground.draft.events
+    example = ground.draft.read()[0]
     press(ground, "Undo")
     press(ground, "Start again")
-    assert ground.draft.events == example != []
+    assert ground.draft.read()[0] == example != []
 
 
 @pytest.mark.parametrize("schedule", ["add eva milk", "write ana milk", "ana dances", "ana -> ben\n" * (STEPS + 1)])
