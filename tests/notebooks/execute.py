@@ -20,6 +20,7 @@ from crdtviz.cli.trust import trust
 from crdtviz.widgets.shared.panel import WIDGET_VIEW
 from tests.notebooks.figures import figures_in
 from tests.notebooks.renderer import DRAWN_WITH, renderer_in
+from tests.notebooks.warm_up import warm_up
 from tools.shared.course import COURSE, NOTEBOOKS, lesson_files, other_notebooks, report_others
 
 EVERY = lesson_files()
@@ -52,6 +53,7 @@ def client(notebook: nbformat.NotebookNode, folder: Path, timeout: int = 600) ->
     )
     # Unencrypted, every kernel would print a warning here.
     made.config.KernelManager.transport_encryption = "auto"
+    made.on_notebook_start = lambda **_: warm_up(made.kc)
     return made
 
 

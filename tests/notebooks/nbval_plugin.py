@@ -15,6 +15,7 @@ from unittest.mock import patch
 import pytest
 
 from tests.notebooks.nbval_figures import changed_figures, report_skipped_pixels
+from tests.notebooks.warm_up import warm_up
 from tools.shared import course
 
 REPLACEMENTS = Path(__file__).with_name("nbval.cfg")
@@ -25,6 +26,7 @@ REMEDY = "If this change is intended, run `{}` to store it."
 REMEDY_IF_STRIPPED = "Run `{}` to store it, and do not let a tool such as nbstripout remove it."
 FORMS = ("text/markdown", "text/plain", "text/html")  # a report shows the first one that has changed
 _CHANGED_FIGURES = pytest.StashKey[list[str]]()
+_IS_WARM = pytest.StashKey[bool]()
 
 
 def pytest_configure(config: pytest.Config) -> None:
@@ -67,9 +69,15 @@ def pytest_itemcollected(item: Any) -> None:
         item.cell.execution_count = 0
 
 
+@pytest.hookimpl(trylast=True)  # after nbval has started the kernel
 def pytest_runtest_setup(item: Any) -> None:
-    """Skip an optional cell if its library is missing. It would print advice instead of its stored output."""
-    if hasattr(item, "cell") and OPTIONAL_IMPORT in item.cell.source and not find_spec("pycrdt"):
+    """Prepare a new kernel, and skip an optional cell if its library is missing, because it would print advice."""
+    if not hasattr(item, "cell"):
+        return
+    if _IS_WARM not in item.parent.stash:
+        item.parent.stash[_IS_WARM] = True
+        warm_up(item.parent.kernel.kc)
+    if OPTIONAL_IMPORT in item.cell.source and not find_spec("pycrdt"):
         pytest.skip("Some optional cells need pycrdt. To replay them too, run: pip install pycrdt")
 
 
