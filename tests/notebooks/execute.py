@@ -1,7 +1,7 @@
 """Execute the notebooks and save them so that doing it again changes no byte.
 
 python -m tests.notebooks.execute             # all lessons and exercises, in place
-python -m tests.notebooks.execute 01 02       # two lessons, by the beginning of their names
+python -m tests.notebooks.execute 01 02       # two lessons, by the beginning of their names, and the exercises
 python -m tests.notebooks.execute my_02       # a notebook that is not a lesson
 """
 
@@ -105,6 +105,8 @@ def chosen(names: Sequence[str], folder: Path) -> list[Path]:
             listed = ", ".join(str(path.relative_to(folder.parent)) for path in found)
             raise SystemExit(f"{name} matches several notebooks; give one of these in full: {listed}")
         paths.update(found)
+    if paths & set(EVERY):
+        paths.add(RESULTS)  # it runs the exercises of the lessons
     return sorted(paths)
 
 

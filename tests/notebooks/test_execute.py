@@ -110,6 +110,11 @@ def test_a_notebook_outside_the_course_is_executed_only_if_it_is_named(folder, n
     assert [path.stem for path in execute.chosen(names, folder)] == executed
 
 
+def test_the_results_of_the_exercises_are_stored_again_after_any_lesson():
+    paths = execute.chosen(["01", "02"], execute.NOTEBOOKS)
+    assert paths == [*execute.EVERY[1:3], execute.RESULTS]
+
+
 def test_the_number_of_a_missing_lesson_does_not_stand_for_a_students_copy(folder):
     (folder / "01_lww_element_set.ipynb").rename(folder / "01_mine.ipynb")
     with pytest.raises(SystemExit, match="01_mine"):
