@@ -22,8 +22,8 @@ REPLACEMENTS = Path(__file__).with_name("nbval.cfg")
 NOTEBOOKS = ("tests/notebooks/exercises.ipynb", "notebooks")  # the exercises take longest, so they come first
 OPTIONAL_IMPORT = "try:\n    from pycrdt import"
 MOST_LINES = 16  # of the difference in one cell
-REMEDY = "If this change is intended, run `{}` to store it."
-REMEDY_IF_STRIPPED = "Run `{}` to store it, and do not let a tool such as nbstripout remove it."
+REMEDY = "If this change is intended, {} to store it."
+REMEDY_IF_STRIPPED = "To store it, {}, and do not let a tool such as nbstripout remove it."
 FORMS = ("text/markdown", "text/plain", "text/html")  # a report shows the first one that has changed
 _CHANGED_FIGURES = pytest.StashKey[list[str]]()
 _IS_WARM = pytest.StashKey[bool]()
@@ -132,18 +132,24 @@ def pytest_runtest_makereport(item: Any, call: pytest.CallInfo) -> Generator[Non
 def _short_report(item: Any) -> str:
     """Return how the output of a cell differs from the stored one, or "" if FORMS and figures are the same."""
     _, _, last_line = item.cell.source.strip().rpartition("\n")
-    command = "make notebooks"
-    if item.path in course.other_notebooks():
-        command += f" ARGS={item.path.name}"
+    action = _how_to_store(item.path)
     if not item.cell.outputs:
-        return f"No output is stored for: {last_line}\n{REMEDY_IF_STRIPPED.format(command)}"
+        return f"No output is stored for: {last_line}\n{REMEDY_IF_STRIPPED.format(action)}"
     for form in FORMS:
         if lines := _difference(item, form):
             break
     lines += item.stash[_CHANGED_FIGURES]
     if not lines:
         return ""
-    return "\n".join([f"The output has changed: {last_line}", *lines, REMEDY.format(command)])
+    return "\n".join([f"The output has changed: {last_line}", *lines, REMEDY.format(action)])
+
+
+def _how_to_store(notebook: Path) -> str:
+    if notebook.is_relative_to(course.ROOT / "crdtviz-lessons"):
+        return "run the cell in JupyterLab and save the notebook"
+    if notebook in course.other_notebooks():
+        return f"run `make notebooks ARGS={notebook.name}`"
+    return "run `make notebooks`"
 
 
 def _difference(item: Any, form: str) -> list[str]:
