@@ -11,12 +11,29 @@ const inputs = () =>
     [...cell.node.querySelectorAll(ANSWERS)].map((input, place) => [`${cell.model.id} ${place}`, input]),
   );
 
-const given = new Set(JSON.parse(localStorage.getItem(KEY) ?? "[]"));
-notebook.node.addEventListener("change", event => {
-  if (!event.target.matches(ANSWERS)) return;
-  const chosen = inputs().filter(([_, input]) => input.checked);
-  localStorage.setItem(KEY, JSON.stringify(chosen.map(([name]) => name)));
+const stored = () => new Set(JSON.parse(localStorage.getItem(KEY) ?? "[]"));
+
+// Only the inputs that have changed are stored, because another tab may have answered other questions.
+function store(hasChanged) {
+  const chosen = stored();
+  for (const [name, input] of inputs()) {
+    if (!hasChanged(input)) continue;
+    if (input.checked) chosen.add(name);
+    else chosen.delete(name);
+  }
+  localStorage.setItem(KEY, JSON.stringify([...chosen]));
+}
+
+const areAlternatives = (one, other) => one.type == "radio" && one.name == other.name && one.form == other.form;
+
+notebook.node.addEventListener("change", ({ target }) => {
+  if (target.matches(ANSWERS)) store(input => input == target || areAlternatives(input, target));
 });
+notebook.node.addEventListener("reset", ({ target }) => {
+  setTimeout(store, 0, input => input.form == target); // the inputs are reset after this event
+});
+
+const given = stored();
 for (let times = 0; given.size && times < 20; times++, await pause(100)) {
   for (const [name, input] of inputs()) if (given.delete(name)) input.checked = true; // some results appear later
 }
