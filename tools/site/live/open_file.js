@@ -18,13 +18,12 @@ function readNotebook(text) {
   const { cells, metadata } = JSON.parse(text);
   const ids = new Set();
   for (const [place, cell] of cells.entries()) {
-    const isCode = cell.cell_type == "code";
     if (typeof cell.id != "string" || ids.has(cell.id)) cell.id = `opened-${place}`;
     ids.add(cell.id);
     cell.source = joined(cell.source);
-    cell.metadata = { ...cell.metadata, deletable: false, editable: isCode };
+    cell.metadata = { ...cell.metadata };
     delete cell.metadata.trusted; // so the scripts in its outputs do not run
-    if (isCode) cell.outputs = cell.outputs.map(withJoinedLines);
+    if (cell.cell_type == "code") cell.outputs = cell.outputs.map(withJoinedLines);
   }
   return { cells, edition: metadata.lesson };
 }
@@ -51,6 +50,15 @@ function restorePictures(cells, published) {
   }
 }
 
+// As in the published lesson, its cells cannot be deleted, and its texts cannot be edited. What the learner wrote can.
+function protectLesson(cells, published) {
+  for (const cell of cells) {
+    const ours = published.cells.find(({ id }) => id == cell.id);
+    cell.metadata.deletable = !ours;
+    cell.metadata.editable = cell.cell_type == "code" || cell.source != ours?.source;
+  }
+}
+
 // Return the name of the lesson in a file, and its notebook. Throws an error with a sentence for the learner.
 async function readLesson(file) {
   const notebook = await file.text().then(readNotebook).catch(() => null);
@@ -65,6 +73,7 @@ async function readLesson(file) {
   if (!published) throw new Error("The lesson could not be loaded: check your connection, and open the file again.");
   const { cells, edition } = notebook;
   restorePictures(cells, published);
+  protectLesson(cells, published);
   // A file that was never on the site has no edition.
   const hasAllCells = published.cells.every(({ id }) => cells.some(cell => cell.id == id));
   const metadata = { ...published.metadata, lesson: edition ?? (hasAllCells ? published.metadata.lesson : "") };

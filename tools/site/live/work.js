@@ -29,9 +29,14 @@ function button(label, action) {
   return element("button", label, { onclick });
 }
 
-// What is on the screen, even if it could not be saved.
+// What is on the screen, even if it could not be saved. Only the site protects cells from being changed by mistake.
 function downloadLesson() {
-  download(LESSON, JSON.stringify(context.model.toJSON()), "application/x-ipynb+json");
+  const content = structuredClone(context.model.toJSON());
+  for (const { metadata } of content.cells) {
+    delete metadata.editable;
+    delete metadata.deletable;
+  }
+  download(LESSON, JSON.stringify(content), "application/x-ipynb+json");
   say("news", `Downloading “${LESSON}”. To go on in another browser, take this file there and click “Open a file”.`);
 }
 
