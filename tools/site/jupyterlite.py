@@ -22,6 +22,7 @@ from .handouts import for_touch, title_of
 sys.path.append(str(TOOLS))
 OURS = Path(__file__).with_name("live")
 INLINE = ("failures.js", "first.js", "unpack.js")  # these become part of other files
+_PYODIDE = "static/pyodide"  # where JupyterLite puts it, and interpreter.js looks for it
 KERNEL = "@jupyterlite/pyodide-kernel-extension:kernel"  # the name of its settings
 # What the kernel in the browser says of itself. With other metadata, a notebook would count as changed once it is
 # open. It would then be saved, and the learner's copy would hide the published one.
@@ -84,7 +85,7 @@ def _course_script(lessons: dict[str, dict[str, str]]) -> str:
 
 def add_notebooks(folder: Path, work: Path) -> None:
     """Build JupyterLite with the lessons into `folder`."""
-    add_python(work / "static" / "pyodide", work)
+    add_python(work / _PYODIDE, work)
     lessons = add_lessons(work / "contents")
     settings = json.loads((ROOT / "binder/labconfig/default_setting_overrides.json").read_text())
     settings["@jupyterlab/apputils-extension:themes"] = {"adaptive-theme": True}
@@ -145,12 +146,25 @@ def add_our_part(folder: Path) -> None:
 
 def use_our_loader(folder: Path) -> None:
     """Let interpreter.js load Python. Its modules get the ending .js, because many servers have no type for .mjs."""
-    for module in sorted((folder / "static" / "pyodide").glob("*.mjs")):
+    for module in sorted((folder / _PYODIDE).glob("*.mjs")):
         module.rename(f"{module}.js")
+    _mark_pyodide(folder)
     file = folder / "jupyter-lite.json"
     config = json.loads(file.read_text())
     config["jupyter-config-data"]["litePluginSettings"][KERNEL]["pyodideUrl"] = "./interpreter.js"
     file.write_text(json.dumps(config))
+
+
+def _mark_pyodide(folder: Path) -> None:
+    """Name Pyodide's folder after its content, so that a browser's cache cannot mix the files of two versions."""
+    code = sha256()
+    for path in sorted((folder / _PYODIDE).glob("*.*")):
+        if path.name != "pyodide-lock.json":  # it changes with each edit of the package, and has an edition
+            code.update(path.read_bytes())
+    marked = f"{_PYODIDE}-{code.hexdigest()[:12]}"
+    (folder / _PYODIDE).rename(folder / marked)
+    loader = folder / "interpreter.js"
+    loader.write_text(loader.read_text().replace(_PYODIDE, marked))
 
 
 def pack(folder: Path) -> None:

@@ -1,5 +1,6 @@
 // Loads Python (Pyodide) for JupyterLite, in its worker. Unlike Pyodide's own loader, this one works on servers that do
 // not know the types .mjs and .wasm, and it throws an error if a file is missing: see failures.js.
+// jupyterlite.py adds a code to the name of the folder that these files are in.
 import { loadPyodide as load } from "./static/pyodide/pyodide.mjs.js";
 import createPyodideModule from "./static/pyodide/pyodide.asm.mjs.js";
 
