@@ -1,6 +1,8 @@
 """The game BreakIt: tap on phones what happens next, until a screen is wrong."""
 
+import json
 from collections.abc import Sequence
+from contextlib import suppress
 from functools import partial
 from typing import Any
 
@@ -129,8 +131,10 @@ class BreakIt(Panel):
         # A new kernel knows of no earlier win. panel.js presses this button if the cell had the mark.
         self._won_before = w.Button(layout={"display": "none"})
         self._won_before.on_click(lambda _: self._show_mark(won=True))
+        self._steps = w.Textarea(layout={"display": "none"})  # the web site saves them, and enters them again
+        self._steps.observe(self._restore, "value")
         floor = w.HBox([self.phones, beside]).add_class("floor")
-        super().__init__([floor, self.page, self._mark, self._won_before])
+        super().__init__([floor, self.page, self._mark, self._won_before, self._steps])
         touchable(self)
         self._arguments = data_type, made.__name__, [*replicas], [*elements], law
         if self.former and self.former[0] == self._arguments:
@@ -150,6 +154,13 @@ class BreakIt(Panel):
             self._mark.value = mark
             self.below.publish(AGAIN + mark)
 
+    def _restore(self, change: dict) -> None:
+        """Play the steps that the web site has saved, unless they do not fit this game."""
+        if change["new"] != json.dumps(self.past):
+            family, _, replicas = self.case
+            with suppress(ScheduleError):
+                self.go(Trace(family, "fixed", change["new"], replicas).schedule)
+
     def append(self, event: Event) -> None:
         """Add the event that was tapped to the schedule, and show it."""
         self.go([*self.past, event])
@@ -159,6 +170,7 @@ class BreakIt(Panel):
         check_picture(past, ())
         self.past = past
         self.keeps = self._arguments, past
+        self._steps.value = json.dumps(past)
         self.show()
 
     def show(self) -> None:

@@ -67,9 +67,10 @@ class Form(Panel):
 
     def simple_form(self) -> list[w.Widget]:
         """Return the parts of a simple playground. It has the other controls too, but does not show them."""
-        self.unseen = *self.controls, self.new_item, self.graph
+        self.unseen = self.kind, self.report, self.names, self.new_item, self.graph
+        self.story.layout.display = "none"  # the web site saves the steps from it
         bar = self._bar(*self.buttons)
-        return [self.stage([bar, self.says]).add_class("simple"), self.page]
+        return [self.stage([bar, self.says]).add_class("simple"), self.page, self.story]
 
     def _bar(self, *labels: str) -> w.HBox:
         """Return a row with those of these buttons that the playground has."""

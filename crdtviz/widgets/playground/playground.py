@@ -34,7 +34,7 @@ from ...user_code.guard import Case, Outcome, guarded
 from ..games.break_it import check_own_class, play
 from ..games.phones import Phones
 from ..shared.own_code import run_versions
-from ..shared.panel import close, paragraphs
+from ..shared.panel import close, mark_example, paragraphs
 from ..walkthrough.typed_steps import shifted
 from .draft import Draft
 from .edits import as_json, left_out, misread, named_in, rename, replicas_in, tidied, translate
@@ -278,6 +278,7 @@ class Playground(Form):
                 except ScheduleError as error:
                     messages.append("\n".join(f"✗ {isolate(problem)}" for problem in error.problems))
                     self.good = False
+            mark_example(self.story, self.text in self.examples or bool(self.draft.report))
             for control, field in zip(self.controls, SHOWN):
                 control.value = getattr(self.draft, field)
         finally:

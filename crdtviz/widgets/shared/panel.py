@@ -113,6 +113,14 @@ def touchable(box: w.Box) -> w.Box:
     return box.add_class("crdtviz").add_class(SCOPE).add_class("touch")
 
 
+def mark_example(field: w.Textarea, is_example: bool) -> None:
+    """Tell the web site whether the next text of a field is an example. It saves only the user's own schedules."""
+    if is_example:
+        field.add_class("crdtviz-example")
+    else:
+        field.remove_class("crdtviz-example")
+
+
 def without_formulas(widget: w.DOMWidget) -> w.DOMWidget:
     """Keep MathJax from setting the text of a widget as a formula, and return the widget."""
     for name in NO_FORMULAS:

@@ -1,6 +1,7 @@
 """The walkthrough: a player of the three versions, below controls for its steps and its columns."""
 
 import re
+import sys
 from collections.abc import Callable, Mapping, Sequence
 from functools import partial
 from typing import Any
@@ -24,7 +25,7 @@ from ...types import Family, find
 from ...types.family import THREE, Version, Versions, labelled_versions
 from ...user_code.guard import Case, users_call
 from ..shared.own_code import kept_counterexample, run_versions
-from ..shared.panel import STYLE, Panel, paragraphs
+from ..shared.panel import STYLE, Panel, mark_example, paragraphs
 from .examples import Example, example, further_example, published_examples
 from .menu import PROMPT, REMOVE, menu_entries, with_step, without_last_step
 from .typed_steps import as_sentence, new_names, possible_outsiders, read_steps, shifted
@@ -33,8 +34,10 @@ FIRST, EDITED = "The lesson's example", "Your own steps"  # in the list of examp
 EARLIER = "Your earlier steps"  # followed by a number
 RECORDED = "Your recording"
 COUNTEREXAMPLE = "The counterexample from your exercise"
-_NOT_SAVED = "Edits are not saved with the notebook."
-INSTRUCTIONS = f"Edit the steps, and press Enter. An arrow leads from sender to receiver. {_NOT_SAVED}"
+_ON_SAVING = "Edits are not saved with the notebook."
+if sys.platform == "emscripten":  # on the web site
+    _ON_SAVING = "This browser saves your last edit."
+INSTRUCTIONS = f"Edit the steps, and press Enter. An arrow leads from sender to receiver. {_ON_SAVING}"
 YOURS = "yours"  # the label of the learner's column
 REFUSED = "crdtviz-refused"  # the class of a message that says why the picture does not fit the controls
 # Each answer of the kernel replaces this element. If that takes long, controls.js writes a message into it.
@@ -163,7 +166,7 @@ class Walkthrough(Panel):
             if str(label).startswith((EDITED, EARLIER)):
                 self._examples[label] = former_example
         if labels := self._labels_of_edits():
-            remark = f"To get your edits back, choose “{labels[0]}” under “Example”. {_NOT_SAVED}"
+            remark = f"To get your edits back, choose “{labels[0]}” under “Example”. {_ON_SAVING}"
             self.says.value = paragraphs([remark])
         self._busy = True
         _set_options(self.example, list(self._examples), self.example.value)
@@ -201,7 +204,7 @@ class Walkthrough(Panel):
             self.says.remove_class(REFUSED)
         remarks = [isolate(remark) for remark in remarks if remark]
         if not refused and self.example.value in self._labels_of_edits():
-            remarks.append(_NOT_SAVED)
+            remarks.append(_ON_SAVING)
         self.says.value = paragraphs(remarks)
         entries = menu_entries(self.steps.value, self._run, self._elements)
         _set_options(self.then, entries, PROMPT)
@@ -210,6 +213,7 @@ class Walkthrough(Panel):
 
     def _load(self) -> list[str]:
         """Show the chosen example before its first step."""
+        mark_example(self.steps, self.example.value != EDITED)
         return self._draw(end=False)
 
     def _tick(self) -> list[str]:
@@ -218,6 +222,7 @@ class Walkthrough(Panel):
 
     def _edit(self) -> list[str]:
         """Keep what was typed as an example of its own, and show how it ends."""
+        mark_example(self.steps, False)
         replaced = self._examples[EDITED]
         self._examples[EDITED] = self._chosen._replace(steps=self.steps.value, remark="")
         kept = ""

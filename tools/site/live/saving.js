@@ -12,7 +12,7 @@ const UNSAVED = `unsaved in ${addressOf(LESSON)}`;
 const { model } = context;
 const otherTabs = new BroadcastChannel(addressOf(LESSON).href);
 
-export const saves = new EventTarget(); // its events are "saved", "copied" and, from progress.js, "solved"
+export const saves = new EventTarget(); // its events are "saved", "copied", "leaving" and, from progress.js, "solved"
 
 let known = { content: model.toJSON(), time: context.contentsModel.last_modified }; // as this tab last read or wrote it
 let hasChanged = model.dirty; // since the last save began
@@ -22,6 +22,7 @@ let queue = Promise.resolve();
 
 // A page that is closed cannot wait for the database. It leaves its last edits in localStorage, for the next page.
 function leaveUnsaved() {
+  saves.dispatchEvent(new Event("leaving"));
   if (!model.dirty || isLeaving) return;
   const edits = editsBetween(known.content, model.toJSON()).filter(isTyped);
   if (!edits.length) return;

@@ -1,26 +1,43 @@
-// A schedule that was typed into a playground or a walkthrough is saved with the lesson. A widget keeps it only as
-// long as Python runs, so it is entered again when the field first appears on a page, or another tab has changed it.
+// A schedule that the learner has built in a playground, a walkthrough or a game is saved with the lesson. A widget keeps
+// it only as long as Python runs, so it is entered again when the field first appears on a page, or another tab has
+// changed it. A widget that is only tapped has a hidden field.
 import { notebook } from "./lesson.js";
+import { saves } from "./saving.js";
 
 const FIELD = ".jp-OutputArea .widget-textarea textarea";
+const EXAMPLE = ".crdtviz-example *"; // looking at an example does not replace the learner's schedule: see panel.py
 const cellOf = field => notebook.widgets.find(cell => cell.node.contains(field)).model;
 const entered = new Map(); // by cell: the schedule that its field has got on this page
+const seen = new WeakMap(); // by field: its text when it appeared, or when it was last saved or entered
 
-notebook.node.addEventListener("input", ({ target }) => {
-  if (!target.matches(FIELD)) return;
-  const cell = cellOf(target);
-  entered.set(cell, target.value);
-  cell.setMetadata("schedule", target.value);
-});
+function keep(field) {
+  const cell = cellOf(field);
+  seen.set(field, field.value);
+  entered.set(cell, field.value);
+  cell.setMetadata("schedule", field.value);
+}
 
-function enterSchedules() {
+function enter(field) {
+  const cell = cellOf(field);
+  const schedule = cell.getMetadata("schedule");
+  if (!schedule || schedule == entered.get(cell)) return;
+  seen.set(field, schedule);
+  entered.set(cell, schedule);
+  field.value = schedule;
+  field.dispatchEvent(new Event("change", { bubbles: true }));
+}
+
+// There is no event for a change that Python makes, as it does after a tap or a choice in a menu.
+function lookAtFields() {
   for (const field of notebook.node.querySelectorAll(FIELD)) {
-    const cell = cellOf(field);
-    const schedule = cell.getMetadata("schedule");
-    if (!schedule || schedule == entered.get(cell)) continue;
-    entered.set(cell, schedule);
-    field.value = schedule;
-    field.dispatchEvent(new Event("change", { bubbles: true }));
+    if (!seen.has(field)) seen.set(field, field.value);
+    if (field.value != seen.get(field) && !field.matches(EXAMPLE)) keep(field);
+    else enter(field);
   }
 }
-setInterval(enterSchedules, 300);
+
+notebook.node.addEventListener("input", ({ target }) => {
+  if (target.matches(FIELD)) keep(target);
+});
+setInterval(lookAtFields, 300);
+saves.addEventListener("leaving", lookAtFields);
