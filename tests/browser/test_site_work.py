@@ -343,38 +343,95 @@ def test_a_file_that_is_no_lesson_gets_one_sentence_and_changes_nothing(student,
     assert "Workshop mine" in lesson
 
 
-def test_a_typed_schedule_and_a_win_are_still_there_after_a_reload(chromium, address):
-    game, steps = ".jp-CodeCell:has-text('BreakIt(')", "add ana tea at 1; ana -> ben"
+@pytest.mark.everyday
+def test_typed_chosen_and_tapped_steps_and_a_win_are_still_there_after_a_reload(chromium, address):
+    game, playground = (f".jp-CodeCell:has-text('{call}(')" for call in ("BreakIt", "Playground"))
     with closing(Chromium(chromium)) as window:
         student, page = Student(window, address), window.page
+        field = page.get_by_role("textbox", name="Steps")
         student.open()
         student.tap("What if", ".views button")
-        page.get_by_role("textbox", name="Steps").fill(steps, timeout=120_000)
+        field.fill("add ana tea at 1", timeout=120_000)
+        field.press("Enter")
+        page.get_by_role("combobox", name="Then").select_option("ben merges ana's copy")
+        expect(page.locator(".crdtviz-live [name=step]")).to_have_count(3)
+        steps = field.input_value()
+        assert "not saved" not in page.locator(".crdtviz-controls").inner_text()
+        student.wait(f"JSON.stringify({MODEL}.toJSON()).includes({json.dumps(steps)})")
+        page.get_by_role("combobox", name="Example").select_option(index=1)  # only a look at it
         page.locator(f"{game} .run-cell").click()
         for choice in ("ana adds milk", "ana removes milk", "ana merges ben's copy"):
-            student.tap(choice, "button")
+            page.locator(game).get_by_title(choice).click()
         student.see("Your work is only in this browser")
-        student.wait(f"!{MODEL}.dirty")
+        page.locator(game).get_by_role("button", name="Undo").click()
+        page.locator(f"{playground} .run-cell").click()
+        page.locator(playground).get_by_title("ben removes milk").click()
+        expect(page.locator(f"{playground} [name=step]")).to_have_count(4)
 
-        student.open()
+        student.open()  # at once
         page.locator(f"{game} .run-cell").click()
-        student.see("Tap what happens next")
+        student.see("2 steps, and every screen is right")
         expect(page.locator(f"{game} .jp-RenderedHTML .crdtviz-solved-game")).to_be_attached()
+        page.locator(f"{playground} .run-cell").click()
+        expect(page.locator(f"{playground} [name=step]")).to_have_count(4)
         student.tap("What if", ".views button")
-        expect(page.get_by_role("textbox", name="Steps")).to_have_value(steps)
+        expect(field).to_have_value(steps)
         expect(page.locator(".crdtviz-live [name=step]")).to_have_count(3)
+
+
+def test_answers_that_are_chosen_in_two_tabs_all_stay(student):
+    def guesses():
+        return student.window.page.locator(".jp-Notebook form:has([name=guess])")
+
+    def answer(question, option):
+        guesses().nth(question).locator("label:has([name=guess])").nth(option).click()
+
+    student.window.new_tab()
+    student.open()
+    answer(0, 0)
+    answer(1, 1)
+    student.window.switch_to(0)
+    answer(2, 1)
+    answer(1, 0)  # the later answer to the same question counts
+    student.open()
+    for question, option in enumerate([0, 0, 1]):
+        expect(guesses().nth(question).locator("[name=guess]").nth(option)).to_be_checked()
+
+
+def test_a_download_can_be_edited_and_so_can_ones_own_text_on_the_site(student, tmp_path):
+    file = student.download(tmp_path / LESSON)
+    notebook = nbformat.read(file, as_version=4)
+    assert all(cell.metadata.get(key, True) for cell in notebook.cells for key in ("editable", "deletable"))
+    notebook.cells.insert(1, nbformat.v4.new_markdown_cell("My argument", metadata={"editable": False}))
+    nbformat.write(notebook, file)
+    student.choose(file)
+    student.see("from your file")
+    student.wait_for_lesson()
+    student.window.page.locator(".jp-RenderedMarkdown").get_by_text("My argument").dblclick()
+    student.add("My argument", "goes on")
+    assert student.window.run(f"{MODEL}.cells.get(0).getMetadata('editable')") is False
+    (lesson,) = student.stored()
+    assert "My argument goes on" in lesson
 
 
 @pytest.fixture(scope="module")
 def next_site(site, tmp_path_factory):
-    """A later build, in which lesson 01 has another title, and the bar has another link."""
+    """A later build, in which lesson 01 has another title, the bar another link, and Python's library another file."""
     clone = committed(tmp_path_factory.mktemp("clone"))
     (clone / ".venv").symlink_to(TOOLS.parent)
     for name, old in [(f"notebooks/{LESSON}", "one list, two phones"), ("tools/site/live/lesson.js", "All lessons")]:
         text = (clone / name).read_text(encoding="utf-8")
         (clone / name).write_text(text.replace(old, f"{old} anew"), encoding="utf-8")
+    bytecode = clone / "tools/site/bytecode.py"
+    bytecode.write_text(bytecode.read_text().replace('"tarfile",', '"tarfile", "wave",'))
     subprocess.run([sys.executable, "-m", "tools.site.build", "site"], cwd=clone, check=True, capture_output=True)
     return clone / "site"
+
+
+def test_if_a_file_of_pyodide_changes_none_keeps_its_address(site, next_site):
+    for name in ("pyodide.mjs.js", "pyodide.asm.mjs.js", "pyodide.asm.wasm", "python_stdlib.zip"):
+        (old,), (new,) = site.rglob(name), next_site.rglob(name)
+        assert old.relative_to(site) != new.relative_to(next_site)
 
 
 def publish(build: Path, folder: Path, days_ago: int) -> None:
