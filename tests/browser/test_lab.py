@@ -7,7 +7,11 @@ import pytest
 from jupyterlab.commands import get_app_dir
 from playwright.sync_api import TimeoutError, expect
 
+from tests import says
 from tests.browser.lab import Lab, tiny
+
+GAME = "from crdtviz import BreakIt\n\nBreakIt('lww_element_set', 'broken', ['ana', 'ben'], ['milk'])"
+WON = "<i class=crdtviz-solved-game … ana adds milk … ana removes milk … ben merges"
 
 
 @pytest.mark.slow
@@ -58,8 +62,7 @@ def test_a_solved_exercise_is_marked_at_the_top_also_after_the_notebook_was_save
 @pytest.mark.slow
 @pytest.mark.everyday
 def test_a_win_stays_after_shift_enter_and_in_a_new_kernel(tab, lab):
-    game = "from crdtviz import BreakIt\n\nBreakIt('lww_element_set', 'broken', ['ana', 'ben'], ['milk'])"
-    name = lab.add("won.ipynb", tiny(game, "6 * 7"))
+    name = lab.add("won.ipynb", tiny(GAME, "6 * 7"))
     tab.switch(name)
     tab.run_all()
     for step in ("ana adds milk", "ana removes milk", "ben merges ana's copy"):
@@ -79,7 +82,24 @@ def test_a_win_stays_after_shift_enter_and_in_a_new_kernel(tab, lab):
         expect(tab.notebook.get_by_text("Tap what happens next")).to_be_visible()
         expect(tab.notebook.locator(".jp-RenderedHTML .crdtviz-solved-game")).to_be_attached()
         tab.command("docmanager:save")
-        assert "<i class=crdtviz-solved-game" in str(lab.read("won").cells[1].outputs)
+        assert says(str(lab.read("won").cells[1].outputs), WON)
+
+
+@pytest.mark.slow
+@pytest.mark.everyday
+def test_a_win_after_a_reload_is_saved_with_its_steps(tab, lab):
+    name = lab.add("reloaded.ipynb", tiny(GAME))
+    tab.switch(name)
+    tab.run_all()
+    tab.notebook.get_by_title("ana adds milk").click()
+    tab.command("docmanager:save")
+    tab.open(name)
+    for step in ("ana removes milk", "ben merges ana's copy"):
+        tab.notebook.get_by_title(step).click()
+    expect(tab.notebook.locator(".crdtviz-win:visible")).to_have_count(1)
+    expect(tab.notebook.get_by_text("You broke it")).to_be_visible()
+    tab.command("docmanager:save")
+    assert says(str(lab.read("reloaded").cells[1].outputs), WON)
 
 
 @pytest.mark.slow

@@ -10,10 +10,11 @@ import ipywidgets as w
 from markupsafe import Markup
 
 from ...base.errors import ScheduleError
-from ...base.words import capitalized, steps
+from ...base.words import capitalized, isolate, steps
 from ...models.lww_map import MapAttempt, MapBroken
 from ...pictures.arguments import STEPS, check_picture
 from ...pictures.player import Player
+from ...pictures.player.pages import NO_FORMULAS
 from ...runs.diagnosis import have_same_updates
 from ...runs.possible import following
 from ...runs.trace import Trace
@@ -36,6 +37,7 @@ from .phones import Phones, instructions
 # for the first event of a data type, in "Add something on each phone"
 VERBS = {"add": "add", "write": "write", "set": "set", "increment": "count", "insert": "type"}
 LATER_TIMES = "Each tap gets a later time than the one before"
+_WIN = Markup('<p>✓ The steps of your last win: <span class="crdtviz-win {}">{}</span>.</p>')
 
 
 def check_own_class(family: Family, version: type, *arguments: Any) -> None:
@@ -86,7 +88,7 @@ class BreakIt(Panel):
     Then it explains what went wrong, and says whether fewer steps would be enough. It needs a running kernel.
     Taps never have equal times, and no state arrives late. If taps cannot break one of our versions, it says so.
     Your own code may take 10 seconds after each tap. If the cell runs again with the same arguments, the steps stay.
-    If you win after a reload, run the cell again before you save the notebook, to keep its ✓.
+    The notebook saves the steps of the last win. For that, a win after a reload of the page runs the cell again.
 
     >>> BreakIt("or_set", "broken", ["ana", "ben"], ["milk", "eggs"])
 
@@ -128,31 +130,39 @@ class BreakIt(Panel):
         self.phones = Phones(replicas, self.append, data_type)
         beside = w.VBox([self.says, w.HBox([self.back, self.again]).add_class("bar")]).add_class("beside")
         self._mark = w.HTML(layout={"display": "none"})
-        # A new kernel knows of no earlier win. panel.js presses this button if the cell had the mark.
-        self._won_before = w.Button(layout={"display": "none"})
-        self._won_before.on_click(lambda _: self._show_mark(won=True))
+        # A new kernel knows of no earlier win. If the cell had the mark, panel.js enters its steps here, or "".
+        self._won_before = w.Text("unknown", layout={"display": "none"})
+        self._won_before.observe(lambda change: self._keep_win(change["new"]), "value")
         self._steps = w.Textarea(layout={"display": "none"})  # the web site saves them, and enters them again
         self._steps.observe(self._restore, "value")
         floor = w.HBox([self.phones, beside]).add_class("floor")
         super().__init__([floor, self.page, self._mark, self._won_before, self._steps])
         touchable(self)
         self._arguments = data_type, made.__name__, [*replicas], [*elements], law
+        self._win: str | None = None  # the steps of the last win, in words
+        past: list[Event] = []
         if self.former and self.former[0] == self._arguments:
-            self.go(self.former[1])
-        else:
-            self.go([])
+            _, past, self._win = self.former
+        self.go(past)
 
     def _ipython_display_(self) -> None:
         """Show the game, and keep the mark if it was won before."""
         self._won_before.add_class(f"before-crdtviz-solved-{self.exercise}")
         super()._ipython_display_()
-        self._show_mark(won=self._is_won)
+        self._show_mark()
 
-    def _show_mark(self, won: bool) -> None:
+    def _keep_win(self, winning_steps: str) -> None:
+        self._win = winning_steps
+        self.keeps = self._arguments, self.past, self._win
+        self._show_mark()
+
+    def _show_mark(self) -> None:
         """Mark a game that is or was won: in a widget, which works after a reload, and in a result, which is saved."""
-        if self.below and (mark := solved(self.exercise, now=won)):
-            self._mark.value = mark
+        if self.below and (mark := solved(self.exercise, now=self._win is not None)):
+            if self._win:
+                mark += _WIN.format(" ".join(NO_FORMULAS), self._win)
             self.below.publish(AGAIN + mark)
+            self._mark.value = mark
 
     def _restore(self, change: dict) -> None:
         """Play the steps that the web site has saved, unless they do not fit this game."""
@@ -169,7 +179,7 @@ class BreakIt(Panel):
         """Replace the schedule so far, and show it. Raises ScheduleError, and keeps it, if the new one is too long."""
         check_picture(past, ())
         self.past = past
-        self.keeps = self._arguments, past
+        self.keeps = self._arguments, past, self._win
         self._steps.value = json.dumps(past)
         self.show()
 
@@ -191,15 +201,16 @@ class BreakIt(Panel):
         if is_full and not over:
             said.append(f"A game has room for only {STEPS} steps: press Undo or Start again.")
         self.says.value = paragraphs(said)
-        self._is_won = over or (self.converge and self.converged(trace))
-        if self._is_won:
+        is_won = over or (self.converge and self.converged(trace))
+        if is_won:
             self.says.add_class("won")
-            self._show_mark(won=True)
         else:
             self.says.remove_class("won")
         if over:
             self.again.focus()  # all buttons on the phones are disabled now
             self.says.value = paragraphs([*said, self.fewest()])  # added later, because it takes a search
+        if is_won:
+            self._keep_win(isolate(plot(past)))
 
     def changed(self, trace: Trace) -> set[str]:
         """Return the phones on which something was added or removed."""

@@ -4,6 +4,7 @@
 const stored = document.currentScript?.previousElementSibling;
 const area = jupyter.areaOf(stored);
 const CLASS_CHANGES = {attributeFilter: ["class"]};
+const UPDATE_TIME = 200; // milliseconds in which an output that the kernel has updated replaces this one
 
 // ipywidgets opens a part of an accordion only with the mouse.
 const handleKeysOnFolds = signal => {
@@ -39,18 +40,43 @@ const scrollToVerdict = signal => {
   }, CLASS_CHANGES);
 };
 
+// The steps of a win are both in the game's widgets and in its saved output.
+const winsIn = place => [...area.querySelectorAll(`.crdtviz-win${place}`)].map(win => win.textContent);
+const savedWins = () => winsIn(":not(.crdtviz-panel *)");
+const liveWins = () => winsIn(":is(.crdtviz-panel *)");
+
 // The area stays when its cell runs again, so it can tell a new kernel that the game was won: see break_it.py.
 const keepWin = signal => {
   let hasTold = false;
   onRedraw(area, signal, () => {
     const mark = area.querySelector("[class^=crdtviz-solved-]");
-    if (mark) area.crdtvizMark = mark.className;
-    if (mark || hasTold || !area.crdtvizMark) return;
-    const button = area.querySelector(`.before-${area.crdtvizMark}`);
-    if (!button) return;
+    if (mark) area.crdtvizWin = {mark: mark.className, steps: liveWins()[0] ?? savedWins()[0] ?? ""};
+    if (mark || hasTold || !area.crdtvizWin) return;
+    const field = area.querySelector(`.before-${area.crdtvizWin.mark} input`);
+    if (!field) return;
     hasTold = true;
-    button.click();
+    field.value = area.crdtvizWin.steps;
+    field.dispatchEvent(new Event("change", {bubbles: true}));
   }, CLASS_CHANGES);
+};
+
+// After a reload, a win reaches only the widgets, and not the output that is saved. Running the cell renews that output.
+// That happens by itself only on the page where the game is being played.
+const saveWin = (signal, runner) => {
+  let isPlayedHere = false;
+  let timer;
+  const renewOutput = () => {
+    if (signal.aborted || liveWins().every(win => savedWins().includes(win))) return;
+    stored.firstChild.data = "To save your win with the notebook, ";
+    stored.style.display = "block";
+    if (isPlayedHere && document.hasFocus()) runner.run();
+    isPlayedHere = false;
+  };
+  area.addEventListener("click", ({isTrusted}) => (isPlayedHere ||= isTrusted), {signal});
+  onRedraw(area, signal, () => {
+    clearTimeout(timer);
+    timer = setTimeout(renewOutput, UPDATE_TIME);
+  });
 };
 
 if (area) {
@@ -63,6 +89,7 @@ if (area) {
   if (jupyter.canRunCell(area)) {
     const runner = new CellRunner(area, stored);
     stored.querySelector("button").onclick = () => runner.run();
+    saveWin(signal, runner);
     handleKeysInTextFields(area, signal);
   }
 }
