@@ -33,7 +33,7 @@ _UNRECORDED = {
 }
 _OUTDATED = (
     "there is a newer version of {names}, but your work stays as it is: "
-    "to get the new version of a lesson too, rename your copy, and run this command again"
+    "to get the new version of a lesson too, rename your copy in {folder}, and run this command again"
 )
 _UNTRUSTED = (
     "Jupyter will show text in place of the pictures in {names}, because it does not trust the changes: "
@@ -57,7 +57,7 @@ def lay_out(lessons: Sequence[Path], folder: Path) -> None:
             names[problem].append(lesson.name)
     for problem, concerned in names.items():
         if concerned:
-            complain(problem.format(names=series(concerned)))
+            complain(problem.format(names=series(concerned), folder=folder))
 
 
 def _provide(source: Path, target: Path) -> list[str]:
@@ -72,7 +72,7 @@ def _provide(source: Path, target: Path) -> list[str]:
     if target.exists():
         copy = _read(target)
         if copy is None:
-            complain(f"{target} is damaged: rename it to keep its content, and run this command again")
+            complain(f"{target} cannot be read as a notebook: rename it, and run this command again")
             return []
         origin = copy.metadata.get(_ORIGIN, _UNRECORDED.get(source.stem))
         problems = []

@@ -57,7 +57,7 @@ def open_lab(folder: str, more: list[str]) -> None:
 
     lay_out([LESSONS / f"{name}.ipynb" for name in COURSE], Path(folder))
     if LESSONS.samefile(folder):
-        complain(f"what you save in {folder} changes the course itself; `make lab` and `crdtviz lab` open copies")
+        complain(f"the folder {folder} has the course itself; to work in copies, use `make lab` or `crdtviz lab`")
     root = ["--allow-root"] if getattr(os, "geteuid", lambda: 1)() == 0 else []
     # Some builds of ZeroMQ cannot encrypt what is sent to a kernel. If asked to, they start no kernel.
     encrypt = ["--KernelManager.transport_encryption=auto"] if zmq_has("curve") else []
