@@ -27,6 +27,7 @@ LESSON = "01_lww_element_set.ipynb"
 MODEL = "jupyterapp.shell.currentWidget.context.model"
 SOURCES = f"{MODEL}.toJSON().cells.map(cell => cell.source).join()"
 BAR = "document.getElementById('lesson-bar').innerText"
+TAKES_KEYS = "!document.querySelector('.jp-Notebook[inert]')"  # a page that is about to be loaded again does not
 # Texts in the first lines of two cells of that lesson
 FIRST, SECOND = "import Workshop", "import BreakIt"
 BOTH_BROWSERS = [everyday("chromium"), everyday("webkit")]
@@ -44,7 +45,7 @@ class Student(Visitor):
         self.wait_for_lesson()
 
     def wait_for_lesson(self) -> None:
-        self.wait(f"document.getElementById('lesson-bar') && {BAR}.includes('Download') && {RENDERED}")
+        self.wait(f"document.getElementById('lesson-bar') && {BAR}.includes('Download') && {RENDERED} && {TAKES_KEYS}")
         self.window.run("dispatchEvent(new Event('wheel'))")  # or it keeps scrolling to the place of the last visit
 
     def put_cursor(self, line: str) -> None:

@@ -123,7 +123,10 @@ addEventListener("visibilitychange", () => {
 addEventListener("pagehide", leaveUnsaved);
 addEventListener("beforeunload", event => isLeaving && event.stopImmediatePropagation(), true); // Jupyter would ask
 addEventListener("pageshow", ({ persisted }) => {
-  if (persisted && isLeaving) location.reload(); // "Back" has led to a page that is out of date
+  if (!persisted || !isLeaving) return;
+  // "Back" has led to a page that is out of date. What is typed into it would not be saved.
+  notebook.node.inert = true;
+  location.reload();
 });
 save();
 if (REPLACED) otherTabs.postMessage("saved");
