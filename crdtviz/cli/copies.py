@@ -8,6 +8,7 @@ never signed, because it can contain any script.
 """
 
 import json
+from collections import defaultdict
 from collections.abc import Sequence
 from hashlib import sha256
 from pathlib import Path
@@ -51,13 +52,12 @@ def lay_out(lessons: Sequence[Path], folder: Path) -> None:
     In the folder of the lessons themselves, they are only signed.
     """
     folder.mkdir(parents=True, exist_ok=True)
-    names: dict[str, list[str]] = {_OUTDATED: [], _UNTRUSTED: [], _NOT_KEPT: []}
+    names = defaultdict(list)  # by problem
     for lesson in lessons:
         for problem in _provide(lesson, folder / lesson.name):
             names[problem].append(lesson.name)
     for problem, concerned in names.items():
-        if concerned:
-            complain(problem.format(names=series(concerned), folder=folder))
+        complain(problem.format(names=series(concerned), folder=folder))
 
 
 def _provide(source: Path, target: Path) -> list[str]:

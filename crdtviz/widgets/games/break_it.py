@@ -136,7 +136,8 @@ class BreakIt(Panel):
         self._steps = w.Textarea(layout={"display": "none"})  # the web site saves them, and enters them again
         self._steps.observe(self._restore, "value")
         floor = w.HBox([self.phones, beside]).add_class("floor")
-        super().__init__([floor, self.page, self._mark, self._won_before, self._steps])
+        hidden = self._mark, self._won_before, self._steps
+        super().__init__([floor, self.page, *hidden])
         touchable(self)
         self._arguments = data_type, made.__name__, [*replicas], [*elements], law
         self._win: str | None = None  # the steps of the last win, in words

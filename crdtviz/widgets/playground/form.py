@@ -70,7 +70,8 @@ class Form(Panel):
         self.unseen = self.kind, self.report, self.names, self.new_item, self.graph
         self.story.layout.display = "none"  # the web site saves the steps from it
         bar = self._bar(*self.buttons)
-        return [self.stage([bar, self.says]).add_class("simple"), self.page, self.story]
+        stage = self.stage([bar, self.says]).add_class("simple")
+        return [stage, self.page, self.story]
 
     def _bar(self, *labels: str) -> w.HBox:
         """Return a row with those of these buttons that the playground has."""
