@@ -399,6 +399,18 @@ def test_answers_that_are_chosen_in_two_tabs_all_stay(student):
         expect(guesses().nth(question).locator("[name=guess]").nth(option)).to_be_checked()
 
 
+def test_ticks_that_were_cleared_do_not_come_back_after_a_reload(student):
+    student.open("04_causal_context.ipynb")
+    form = student.window.page.locator(".jp-Notebook form:has([type=reset])").first
+    choices, ticked = form.locator("label:has([type=checkbox]):visible"), form.locator("label:has(:checked)")
+    choices.first.click()
+    form.locator("[type=reset]").click()
+    choices.last.click()
+    (chosen,) = ticked.all_text_contents()
+    student.open("04_causal_context.ipynb")
+    expect(ticked).to_have_text([chosen])
+
+
 def test_a_download_can_be_edited_and_so_can_ones_own_text_on_the_site(student, tmp_path):
     file = student.download(tmp_path / LESSON)
     notebook = nbformat.read(file, as_version=4)

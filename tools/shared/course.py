@@ -1,4 +1,4 @@
-"""Which notebooks belong to the course. Their folder can also contain students' notebooks, which commands leave alone.
+"""Which notebooks belong to the course. Their folder can also contain drafts, which commands leave alone.
 
 This needs only the standard library, because `make links` and the build of a wheel run before anything is installed.
 """

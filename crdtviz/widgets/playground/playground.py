@@ -215,11 +215,11 @@ class Playground(Form):
     def begin(self, schedule: str, arguments: tuple, types: tuple) -> None:
         """Show a schedule or an example; or what was built before, if the cell ran with the same arguments."""
         former = self.former
-        is_same = False
-        if isinstance(former, _Work):
-            is_same = former.arguments == arguments
+        is_same = isinstance(former, _Work) and former.arguments == arguments
+        continues = is_same and former.types == types
+        if isinstance(former, _Work) and not continues:
             self.past = former.past_for(self.draft.kind)
-        if is_same and former.types == types:
+        if continues:
             self.past = former.past
             self.examples = former.examples
             self.go(0)

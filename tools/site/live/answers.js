@@ -30,7 +30,7 @@ notebook.node.addEventListener("change", ({ target }) => {
   if (target.matches(ANSWERS)) store(input => input == target || areAlternatives(input, target));
 });
 notebook.node.addEventListener("reset", ({ target }) => {
-  setTimeout(store, 0, input => input.form == target); // the inputs are reset after this event
+  setTimeout(() => store(input => input.form == target)); // the inputs are reset after this event
 });
 
 const given = stored();

@@ -50,7 +50,7 @@ function restorePictures(cells, published) {
   }
 }
 
-// As in the published lesson, its cells cannot be deleted, and its texts cannot be edited. What the learner wrote can.
+// Protect the lesson's own cells as on the site, but let the learner edit and delete what they have written.
 function protectLesson(cells, published) {
   for (const cell of cells) {
     const ours = published.cells.find(({ id }) => id == cell.id);
