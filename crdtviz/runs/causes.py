@@ -1,4 +1,4 @@
-"""Find the causes of wrong screens, by running a schedule again with the fixed rule. `diagnosis.py` has an example."""
+"""Find the causes of wrong screens, by running a schedule again with the fixed version; see `diagnosis.py`."""
 
 from bisect import bisect_left
 from collections import Counter
@@ -13,10 +13,11 @@ from ..schedules.events import Event
 from ..schedules.writing import sentence
 from ..types import Family
 from ..types.family import Version
-from ..types.subclasses import Kind, kind_of, overridden, own_methods
+from ..types.subclasses import Kind, kind_of, overridden, own_methods, replaced_methods
 from ..types.text import adds_only_place, misplaced
 from ..types.text_judge import Mistake
 from .clocks import stamped, wrong_clock
+from .deviations import deviation
 from .letter_order import Cause, LetterOrder
 from .network import Network
 from .run import LONG, Run, step_number
@@ -49,7 +50,7 @@ class ExplainedRun(Run):
         planned: Sequence[Event],
     ) -> None:
         super().__init__(family, version, replicas, planned, copies=True)
-        self.repairs: dict[int, Network] = {}  # runs with the fixed rule, by the first event that uses it
+        self.repairs: dict[int, Network] = {}  # runs with the fixed version, by the first event that uses it
         self.findings: dict[tuple, Any] = {}  # the results of functions that are `remembered`
         self.effort = 0  # how many events were played again, and how many states copied or viewed, to find causes
         self.unsent: dict[int, str] = {}  # the updates of an operation-based class that returned no operation
@@ -80,10 +81,10 @@ class ExplainedRun(Run):
     ) -> dict[int, str]:
         """Return the causes of the mistakes after k events, as {number of the event: sentence}.
 
-        The cause of a wrong element is the latest event at which the fixed rule would still have prevented it or, if
-        that event only repeats a mistake, the first one that made it. It can also be a wrong clock, or a state that
-        arrived too late even for the fixed rule. In a run of more than 100 events, the cause is an event at which the
-        fixed rule would have helped, but not always that one.
+        The cause of a wrong element is the latest event from which on the fixed version would still have prevented it
+        or, if that event only repeats a violation of the invariant, the first one that made it. It can also be a wrong
+        clock, or a state that arrived too late even for the fixed version. In a run of more than 100 events, the cause
+        is an event at which the fixed version would have helped, but not always that one.
 
         replicas: whose mistakes to explain; by default, all.
         effort: no more mistakes are examined once `self.effort` is greater.
@@ -143,7 +144,7 @@ class ExplainedRun(Run):
         count: how often the item should be there, usually 0 or 1.
 
         Only the first kind of cause that applies is named: an update with a wrong clock, a delayed state that misleads
-        even the fixed version, or a mistake of the rule. If none applies, no event is blamed.
+        even the fixed version, or a mistake of the class. If none applies, no event is blamed.
         """
         fixed_view = _fixed_view(self, k, name)  # None unless it may read the same data in another way
         if fixed_view is not None and fixed_view.count(item) == count:
@@ -152,16 +153,16 @@ class ExplainedRun(Run):
             yield from self._blame_clocks(k, name, item, count)
         elif at := self._unsafe_arrival(k, name, item):
             yield at, self.unsafe[at]
-        elif not self.is_known:
-            return  # our fixed rule cannot be tried on the data of this class
-        elif at := self.too_late(k, name, item, count):  # the last event at which the fixed rule would repair it
-            yield from self._blame_rule(at, k, name, item, count)
+        elif not kind_of(self.family, self.version).has_our_storage:
+            return  # the fixed version cannot be tried on the data of this class
+        elif at := self.too_late(k, name, item, count):  # the last event at which the fixed version would repair it
+            yield from self._blame_step(at, k, name, item, count)
         elif self.family.clocks:  # the rule and a clock would each be enough to cause it, so ask with right clocks
             yield from self.punctual.causes(k, name, item, count)
 
-    # The rule
+    # A mistake of the class
 
-    def _blame_rule(
+    def _blame_step(
         self,
         at: int,
         k: int,
@@ -169,56 +170,76 @@ class ExplainedRun(Run):
         item: Any,
         count: int,
     ) -> Iterator[Cause]:
-        """Yield the mistake of the rule in event `at`. If that only repeats a mistake, name the step that made it."""
+        """Yield the mistake in event `at`. If that only repeats a mistake, name the step that made it."""
         if not self.violations[at]:
-            unrepaired = self._unrepaired_view(at, k, name)
-            if unrepaired.count(item) == count:
-                return  # the repair has helped only because it makes no copies
+            text = _deviation(self, at)
+            if text and self._is_one_method_at_fault(at, k, name, item, count):
+                yield at, text
+            return
         violation = self._violation(at, self.family.element(item))
         first = at if at == k else _first_made(self, at, violation, new_mistakes(self))
         yield first, violation[1]
 
+    def _is_one_method_at_fault(self, at: int, k: int, name: str, item: Any, count: int) -> bool:
+        """Return whether event `at` is also the last one at which it helps to fix only one method of the class.
+
+        If it is not, the methods may agree with each other on another meaning of our fields. The fixed version then has
+        to take over before the data gets that form, which can be long before the mistake.
+        """
+
+        def helps(version: type, start: int) -> bool:
+            network = self.branch(start - 1, version)
+            return self._view_after(network, k, name).count(item) == count
+
+        methods = replaced_methods(self.family, self.version) - {"__init__", "view"}
+        if len(methods) <= 1:
+            return bool(methods)
+        for method in sorted(methods):
+            with suppress(Exception):  # its other methods may not work with the fixed one
+                version = _with_fixed_method(self, method)
+                if helps(version, at) and not helps(version, at + 1):
+                    return True
+        return False
+
     def repaired_view(self, at: int, k: int, name: str) -> list:
-        """Return what `name` would show after k events if the fixed rule had applied from event `at` on."""
+        """Return what `name` would show after k events if the fixed version had taken over from event `at` on."""
         at = step_number(at, self.schedule)
         k = step_number(k, self.schedule)
-        if at not in self.repairs or len(self.repairs[at].schedule) > k:
-            branch = self.branch(at - 1, self.family.fixed)
-            self.effort += len(branch.world) + len(branch.sent)
-            self.repairs[at] = branch
-        network = self.repairs[at]
+        network = self.repairs.pop(at, None)  # after an error, it must not be used again
+        if network is None or len(network.schedule) > k:
+            network = self.branch(at - 1, self.family.fixed)
+            self.effort += len(network.world) + len(network.sent)
+        view = self._view_after(network, k, name)
+        self.repairs[at] = network
+        return view
+
+    def _view_after(self, network: Network, k: int, name: str) -> list:
+        """Let a branch go on until event k, and return what the fixed version would show with the data of `name`."""
         events = self.schedule[len(network.schedule) : k]
         for event in events:
             network.play(event)
         self.effort += len(events) + 1
-        return self.family.view(network.world[name])
-
-    def _unrepaired_view(self, at: int, k: int, name: str) -> list:
-        """Return the same as `repaired_view`, but with the rule of this version."""
-        k = step_number(k, self.schedule)
-        network = self.branch(at - 1, self.version)
-        with self.users_code:
-            for event in self.schedule[at - 1 : k]:
-                network.play(event)
-                self.effort += 1
-            return self.family.view(network.world[name])
+        return self.family.view(as_version(network.world[name], self.family.fixed))
 
     def too_late(self, k: int, name: str, element: Any, count: int) -> int:
-        """Return the last event at which the fixed rule would still have made `element` right after event k, or 0.
+        """Return the last event from which on the fixed version would still make `element` right after event k.
 
-        A long run is bisected. That finds an event at which the rule would have helped, but not from the next one on.
+        Returns 0 if there is none, or if the fixed version cannot read the data. A long run is bisected. That finds an
+        event from which on the fixed version would have helped, but not from the next one on.
         """
         k = step_number(k, self.schedule)
 
         def is_too_late(at: int) -> bool:
             return at > k or self.repaired_view(at, k, name).count(element) != count
 
-        if len(self) > LONG:
-            return bisect_left(range(1, len(self) + 1), True, key=is_too_late)
-        at = k
-        while at and is_too_late(at):
-            at -= 1
-        return at
+        with suppress(Exception):
+            if len(self) > LONG:
+                return bisect_left(range(1, len(self) + 1), True, key=is_too_late)
+            at = k
+            while at and is_too_late(at):
+                at -= 1
+            return at
+        return 0
 
     def fault(self, at: int, element: Any) -> str:
         """Return how event `at` violated the invariant for `element` or, if it did not, a description of the event."""
@@ -235,7 +256,8 @@ class ExplainedRun(Run):
             found = [(about, text) for about, text in found if text in facts]
         if found:
             return found[0]
-        return element, f"{sentence(self.schedule[at - 1])}, and the fixed version would give another result"
+        event = sentence(self.schedule[at - 1])
+        return element, _deviation(self, at) or f"{event}, and the fixed version would give another result"
 
     def changed_sources(self, k: int) -> dict[int, str]:
         """Return the merges after which their source is wrong: the only cause known for a user's own class."""
@@ -376,15 +398,26 @@ def by_step(causes: Iterable[Cause]) -> dict[int, str]:
 
 
 @remembered
+def _deviation(run: ExplainedRun, at: int) -> str:
+    with suppress(Exception):  # the fixed version need not be able to read what a user's class has stored
+        return deviation(run, at)
+    return ""
+
+
+def _with_fixed_method(run: ExplainedRun, method: str) -> type:
+    """Return a subclass of a version that has one method of the fixed version."""
+    methods = {method: getattr(run.family.fixed, method)}
+    return type(run.version.__name__, (run.version,), methods)
+
+
+@remembered
 def may_blame_rule(run: ExplainedRun) -> bool:
     """Return False if a class replaces more than the rule, and the fixed rule alone would not repair its run."""
     family = run.family
     if kind_of(family, run.version) is not Kind.RULE_AND_MORE:
         return True
-    fixed_rule = {family.rule: getattr(family.fixed, family.rule)}
     try:
-        version = type(run.version.__name__, (run.version,), fixed_rule)
-        repaired = run._run_again(family, version)
+        repaired = run._run_again(family, _with_fixed_method(run, family.rule))
     except Exception:  # its other methods may not work with the fixed rule
         return False
     return repaired.screens == run.twin.screens and not any(repaired.violations)

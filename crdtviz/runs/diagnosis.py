@@ -13,19 +13,23 @@ Each item that is wrong on a screen is examined on its own, here the missing foo
 
 1. Go back to the step in which the item turned wrong on this screen, which is step 3. Later steps have only failed to
    repair it.
-2. Find the last step from which on the fixed rule would still have prevented that. From step 3 on, it comes too late.
-   From step 2 on, it does not.
+2. Find the last step from which on the fixed version would still have prevented that. From step 3 on, it comes too
+   late. From step 2 on, it does not.
 3. Take the violation of the invariant in that step. Unless the step has turned the screen wrong itself, look for an
    earlier one with the same violation. If the fixed rule in that step alone would have prevented both, the later one
    only repeats it. So step 1 is at fault, and its violation is the cause.
 
-The rule is not always to blame. If the item is right with right clocks, the cause is a clock. If the fixed version gets
-it wrong as well, the cause is a step that is not safe, because it violates what that version assumes. In a text, two
-letters in another order than that of the fixed rule take the place of the item. What a user's own class stores is
-unknown, so it usually gets no cause. If a subclass replaces other methods too, and the fixed rule alone would not
-repair its run, a violation is named only if it is a `Fact` that holds for this class; otherwise, only the step is.
-No step is at fault if the data is right, and a replaced `view` or one with other semantics misreads it. `view` itself
-is blamed if no other method differs, apart from the rule. `causes.py` has the code for all this.
+The same works for a subclass, whichever methods it replaces. If the step violates no invariant, the cause only says
+what it does differently from the fixed version; see `deviations.py`. A class that replaces several methods may give our
+fields another meaning. Such a step is then blamed only if fixing one of these methods leads to the same step. If a
+subclass has a rule and other methods of its own, and the fixed rule alone would not repair its run, a violation is
+named only if it is a `Fact` that holds for this class. A class with its own storage usually gets no cause.
+
+The class is not always to blame. If the item is right with right clocks, the cause is a clock. If the fixed version
+gets it wrong as well, the cause is a step that is not safe, because it violates what that version assumes. In a text,
+two letters in another order than that of the fixed rule take the place of the item. No step is at fault if the data is
+right, and a replaced `view` or one with other semantics misreads it. `view` itself is blamed if no other method
+differs, apart from the rule. `causes.py` has the code for all this.
 
 While no screen is wrong, these steps are hidden faults:
 

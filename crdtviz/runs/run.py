@@ -213,17 +213,26 @@ class Run:
         return sorted(self.update_steps[update] for update in self.received[k][name])
 
     def branch(self, k: int, version: type) -> Network:
-        """Return a copy of the replicas after k events, which continues with the rule of a version."""
+        """Return a copy of the replicas after k events, which continues with the methods of a version."""
         k = step_number(k, self.schedule)
         network = Network(self.family, {}, self.schedule[k:], members=self.members)
-        for event, world in zip(self.schedule[:k], self.worlds):
-            network.world = world
+        for step, event in enumerate(self.schedule[:k]):
+            if step in network.senders:  # a merge can call the methods of a state that arrives late
+                network.world = self._converted(self.worlds[step], version)
             network.advance(event)
-        network.world = copied(self.worlds[k], freezer=network.freezer)
-        if version is not self.version:
-            for name in self.replicas:
-                network.world[name] = as_version(network.world[name], version)
+        world = copied(self.worlds[k], freezer=network.freezer)
+        network.world = self._converted(world, version)
         return network
+
+    def _converted(self, world: World, version: type) -> World:
+        """Return a world in which the objects of this run's class have the methods of a version."""
+        if version is self.version:
+            return world
+        converted = world.copy()
+        for part, held in world.items():
+            if isinstance(held, self.version):
+                converted[part] = as_version(held, version)
+        return converted
 
     def parties(self, k: int) -> tuple[str | None, str]:
         """Return the source of event k, if it has one, and the replica where it happens. The start, 0, has neither."""

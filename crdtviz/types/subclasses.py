@@ -18,7 +18,7 @@ class Kind(Enum):
 
     @property
     def is_explained(self) -> bool:
-        """Whether it gets causes and hints, which look for the mistake in the rule.
+        """Whether it gets hints, which look for the mistake in the rule.
 
         Any other class is judged by its views. Its merge graph depends on its data; see `runs/states.py`.
         """
@@ -31,7 +31,7 @@ class Kind(Enum):
 
     @property
     def has_our_storage(self) -> bool:
-        """Whether our attributes can be read and written, as a reset and some published cases do."""
+        """Whether our attributes can be read and written, as a reset, some published cases and `Trace.why` do."""
         return self is not Kind.OWN_STORAGE
 
     @property
@@ -62,9 +62,21 @@ def own_methods(family: Any, version: type) -> set[str]:
     """Return the methods of a `Family` that a subclass replaces, apart from the rule."""
     replaced = overridden(version, family.base)
     for name in overridden(family.fixed, family.base):  # with other semantics, the fixed version replaces some too
-        if getattr(version, name) is getattr(family.fixed, name):
+        if has_fixed_method(family, version, name):
             replaced.discard(name)
     return replaced
+
+
+def replaced_methods(family: Any, version: type) -> set[str]:
+    """Return the methods of a subclass that are not those of the fixed version, which may include the rule."""
+    names = overridden(version, family.base) | overridden(family.fixed, family.base) | {family.rule}
+    present = [name for name in names if hasattr(version, name)]
+    return {name for name in present if not has_fixed_method(family, version, name)}
+
+
+def has_fixed_method(family: Any, version: type, name: str) -> bool:
+    """Return whether a class has the very same method as the fixed version."""
+    return getattr(version, name, None) is getattr(family.fixed, name)
 
 
 def safe_to_ask(replica: Any) -> Any:

@@ -178,10 +178,10 @@ def test_a_harmless_subclass_has_the_same_views_and_no_other_causes(family, vers
             if "__init__" in methods:
                 assert violated_law(copy) == violated_law(parent), story
 
-            # Its stored data is not examined, so a merge that changes its source is described in fewer words.
+            # The invariant is not applied to it, so a step that repeats a mistake can be named instead of the first.
             child = Trace(family, type("Mine", (parent.version,), methods), story, REPLICAS)
             assert child.screens == parent.screens
-            assert all_faults(child).keys() <= parent_faults.keys(), story
+            assert all(step in parent_faults or parent.violations[step] for step in all_faults(child)), story
 
 
 def does_nothing(self, *arguments):

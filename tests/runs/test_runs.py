@@ -221,7 +221,7 @@ def test_what_no_law_explains_is_blamed_on_its_event():
     def loses(self, source):
         self.adds = {"ghost": 1}
 
-    for merge, cause in ((invents, "b merges a's copy"), (loses, "b's merge ignores that x was added")):
+    for merge, cause in ((invents, "b's merge … adds"), (loses, "b's merge ignores that x was added")):
         trace = Trace(LWW, type("Merges", (LWW.base,), {"merge": merge}), "add a x 1\nmerge a b", ["a", "b"])
         assert list(trace.why(2)) == [2] and says(trace.why(2)[2], cause)
 
@@ -246,6 +246,9 @@ def test_of_somebody_elses_class_only_merges_that_change_their_source_are_named(
         def merge(self, source):
             super().merge(source)
             source.live = set(self.live)
+
+        def view(self):  # with its own `add` and `view`, it may keep its data anywhere
+            return super().view()
 
     story = "add b x\nadd a y\nmerge a b\nmerge a d\nadd c z\nmerge b c\nadd d forgotten\nmerge a b"
     trace = Trace(OR, Pushes, story, list("dbac"))

@@ -229,7 +229,11 @@ def missing_fields(graph: StateGraph, move: Move, right: Node) -> list[Position]
     kept_rows = [] if is_register else stored_rows(graph, move.start)
     if differing(rows, right_rows + kept_rows, ["removed"]):
         return []
-    return differing(right_rows, rows, ["removed"])
+    missing = differing(right_rows, rows, ["removed"])
+    if is_register:  # a row is missing as a whole, even if another one has the same value
+        numbers = sorted({number for number, _ in missing})
+        return [(number, field) for number in numbers for field in range(len(right_rows[number]))]
+    return missing
 
 
 def lasting_moves(graph: StateGraph) -> list[Move]:

@@ -7,6 +7,7 @@ from collections.abc import Iterable, Mapping
 from itertools import product
 from typing import NamedTuple
 
+from ...types.subclasses import has_fixed_method
 from .model import StateGraph
 
 EMPTY: list[list] = [[], [0]]  # the views of a start that is drawn as a dot
@@ -116,9 +117,12 @@ class Grid:
 def comparable(graph: StateGraph) -> bool:
     """Return whether what a version stores can be compared with what the fixed version stores.
 
-    It cannot for a user's class, nor if the rule decides the form of what is stored, as with tags.
+    It cannot for a class with other fields, nor if another rule decides the form of what is stored, as with tags.
     """
-    return graph.exact and not graph.trace.family.telling
+    family, version = graph.trace.family, graph.trace.version
+    if family.telling and not has_fixed_method(family, version, family.rule):
+        return False
+    return graph.exact
 
 
 def alike(node: Node, right: Node) -> bool:

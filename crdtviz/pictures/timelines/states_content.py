@@ -6,6 +6,7 @@ from typing import NamedTuple
 
 from ...base.errors import warn
 from ...base.words import capitalized, isolate, plain_spaces, series, short
+from ...models.common import fields_of
 from ...runs.causes import first_misreading, may_blame_view
 from ...runs.clocks import stamped
 from ...runs.diagnosis import WRONG_VIEW, all_faults
@@ -15,6 +16,7 @@ from ...runs.verdicts import wrong_views
 from ...runs.wording import items
 from ...types.notation import Position, Rows, detail
 from ...types.roles import gone
+from ...types.subclasses import kind_of
 from ..fields.rows import Table, in_words
 from ..graphs.boxes import FrozenRows, replica_rows, stored_rows, view_rows
 from ..graphs.captions import step_action
@@ -167,10 +169,16 @@ class VersionStates:
             yield f"The boxes have only views, because {reason}."
         elif first_misreading(self.trace) <= len(self.trace) and may_blame_view(self.trace):
             yield f"{capitalized(WRONG_VIEW)}."
-        elif not self.graph and not is_compared and self.trace.fails():
+        elif self._lacks_cause() and not is_compared and self.trace.fails():
             yield "The cause of a wrong view may be in an earlier step."
         if _depends_on_copies(self.trace):
             yield NOT_ISOLATED
+
+    def _lacks_cause(self) -> bool:
+        """Return whether no step is blamed, although one may be at fault."""
+        if self.graph and self.trace.is_known:
+            return False
+        return not self._causes
 
     def _is_at_fault(self, k: int, name: str) -> bool:
         _, at = self.trace.parties(k)
@@ -222,18 +230,34 @@ def _versions(traces: Sequence[Trace], states: bool | str) -> list[VersionStates
     if len(traces[0]) > MOST_STEPS:
         return [VersionStates(trace, None) for trace in traces]
     graphs = [_graph_of(trace) for trace in traces]
-    kind = VersionFields if states == "fields" or None in graphs else VersionStates
+    has_notation = None not in graphs and not any(map(_notation_hides_data, traces))
+    kind = VersionStates if has_notation and states != "fields" else VersionFields
     return [kind(trace, graph) for trace, graph in zip(traces, graphs)]
 
 
 def _graph_of(trace: Trace) -> StateGraph | None:
     """Return the graph of a trace if its data can be compared with that of the fixed version."""
-    if not trace.is_known:  # no cause is known, so draw its fields, which show where it differs from another version
+    if not kind_of(trace.family, trace.version).has_our_storage:
         return None
     if isinstance(trace, Replay) and trace.other_data:  # its causes would be about data that the replicas never had
         return None
     graph = StateGraph(trace)
     return graph if graph.exact else None
+
+
+def _notation_hides_data(trace: Trace) -> bool:
+    """Return whether a subclass may differ from the fixed version in data that the notation leaves out."""
+    if trace.is_known:
+        return False
+    private = trace.family.private
+    for world, fixed_world in zip(trace.worlds, trace.twin.worlds):
+        for name in trace.replicas:
+            own, fixed = fields_of(world[name]), fields_of(fixed_world[name])
+            if own.keys() != fixed.keys():
+                return True
+            if any(own[field] != fixed[field] for field in fixed if field in private):
+                return True
+    return False
 
 
 def _depends_on_copies(trace: Trace) -> bool:

@@ -5,44 +5,13 @@ import inspect
 import pytest
 
 from crdtviz import FAMILIES, Player, ScheduleError, Trace, merge_graph
-from crdtviz.models import Delta, DeltaFixed, GcFixed, LwwFixed, MvFixed, OrFixed, or_set
+from crdtviz.models import OrFixed, or_set
 from crdtviz.pictures.graphs.boxes import stored_rows
 from crdtviz.pictures.graphs.captions import captions
 from crdtviz.pictures.graphs.model import StateGraph
-from crdtviz.runs.diagnosis import blamed_steps
 from tests.pictures.graphs.reading import written
 from tests.runs.random_schedules import NAMES, at_random
-
-
-class RemoveForgets(LwwFixed):
-    def rem(self, element, time):
-        self.adds.pop(element, None)
-
-
-class NoTombstones(OrFixed):
-    def rem(self, element):
-        self.live = {(name, tag) for name, tag in self.live if name != element}
-
-
-class MergeReplaces(MvFixed):
-    def merge(self, source):
-        self.siblings = list(source.siblings or self.siblings)
-
-
-class ClaimsOneMore(DeltaFixed):
-    def claims(self, replica, counter):
-        return super().claims(replica, counter - 1)
-
-
-class SilentRemove(DeltaFixed):
-    def rem(self, element):
-        super().rem(element)
-        return Delta(self.me)
-
-
-class PurgesAll(GcFixed):
-    def purge(self):
-        self.tombstones = set()
+from tests.runs.subclasses import ClaimsOneMore, MergeReplaces, NoTombstones, PurgesAll, RemoveForgets, SilentRemove
 
 
 def lww_fields(replica):
@@ -136,12 +105,6 @@ def test_a_remove_without_a_tombstone_is_drawn_with_tags_and_the_tags_are_not_bl
         assert "(ana, 1)" in texts
         assert FAMILIES["or_set"].stores.withheld not in texts
         assert merge_graph(trace, nodes="states").edges[1, 0]["direction"] == "down"
-
-
-@pytest.mark.parametrize(("name", "version"), [("or_set", NoTombstones), ("tombstone_gc", PurgesAll)])
-def test_no_step_is_blamed_without_a_known_cause(name, version):
-    for seed in range(5):
-        assert not blamed_steps(Trace(name, version, list(at_random(name, 20, seed)), NAMES))
 
 
 def test_a_changed_copy_of_the_whole_program_is_drawn_like_a_subclass():

@@ -97,15 +97,22 @@ def test_the_first_difference_is_where_the_objects_first_differ(family, version)
 )
 def test_the_answer_to_a_problem_points_to_the_difference(lesson, design, step, replica, field):
     trace = Trace(DESIGNS[design], getattr(designs, design), "; ".join(steps_of(answer(lesson, 2))))
-    picture = Picture([trace, trace.twin])
+    picture = Picture([trace, trace.twin], "fields")
     card = picture.card(replica, step)
     assert card.only_differences == {"fixed"}
     assert [text for text, style in card.boxes["fixed"] if style == "quiet"] == [field]
     for text in picture.sheet.alt, " ".join(text.text for text in picture.texts):
-        assert says(text, f"first difference … step {step} … {replica} … {field}")
-        assert "fault" not in text and "earlier step" not in text
+        assert says(text, f"Step {step} is at fault … {replica} … {field}")
+        assert "earlier step" not in text
+
+
+def test_a_right_design_gets_its_first_difference():
+    trace = Trace("or_set", designs.AddReplaces, "add a x; add a x")
+    picture = Picture([trace, trace.twin], "fields")
+    for text in picture.sheet.alt, " ".join(text.text for text in picture.texts):
+        assert says(text, "first difference … step 2 … a … buried") and "fault" not in text
     (sentence,) = [text for text in picture.texts if "first difference" in text.text]
-    assert not sentence.style, "a correct design gets this sentence too, so it must not look like a verdict"
+    assert not sentence.style, "it must not look like a verdict"
 
 
 @pytest.mark.parametrize("versions", [("fixed", "broken"), ("broken", "fixed"), ("fixed", "broken", "attempt")])
@@ -118,6 +125,9 @@ def test_a_wrong_clock_does_not_replace_the_first_difference():
     class Forgets(LwwFixed):
         def rem(self, element, time):
             pass
+
+        def view(self):  # with its own `rem` and `view`, no step of it is blamed
+            return super().view()
 
     steps = "add a x 5; a -> b; rem b x 6"
     traces = [Trace("lww_element_set", version, steps, clocks={"b": -3}) for version in (Forgets, "fixed")]
@@ -220,5 +230,6 @@ def test_no_step_is_named_for_a_field_that_was_set_by_hand():
 
 
 def test_a_version_with_repeatable_tags_gets_its_first_difference():
-    story = compared("add a milk; a -> b; rem b milk; b -> a", *with_tags(lambda: 1))
-    assert says(story.alt_text(), "first difference … step 4 … a's … live")
+    right, _ = with_tags(lambda: 1)
+    story = compared("add a milk; a -> b; rem b milk; b -> a", right, "fixed")
+    assert says(story.alt_text(), "first difference … step 1 … a's … live")

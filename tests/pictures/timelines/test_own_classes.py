@@ -17,6 +17,7 @@ from tests.notebooks import designs
 from tests.pictures.timelines.own_classes import CLASSES, DESIGNS, run_of
 from tests.pictures.timelines.reading import Picture, nothing_is_crossed_or_overlapped
 from tests.project.repository import REPOSITORY
+from tests.runs.subclasses import SIX, AcksItself, CountsItsMerges, KeepsFirst, KeepsOnlyOwnPairs
 from tests.search.corpus import RIGHT, example
 
 LOST_TOMBSTONE = "add a x; a -> c; rem a x; a -> b; b -> c"
@@ -48,18 +49,33 @@ def test_the_pictures_are_the_same_with_another_hash_seed():
     assert outputs[0] == outputs[1] and len(outputs[0]) == len(CLASSES)
 
 
-def test_the_box_splits_where_a_design_begins_to_differ_and_no_step_is_blamed():
+def test_the_box_splits_where_a_design_begins_to_differ():
     trace = Trace("or_set", designs.OwnTombstones, LOST_TOMBSTONE)
-    story = StateTimeline([trace, trace.twin])
+    story = StateTimeline([trace, trace.twin], "fields")
     assert [len(card.boxes) for step in story.steps for card in step.cards] == [1, 1, 1, 2, 2]
     _, fixed = story.steps[4].cards[0].boxes
     assert [field for field, _ in fixed.fields] == ["buried"]
-    assert "fault" not in story.alt_text()
+    assert says(story.alt_text(), "Step 4 is at fault")
+
+
+@pytest.mark.parametrize(
+    ("family", "version", "steps", "has_fields"),
+    [
+        ("mv_register:once", KeepsFirst, SIX, False),
+        ("or_set", designs.OwnTombstones, LOST_TOMBSTONE, False),
+        ("or_set", CountsItsMerges, LOST_TOMBSTONE, True),
+        ("tombstone_gc", AcksItself, "add a x; ack b a", True),
+    ],
+)
+def test_a_subclass_has_the_notation_of_the_lessons_unless_that_hides_data(family, version, steps, has_fields):
+    story = StateTimeline([Trace(family, version, steps)])
+    boxes = [box for step in story.steps for card in step.cards for box in card.boxes]
+    assert {box.fields is not None for box in boxes} == {has_fields}
 
 
 @pytest.mark.parametrize("step", [None, 4, 5])
 def test_a_merge_graph_blames_no_step_without_a_known_cause(step):
-    trace = Trace("or_set", designs.OwnTombstones, LOST_TOMBSTONE)
+    trace = Trace("or_set", KeepsOnlyOwnPairs, LOST_TOMBSTONE)
     sheet = Sheet(figure_graphs(trace, step), step=step)
     text = " ".join(shape.text for shape in sheet.shapes if isinstance(shape, Text))
     assert "should show nothing" in text and "step 5" in text.lower()
