@@ -38,6 +38,7 @@ While no screen is wrong, these steps are hidden faults:
 - one that is not safe, if the version has done what the fixed one does until then.
 """
 
+from bisect import bisect_left
 from collections.abc import Mapping
 from functools import partial
 from math import inf
@@ -60,7 +61,8 @@ WRONG_VIEW = "the method view() is wrong: with the same data, the fixed version 
 class Diagnosis(NamedTuple):
     """How a version did after a step.
 
-    status: "good"; "bad" if a screen is wrong; or "soon" if there is a fault that no screen shows.
+    status: "good"; "bad" if a screen is wrong; or "soon" if there is a fault that no screen shows, or if one was
+        wrong earlier.
     faults: the steps at fault, in order, each with its cause.
     wrong: the replicas with a wrong screen, each with the faults that cause it. In a long run, only those for which
         this step has changed something.
@@ -88,7 +90,8 @@ def diagnose(trace: Trace, k: int, explain: bool) -> Diagnosis:
     if trace.wrong(k):
         return _wrong_screens(trace, k, explain)
     hidden = _hidden_faults(trace) if explain else _unsafe_steps(trace)
-    if faults := {at: hidden[at] for at in sorted(hidden) if at <= k}:
+    faults = {at: hidden[at] for at in sorted(hidden) if at <= k}
+    if faults or wrong_steps(trace, k):
         return Diagnosis("soon", faults)
     converged = _has_converged(trace, k)
     remarks = [_remark(trace, k), "" if converged else _omission(trace, k)]
@@ -107,6 +110,17 @@ def all_faults(trace: Trace) -> dict[int, str]:
 def blamed_steps(trace: Trace) -> set[int]:
     """Return the same steps without their causes."""
     return set(all_faults(trace))
+
+
+def wrong_steps(trace: Trace, k: int) -> list[int]:
+    """Return the steps before k after which a screen is wrong."""
+    steps = _all_wrong_steps(trace)
+    return steps[: bisect_left(steps, k)]
+
+
+@remembered
+def _all_wrong_steps(trace: Trace) -> list[int]:
+    return [k for k in range(len(trace) + 1) if trace.wrong(k)]
 
 
 def contradicted_screen(trace: Trace, k: int, name: str) -> Screen | None:

@@ -14,12 +14,14 @@ from .diagnosis import (
     diagnose,
     have_same_updates,
     must_only_agree,
+    wrong_steps,
     wrongly_diverged,
 )
 from .trace import Trace
 from .wording import contrast, items
 
 CORRECT = "Correct for this data type:"  # in front of a remark
+_MOST_STEPS = 4  # that are listed in a sentence
 
 
 class Verdict(NamedTuple):
@@ -45,7 +47,7 @@ def verdict(
     if diagnosis.status == "bad":
         return _wrong_verdict(trace, k, diagnosis)
     if diagnosis.status == "soon":
-        return _hidden_verdict(trace, k, diagnosis)
+        return _hidden_verdict(trace, k, diagnosis, earlier_symptom(trace, k, faults))
     if diagnosis.remark:
         return Verdict("good", CORRECT, diagnosis.remark)
     if only_views or not trace.is_known:
@@ -66,7 +68,24 @@ def _wrong_verdict(trace: Trace, k: int, diagnosis: Diagnosis) -> Verdict:
     return Verdict("bad", wrong_screens(trace, k, replicas=list(diagnosis.wrong)), cause)
 
 
-def _hidden_verdict(trace: Trace, k: int, diagnosis: Diagnosis) -> Verdict:
+def earlier_symptom(trace: Trace, k: int, faults: bool = True) -> str:
+    """Return a clause on when a screen was wrong, if all are right after k steps; or "".
+
+    Until the run is finished, it is left out if there is a fault to report.
+    """
+    steps = wrong_steps(trace, k)
+    if not steps or trace.wrong(k):
+        return ""
+    if k < len(trace) and diagnose(trace, k, faults).faults:
+        return ""
+    names = {name for step in steps for name in trace.wrong(step)}
+    whose = f"{names.pop()}'s screen" if len(names) == 1 else "a screen"
+    if len(steps) > _MOST_STEPS:
+        return f"{whose} was wrong first after step {steps[0]}, and last after step {steps[-1]}"
+    return f"{whose} was wrong after {_numbered(steps)}"
+
+
+def _hidden_verdict(trace: Trace, k: int, diagnosis: Diagnosis, earlier: str) -> Verdict:
     if k in diagnosis.faults:
         cause = diagnosis.faults[k]
         if cause == trace.unsafe.get(k):
@@ -79,6 +98,8 @@ def _hidden_verdict(trace: Trace, k: int, diagnosis: Diagnosis) -> Verdict:
         problems.append(steps_that(mistakes, "had a mistake", "had mistakes"))
     if unsafe:
         problems.append(steps_that(unsafe, "is not safe in general", "are not safe in general"))
+    if earlier:
+        return Verdict("soon", f"The screens are right now, but {', and '.join([*problems, earlier])}.")
     return Verdict("soon", f"The screens are right, although {series(problems)}.")
 
 
@@ -92,8 +113,12 @@ def _unsafe_verdict(violation: str) -> Verdict:
 
 def steps_that(steps: Sequence[int], singular: str, plural: str) -> str:
     """Say something about one step or several: "step 2 had a mistake", "steps 2 and 4 had mistakes"."""
+    return f"{_numbered(steps)} {singular if len(steps) == 1 else plural}"
+
+
+def _numbered(steps: Sequence[int]) -> str:
     numbers = series([str(step) for step in steps])
-    return f"step {numbers} {singular}" if len(steps) == 1 else f"steps {numbers} {plural}"
+    return f"step {numbers}" if len(steps) == 1 else f"steps {numbers}"
 
 
 class WrongView(NamedTuple):

@@ -5,7 +5,7 @@ from typing import NamedTuple
 from ...base.words import capitalized, series
 from ...runs.diagnosis import WRONG_VIEW, Diagnosis, diagnose, have_same_updates
 from ...runs.trace import Trace
-from ...runs.verdicts import CORRECT, corrections, steps_that, unexplained_divergence, wrong_views
+from ...runs.verdicts import CORRECT, corrections, earlier_symptom, steps_that, unexplained_divergence, wrong_views
 from ...runs.wording import items
 from ...schedules.writing import predicate, sentence
 from ...types.notation import Tombstone
@@ -142,10 +142,7 @@ def _caption(graph: StateGraph, k: int, faults: bool) -> Caption:
     if status == "good":
         surprise = f"{CORRECT} {diagnosis.remark}." if diagnosis.remark else ""
         return Caption(status, right_screens(graph, k, diagnosis), 0, surprise)
-    if status == "soon" and not faults:
-        unsafe = steps_that(list(diagnosis.faults), "is", "are")
-        return Caption(status, f"No screen is wrong, but {unsafe} not safe in general.")
-    result = _symptom(graph.trace, k, faults) if status == "bad" else "No screen is wrong."
+    result = _result(graph.trace, k, faults)
     if faults and diagnosis.first_fault:
         return Caption(status, result, diagnosis.first_fault, _faults(graph, diagnosis))
     if diagnosis.blames_view:
@@ -153,9 +150,24 @@ def _caption(graph: StateGraph, k: int, faults: bool) -> Caption:
     since = k  # go back to the step since which some screen has always been wrong
     while since and graph.trace.wrong(since - 1):
         since -= 1
-    if faults and since:
+    if faults and since and status == "bad":
         return Caption(status, result, since, f"In step {since}, {UNKNOWN_CAUSE}.")
     return Caption(status, result)
+
+
+def _result(trace: Trace, k: int, faults: bool) -> str:
+    """Say what is wrong on the screens after k steps or, if nothing is, what was wrong earlier."""
+    diagnosis = diagnose(trace, k, faults)
+    if diagnosis.status == "bad":
+        return _symptom(trace, k, faults)
+    problems = []
+    if diagnosis.faults and not faults:
+        problems.append(steps_that(list(diagnosis.faults), "is not safe in general", "are not safe in general"))
+    if earlier := earlier_symptom(trace, k, faults):
+        problems.append(earlier)
+    if not problems:
+        return "No screen is wrong."
+    return f"No screen is wrong{' now' if earlier else ''}, but {', and '.join(problems)}."
 
 
 def _symptom(trace: Trace, k: int, faults: bool) -> str:
@@ -192,7 +204,7 @@ def _next_symptom(trace: Trace, k: int) -> str:
     for later in range(k + 1, len(trace) + 1):
         if views := wrong_views(trace, later):
             return f"After step {later}, {views[0].clause()}."
-    return "No screen is wrong."
+    return _result(trace, len(trace), True)
 
 
 def course(graph: StateGraph, k: int) -> str:

@@ -4,6 +4,7 @@ from collections.abc import Iterator, Sequence
 from math import ceil
 from typing import NamedTuple
 
+from ...runs.diagnosis import blamed_steps
 from ...runs.trace import Trace
 from ...types.notation import Field, Notation, initials
 from ..primitives.shapes import LEADING, Arrow, Rect, Shape, extent, moved, paragraph, shortened, text_width
@@ -81,13 +82,19 @@ def _marked_steps(drawing: Drawing, steps: Sequence[int]) -> set[int]:
     return {drawing.captions[k].step for k in steps} - {0}
 
 
+def _has_hidden_fault(drawing: Drawing, steps: Sequence[int]) -> bool:
+    has_sign = any(drawing.captions[k].status == "soon" for k in steps)
+    return has_sign and bool(blamed_steps(drawing.graph.trace))
+
+
 def _marks(drawings: Sequence[Drawing], steps: Sequence[int]) -> Iterator[Symbol]:
     captions = [drawing.captions[k] for drawing in drawings for k in steps]
     shapes = [shape for drawing in drawings for k in steps if drawing.column.fault(k) for shape in drawing.picture(k)]
     frames = {shape.style for shape in shapes if isinstance(shape, Rect)}
     signs = {drawing.column.sign(step) for drawing in drawings for step in _marked_steps(drawing, steps)}
     has_blamed_step = "!" in signs or any(drawing.column.blamed for drawing in drawings)
-    if has_blamed_step or any(caption.status == "soon" for caption in captions):
+    has_hidden_fault = any(_has_hidden_fault(drawing, steps) for drawing in drawings)
+    if has_blamed_step or has_hidden_fault:
         yield Symbol(badge("!"), "a step at fault", on_timeline=True)
     if any(caption.status == "bad" for caption in captions):
         yield Symbol(badge("✗"), "a wrong screen", on_timeline=True)

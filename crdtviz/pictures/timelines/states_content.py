@@ -12,7 +12,7 @@ from ...runs.clocks import stamped
 from ...runs.diagnosis import WRONG_VIEW, all_faults
 from ...runs.storage import extra_run
 from ...runs.trace import Trace
-from ...runs.verdicts import wrong_views
+from ...runs.verdicts import earlier_symptom, wrong_views
 from ...runs.wording import items
 from ...types.notation import Position, Rows, detail
 from ...types.roles import gone
@@ -161,7 +161,10 @@ class VersionStates:
             start = f"In step {k}," if k in self.trace.unsafe else f"Step {k} is at fault:"
             causes.append(f"{start} {cause}.")
         limitation = " ".join(self._limitations(is_compared))
-        return Summary(f"At the end, {'; '.join(views)}.", tuple(causes), limitation)
+        result = f"At the end, {'; '.join(views)}."
+        if earlier := earlier_symptom(self.trace, len(self.trace)):
+            result += f" But {earlier}."
+        return Summary(result, tuple(causes), limitation)
 
     def _limitations(self, is_compared: bool) -> Iterator[str]:
         if len(self.trace) > MOST_STEPS:
