@@ -10,6 +10,7 @@ from itertools import pairwise
 
 from ..base.messages import Message, combined, kinds, omitting
 from ..base.words import series
+from ..models.common import fields_of
 from ..runs.merge_laws import violated_law
 from ..runs.network import Network
 from ..runs.possible import first_schedule, following
@@ -292,14 +293,32 @@ def other_semantics(trace: Trace) -> list[str]:
 def same_identity(family: Family, version: type, replicas: Sequence[str]) -> bool:
     """Return whether a class numbers or tags its changes, but in the same way at two replicas.
 
-    Then a second change is new to the replica itself, but the change of another replica is not, in either direction.
+    Then both store the same data after the same change. A second change is new to the replica itself, but the change of
+    another replica is not, in either direction.
     """
     update, merge = first_schedule(family, replicas)
     kind, first, *rest = update
     same_update = kind, replicas[1], *rest
     merge_back = "merge", replicas[1], first
     case = Case([update, same_update, merge, merge_back, update], replicas)
-    return changes(family, version, case)[2:] == [[], [], [first]]
+    if changes(family, version, case)[2:] != [[], [], [first]]:
+        return False
+    return _store_the_same(family, version, Case([update, same_update], replicas))
+
+
+def _store_the_same(family: Family, version: type, case: Case) -> bool:
+    """Return whether the first two replicas store the same data after a case, apart from a field with their name."""
+    network = Network(family, new_world(version, case.replicas))
+    for event in case.schedule:
+        network.play(event)
+    frozen = set()
+    for name in case.replicas[:2]:
+        replica = network.world[name]
+        for field, value in fields_of(replica).items():
+            if isinstance(value, str) and value == name:
+                object.__setattr__(replica, field, "")
+        frozen.add(network.freezer.freeze(replica))
+    return len(frozen) == 1
 
 
 def clock_use(family: Family, version: type, case: Case) -> str:

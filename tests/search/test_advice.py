@@ -5,9 +5,11 @@ import time
 import pytest
 
 from crdtviz import FAMILIES, ScheduleError, Trace, hunt, seek
+from crdtviz.models import OrFixed
 from crdtviz.runs.merge_laws import violated_law
 from tests import says
 from tests.cases import everyday, slow
+from tests.runs.subclasses import KeepsFirst
 from tests.search.corpus import example
 
 
@@ -58,6 +60,20 @@ def test_a_class_with_other_semantics_is_told_their_name(name):
 def test_semantics_that_fit_only_one_schedule_are_not_suggested(law):
     found = hunt("lww_map", example("more_maps:BlindLocalSet")[1], law)
     assert found.schedule and not any(word in found.note for word in ("lww_map:", "`me`", "agrees"))
+
+
+def test_a_class_that_uses_its_name_is_not_told_to_use_it():
+    found = hunt("mv_register:once", KeepsFirst)
+    assert found.schedule and "`me`" not in found.note
+
+
+def test_a_class_that_stores_its_name_but_leaves_it_out_of_its_tags_is_told_to_use_it():
+    class Anonymous(OrFixed):
+        def add(self, element):
+            self.count += 1
+            self.live.add((element, self.count))
+
+    assert "`me`" in hunt("or_set", Anonymous).note
 
 
 def test_a_class_that_ignores_time_0_is_told_about_times():
