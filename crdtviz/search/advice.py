@@ -31,7 +31,7 @@ from .trial import Subject, Trial, failure
 
 MEANT = Message(
     "Is this a bug, or what your class should do? If it should, check only that replicas converge: "
-    'with --law agrees on the command line, or law="agrees" in Python.',
+    'in Python, call crdtviz.verify with law="agrees"; on the command line, add --law agrees.',
     "intended",
 )
 STORE = "if a package returns a new object, store it in self"

@@ -347,6 +347,7 @@ def test_what_is_no_fault_of_the_adapter_is_not_called_one():
             return self.set.values() - {element for element, *_ in self.set.gone}
 
     assert hunt("or_set", TwoPhase).note == MEANT
+    assert says(MEANT, 'verify … law="agrees"'), "a playground shows this too, and takes no law"
     assert "lww_element_set:remove-wins" in hunt("lww_element_set", TiesToTheRemove).note
     assert hunt("lww_element_set", Logs, max_events=3).schedule is None
 
