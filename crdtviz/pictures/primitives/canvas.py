@@ -10,6 +10,7 @@ from matplotlib.backends.backend_agg import RendererAgg
 from matplotlib.collections import Collection
 from matplotlib.colors import to_hex, to_rgba_array
 from matplotlib.figure import Figure
+from matplotlib.font_manager import findfont, get_font
 from matplotlib.patches import Patch, Rectangle
 from matplotlib.text import Text
 from matplotlib.transforms import Bbox
@@ -25,6 +26,7 @@ MOST_PIXELS = 20_000_000  # a larger figure gets no palette, because that would 
 LARGEST_IMAGE = 100_000_000  # in pixels, each of which needs 4 bytes
 LONGEST_SIDE = 65_000  # in pixels; browsers allow little more
 LOWEST_DPI = 50  # with fewer dots per inch, the text cannot be read
+_TRUETYPE = 1, 0  # the version of the table "maxp" in a font with such outlines
 MAKE_SMALLER = "use shorter names, fewer steps or fewer versions, or write an .html page"
 
 
@@ -63,7 +65,9 @@ def _highest_dpi(width: float, height: float) -> float:
 
 def image(figure: Figure, ending: str = ".png", *, dpi: int = 200) -> bytes:
     """Return a figure as the content of an image file; equal figures give equal bytes."""
-    settings: Any = {"svg.hashsalt": "crdtviz", "svg.fonttype": "path", "pdf.fonttype": 42}
+    settings: Any = {"svg.hashsalt": "crdtviz", "svg.fonttype": "path"}
+    if ending == ".pdf":
+        settings["pdf.fonttype"] = _pdf_font_type(figure)
     # with either of these, saving would give a layout engine to a figure that has none
     settings |= {"figure.autolayout": False, "figure.constrained_layout.use": False}
     with rc_context(settings):
@@ -77,6 +81,23 @@ def image(figure: Figure, ending: str = ".png", *, dpi: int = 200) -> bytes:
     if figure.canvas.manager is None:  # in a window of pyplot's, a text needs its renderer to react to the mouse
         _release_buffer(figure)
     return file.getvalue()
+
+
+def _pdf_font_type(figure: Figure) -> int:
+    """Return 42, which publishers ask for, if all fonts of a figure have TrueType outlines; or else 3.
+
+    With other outlines, such as those of Noto Sans CJK, type 42 gives a malformed file (matplotlib's issue 20870).
+    """
+    texts: Any = figure.findobj(Text)
+    for properties in {text.get_fontproperties() for text in texts if text.get_text()}:
+        for family in properties.get_family():
+            one_family = properties.copy()
+            one_family.set_family([family])
+            font = get_font(findfont(one_family))
+            profile = font.get_sfnt_table("maxp")
+            if not profile or profile["version"] != _TRUETYPE:
+                return 3
+    return 42
 
 
 def _release_buffer(figure: Figure) -> None:
