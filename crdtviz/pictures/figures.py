@@ -20,7 +20,7 @@ with loading("matplotlib", "from crdtviz.pictures.figures import timeline"):
     from matplotlib.axes import Axes
     from matplotlib.figure import Figure
 
-    from .primitives.canvas import DATES, SCREEN_DPI, canvas, image, note_own_artists, notebook_png
+    from .primitives.canvas import DATES, SCREEN_DPI, aspect_of, canvas, image, note_own_artists, notebook_png
     from .primitives.painter import paint
     from .timelines.plain_figure import draw
 
@@ -42,7 +42,8 @@ def timeline(
     >>> save(timeline(traces), "milk.svg")
 
     traces: one trace, or a list of traces of the same schedule, one for each version; or a Recording or a Player.
-    ax: the matplotlib Axes to draw on, with text scaled to fit. By default, a new figure.
+    ax: the matplotlib Axes to draw on, with text scaled to fit. With `states`, the steps wrap so that the text is as
+        large as it can be. By default, a new figure.
     states: whether to show what a replica stores after each step, what a wrong view should be, and any known cause.
         With "fields", the boxes have the fields of the Python objects, with a mark on what the step changed. With True,
         they have the notation of the lessons if that fits all versions, and otherwise the fields. For more than 30
@@ -75,7 +76,8 @@ def timeline(
     """
     checked = figure_traces(traces, ax, versions)
     if states:
-        return _draw_sheet(TimelineSheet(checked, states, captions=captions), ax)
+        sheet = TimelineSheet(checked, states, captions=captions, aspect=aspect_of(ax))
+        return _draw_sheet(sheet, ax)
     axes = draw(checked, (), ax, captions=captions)
     _set_alt_text(axes, alt_text(checked))
     if not ax:
@@ -99,7 +101,8 @@ def draw_merge_graph(
 
     trace: the run of one version, or a list of runs of the same schedule, which are drawn side by side on one grid.
         You can also pass a Recording or a Player.
-    ax, versions, captions: as in `timeline`.
+    ax: the matplotlib Axes to draw on, with text scaled to fit. By default, a new figure.
+    versions, captions: as in `timeline`.
     step: the number of the only step to draw, from 1. Each graph then has the states before and after it, the state
         that it merges, and the one to which it should have led. Raises ScheduleError if there is no such step.
 

@@ -8,6 +8,7 @@ from dataclasses import replace
 from functools import partial
 from inspect import signature
 from itertools import combinations, cycle
+from statistics import median
 
 import pytest
 from matplotlib import cycler, rc_context, style
@@ -24,6 +25,7 @@ from tests import says
 from tests.cases import slow
 from tests.pictures.examples import MILK, NAMES, renamed
 from tests.runs.random_schedules import at_random
+from tests.runs.subclasses import EIGHT, KeepsFirst
 
 
 def test_a_merge_graph_says_which_states_are_equal_and_what_they_came_from():
@@ -175,6 +177,14 @@ def test_a_second_font_of_the_user_is_enough(tmp_path):
 def test_no_other_font_is_used_if_the_default_one_has_all_characters(draw):
     picture = draw(Trace("or_set", "fixed", "add a чай; add a שלום", ["a"]))
     assert {text.get_family()[-1] for text in picture.texts} == {"DejaVu Sans"}
+
+
+@pytest.mark.parametrize("size", [(13.33, 3.5), (6, 8), (13.33, 7.5)])
+def test_a_timeline_with_states_fills_an_axes_of_any_shape(size):
+    trace = Trace("mv_register:once", KeepsFirst, f"{EIGHT}; pia -> mia")
+    ax = timeline(trace, Figure(size).add_axes((0, 0, 1, 1)), states=True)
+    assert median(text.get_fontsize() for text in ax.texts) > 8
+    assert ax.get_position().width * ax.get_position().height > 0.7
 
 
 @pytest.mark.slow

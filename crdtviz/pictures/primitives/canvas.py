@@ -32,8 +32,7 @@ MAKE_SMALLER = "use shorter names, fewer steps or fewer versions, or write an .h
 
 def canvas(ax: Axes | None, right: float, bottom: float, per_inch: int) -> tuple[Axes, float]:
     """Prepare an Axes, or a new figure, for a picture of a size. Return it, and how many points one unit is there."""
-    if ax is not None and not isinstance(ax, Axes):
-        raise ScheduleError(f"ax must be one matplotlib Axes, not {short(ax)}; put several traces into one list")
+    _check_axes(ax)
     width, height = right / per_inch, bottom / per_inch
     if _highest_dpi(width, height) < LOWEST_DPI:
         problem = f"the picture is too large for a figure ({width:,.0f} by {height:,.0f} inches)"
@@ -54,6 +53,21 @@ def canvas(ax: Axes | None, right: float, bottom: float, per_inch: int) -> tuple
     ax.set(xlim=(0, right), ylim=(bottom, 0), aspect="equal")
     ax.apply_aspect()
     return ax, ax.get_window_extent().height / ax.figure.dpi * 72 / bottom
+
+
+def _check_axes(ax: object) -> None:
+    if ax is not None and not isinstance(ax, Axes):
+        raise ScheduleError(f"ax must be one matplotlib Axes, not {short(ax)}; put several traces into one list")
+
+
+def aspect_of(ax: Axes | None) -> float | None:
+    """Return the ratio of width to height of the room that an Axes has in its figure, or None without one."""
+    _check_axes(ax)
+    if ax is None:
+        return None
+    share = ax.get_position(original=True)  # an earlier picture may have left some of it unused
+    whole = ax.figure.bbox
+    return (share.width * whole.width) / (share.height * whole.height)
 
 
 def _highest_dpi(width: float, height: float) -> float:

@@ -6,7 +6,7 @@ text, because they run only in the gaps between columns, and on tracks between l
 
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, field
-from math import ceil
+from math import ceil, inf
 from typing import NamedTuple
 
 from ...base.words import series
@@ -21,8 +21,10 @@ from ..primitives.colours import replica_colours
 from ..primitives.shapes import LEADING, Arrow, Point, Rect, Shape, Text, extent, moved, paragraph, shortened
 from .states_content import EMPTY_FIELDS, Box, Card, Data, Message, StateTimeline, Step, Summary
 
-BAND_WIDTH = 760  # for the columns of a band
+BAND_WIDTH = 760  # for the columns of a band, unless the figure has to fit a given room
+MOST_WRAPPINGS = 24  # that are tried for such a room; a long story has hundreds
 NARROWEST = 480  # for the text below the bands
+BESIDE_WIDTH = 340  # for that text, if it is beside them
 NOTE_WIDTH = 120  # for the text on a card, unless its box is wider
 VALUE_WIDTH = 240  # for the value of a field
 PAD = 5  # around the content of a box
@@ -74,8 +76,15 @@ class Column:
         return taken.isdisjoint(card.replica for card in step.cards)
 
 
+Wrapping = list[list[Column]]  # the columns of each band
+
+
 class TimelineSheet:
-    """The `shapes` of a figure, its `width` and `height`, and `alt`, a text that can take its place."""
+    """The `shapes` of a figure, its `width` and `height`, and `alt`, a text that can take its place.
+
+    aspect: the ratio of width to height of a room into which it will be scaled. It then gets the layout in which
+        it is largest: with more or fewer bands, and with the captions below or beside them.
+    """
 
     x, y = 0, 0  # its top left corner
     zoom = ZOOM
@@ -86,27 +95,69 @@ class TimelineSheet:
         states: bool | str = True,
         *,
         captions: bool = True,
+        aspect: float | None = None,
     ):
         story = StateTimeline(traces, states)
         colours = replica_colours(story.replicas)
         columns = _columns(story.steps, colours)
-        bands = [Band(part, colours).shapes() for part in _wrapped(columns)]
-        left = min(extent(band).x for band in bands)
-        right = max(extent(band).right for band in bands)
-        room = max(right - left, NARROWEST)
-        divider: list[Shape] = [Rect(0, 0, room, 1, "divider", radius=0)]
-        parts = []
-        for band in bands:
-            parts += [moved(band, -left, 0), divider]
-        if captions:
-            parts += _captions(story, room)
+        captioned = story if captions else None
+        if aspect is None:
+            bands = _bands(_wrapped(columns, BAND_WIDTH), colours)
+            shapes = _one_below_the_other(bands, captioned)
         else:
-            parts.pop()  # the last divider
-        self.shapes = moved(_stacked(parts, MARGIN), MARGIN, MARGIN)
+            shapes = _largest_layout(columns, colours, captioned, aspect)
+        self.shapes = moved(shapes, MARGIN, MARGIN)
         area = extent(self.shapes)
         self.width = ceil(area.right) + MARGIN
         self.height = ceil(area.bottom) + MARGIN
         self.alt = story.alt_text()
+
+
+def _largest_layout(
+    columns: Sequence[Column],
+    colours: dict[str, str],
+    story: StateTimeline | None,
+    aspect: float,
+) -> list[Shape]:
+    """Return the layout that can be enlarged most in a room with an aspect ratio. A story, if given, adds captions."""
+    wrappings = list(_all_wrappings(columns))
+    stride = ceil(len(wrappings) / MOST_WRAPPINGS)
+    layouts = []
+    for wrapping in wrappings[::stride]:
+        bands = _bands(wrapping, colours)
+        layouts.append(_one_below_the_other(bands, story))
+        if story:
+            layouts.append(_with_captions_beside(bands, story))
+    return min(layouts, key=lambda layout: _needed_width(layout, aspect))
+
+
+def _needed_width(shapes: Sequence[Shape], aspect: float) -> float:
+    """Return the width of the smallest room with an aspect ratio into which some shapes fit, with their margins."""
+    area = extent(shapes)
+    return max(area.right + 2 * MARGIN, (area.bottom + 2 * MARGIN) * aspect)
+
+
+def _one_below_the_other(bands: Sequence[list[Shape]], story: StateTimeline | None) -> list[Shape]:
+    """Return some bands and, if a story is given, its captions, with dividers between them."""
+    areas = [extent(band) for band in bands]
+    left = min(area.x for area in areas)
+    right = max(area.right for area in areas)
+    room = max(right - left, NARROWEST)
+    divider: list[Shape] = [Rect(0, 0, room, 1, "divider", radius=0)]
+    parts = []
+    for band in bands:
+        parts += [moved(band, -left, 0), divider]
+    if story:
+        parts += _captions(story, room)
+    else:
+        parts.pop()  # the last divider
+    return _stacked(parts, MARGIN)
+
+
+def _with_captions_beside(bands: Sequence[list[Shape]], story: StateTimeline) -> list[Shape]:
+    shapes = _one_below_the_other(bands, None)
+    captions = _stacked(_captions(story, BESIDE_WIDTH), MARGIN)
+    return shapes + moved(captions, extent(shapes).right + GAP, 0)
 
 
 def _stacked(parts: Iterable[Sequence[Shape]], space: float) -> list[Shape]:
@@ -222,17 +273,32 @@ def _columns(steps: Sequence[Step], colours: dict[str, str]) -> list[Column]:
     return columns
 
 
-def _wrapped(columns: Sequence[Column]) -> list[list[Column]]:
-    """Return the columns of each band."""
-    bands: list[list[Column]] = [[]]
+def _all_wrappings(columns: Sequence[Column]) -> Iterator[Wrapping]:
+    """Yield the different ways to wrap some columns, from a single band to the narrowest ones."""
+    room = inf
+    widest_column = max(column.width for column in columns)
+    while room >= widest_column:
+        wrapping = _wrapped(columns, room)
+        yield wrapping
+        widths = [sum(column.width for column in band) for band in wrapping]
+        room = max(widths) - 1
+
+
+def _wrapped(columns: Sequence[Column], room: float) -> Wrapping:
+    """Return the columns in bands that are at most as wide as the room, unless they have only one."""
+    bands: Wrapping = [[]]
     used = 0.0
     for column in columns:
-        if used and used + column.width > BAND_WIDTH:
+        if used and used + column.width > room:
             bands.append([])
             used = 0
         bands[-1].append(column)
         used += column.width
     return bands
+
+
+def _bands(wrapping: Wrapping, colours: dict[str, str]) -> list[list[Shape]]:
+    return [Band(columns, colours).shapes() for columns in wrapping]
 
 
 class Band:

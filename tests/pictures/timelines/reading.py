@@ -36,8 +36,8 @@ def words(shapes):
 class Picture:
     """What a reader finds in the shapes of a sheet."""
 
-    def __init__(self, traces, states=True):
-        self.sheet = TimelineSheet(traces, states)
+    def __init__(self, traces, states=True, aspect=None):
+        self.sheet = TimelineSheet(traces, states, aspect=aspect)
         shapes = self.sheet.shapes
         self.texts = [shape for shape in shapes if isinstance(shape, Text)]
         arrows = [shape for shape in shapes if isinstance(shape, Arrow) and shape.colour]
@@ -45,17 +45,18 @@ class Picture:
         self.messages = [arrow for arrow in arrows if arrow not in lanes]
         names = {colour: name for name, colour in replica_colours(traces[0].replicas).items()}
         self.lanes = {lane.points[0][1]: names[lane.colour] for lane in lanes}  # by y
+        self.lanes_end = extent(lanes).right
         self.cards = {name: [] for name in traces[0].replicas}
         self.frames = []
         all_versions = [trace.name for trace in traces]
-        legend = max(shape.y for shape in shapes if shape.style == "divider")
+        summary = next(text for text in self.texts if text.text.startswith("At the end"))
         for before, shape in pairwise(shapes):
             if before.style == "token" and isinstance(shape, Text) and overlap(before, shape):
                 step = 0 if shape.text == "start" else int(shape.text.partition(".")[0])
                 card = SeenCard(step, before, {}, set())
                 self.cards[self.lanes[before.y + before.height / 2]].append(card)
                 self.frames.append(before)
-            elif shape.style == "state" and shape.y < legend:
+            elif shape.style == "state" and shapes.index(shape) < shapes.index(summary):
                 versions = all_versions
                 if before.style == "bold quiet":
                     heading, _, remark = before.text.partition(" (")
@@ -83,16 +84,17 @@ def points_at(arrow, shape):
     return 0 <= shape.x - x < 8 and shape.y < y < shape.y + shape.height
 
 
-def nothing_is_crossed_or_overlapped(picture):
+def nothing_is_crossed_or_overlapped(picture, most_width=1050):
     area = extent(picture.sheet.shapes)
-    assert area.x >= 0 and area.right <= picture.sheet.width < 1050
+    assert area.x >= 0 and area.right <= picture.sheet.width < most_width
     assert area.y >= 0 and area.bottom <= picture.sheet.height
     letters = [Rect(text.x, text.y + 1, text.width - 0.5, text.height - 2, text.text) for text in picture.texts]
     segments = [segment for arrow in picture.messages for segment in pairwise(arrow.points)]
     for shapes in letters, picture.frames:
         assert [pair for pair in combinations(shapes, 2) if overlap(*pair)] == []
         assert [shape for shape in shapes for segment in segments if crosses(segment, shape)] == []
-    on_lanes = [text for text in picture.texts for y in picture.lanes if text.y < y < text.y + text.height]
+    texts = [text for text in picture.texts if text.x < picture.lanes_end]
+    on_lanes = [text for text in texts for y in picture.lanes if text.y < y < text.y + text.height]
     assert len(on_lanes) == len(picture.lanes) + sum(map(len, picture.cards.values())), "only names and titles"
     horizontal = [Rect(x0, y0, x1 - x0, 3, "") for (x0, y0), (x1, y1) in segments if y0 == y1]
     vertical = [Rect(x0, min(y0, y1), 3, abs(y1 - y0), "") for (x0, y0), (x1, y1) in segments if x0 == x1]

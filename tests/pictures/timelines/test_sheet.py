@@ -2,6 +2,7 @@
 
 import re
 from itertools import pairwise
+from math import inf
 
 import pytest
 
@@ -105,3 +106,16 @@ def test_the_legend_explains_only_the_names_that_are_abbreviated(names, explaine
     sheet = TimelineSheet([Trace("tombstone_gc", "fixed", [("add", names[0], "x")], names)])
     words = " ".join(shape.text for shape in sheet.shapes if isinstance(shape, Text))
     assert re.findall(r"\b\w is (\w+)", words) == explained
+
+
+@pytest.mark.parametrize("family", ["mv_register", "causal_context"])
+@pytest.mark.parametrize("aspect", [0.2, 1, 4, 20])
+def test_a_timeline_stays_true_in_a_room_of_any_shape(family, aspect):
+    trace = Trace(family, "broken", list(at_random(family, 14, seed=1)))
+    picture = Picture([trace], aspect=aspect)
+    nothing_is_crossed_or_overlapped(picture, most_width=inf)
+    each_box_is_the_state_of_its_replica(picture, trace)
+    each_arrow_leaves_the_state_that_it_carries(picture, trace)
+    usual = TimelineSheet([trace])
+    needed = max(picture.sheet.width, picture.sheet.height * aspect)
+    assert needed <= max(usual.width, usual.height * aspect)
