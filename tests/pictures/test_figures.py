@@ -187,6 +187,12 @@ def test_a_timeline_with_states_fills_an_axes_of_any_shape(size):
     assert ax.get_position().width * ax.get_position().height > 0.7
 
 
+def test_a_timeline_of_one_version_names_it_once():
+    trace = Trace("or_set", "fixed", "add a x; a -> b; b -> c")
+    assert [text.get_text() for text in timeline(trace).texts].count("fixed") == 1
+    assert [text.get_text() for text in timeline(trace, versions=["broken", "fixed"]).texts].count("fixed") == 3
+
+
 @pytest.mark.slow
 def test_files_are_the_same_in_every_run_and_keep_all_colours(tmp_path):
     code = "import sys; from crdtviz import save, timeline; from tests.pictures.examples import MILK"

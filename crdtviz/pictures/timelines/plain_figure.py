@@ -200,8 +200,12 @@ def draw(
     painter = _Painter(ax, x, y, notes, lettering)
     for box in boxes:
         painter.box(box)
+    row_names = timeline.names
+    if len(traces) == 1:
+        painter.write(GAP, LEADING, traces[0].name)
+        row_names = []
     for name, lane in timeline.lanes.items():
-        painter.lane(name, lane["colour"], timeline.names)
+        painter.lane(name, lane["colour"], row_names)
     for k, step in enumerate(steps):
         painter.column(k, heads[k], step)
     for name, k, way in losses:
