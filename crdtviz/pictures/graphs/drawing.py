@@ -18,7 +18,7 @@ from .space import Bounds
 
 MOST_STATES, MOST_STEPS = 20, 30
 PAD = 4  # around the text of a box or a token
-HEADROOM = 8  # where labels are crowded: above the start, a missed state, and the end of a purge
+HEADROOM = 8  # where labels are crowded: above the start, a missed state, the end of a purge, and a loop
 
 content_of = lru_cache(Content)  # most boxes are the same in all versions
 
@@ -117,7 +117,8 @@ class Drawing:
         pad = PAD + 2 if place in self.marked else PAD
         width = max(content.width for content in contents) + 2 * pad
         height = max(content.height for content in contents) + pad + 2
-        headroom = HEADROOM if place in self.missed or self.is_entered_from_above(place) else 0
+        is_crowded = place in self.missed or self.is_entered_from_above(place) or self._has_enclosed_loop(place)
+        headroom = HEADROOM if is_crowded else 0
         tokens = max(map(tokens_width, together), default=0)
         return Slot(row, self.grid.rank(place), width, height, tokens, headroom)
 
@@ -126,6 +127,12 @@ class Drawing:
         rows = self.grid.rows
         starts = [link.track.start for link in self.all_links if link.track.end == place]
         return any(rows[start] > rows[place] for start in starts)
+
+    def _has_enclosed_loop(self, place: int) -> bool:
+        """Return whether a fault is a loop on a place that a step also leaves. Its number then has to go above it."""
+        links = [link for link in self.all_links if link.track.start == place]
+        has_loop = any(link.style == "fault" and link.track.end == place for link in links)
+        return has_loop and any(link.style in ("past", "now") and link.track.end != place for link in links)
 
     def draw(self, positions: Positions) -> None:
         """Find the shapes and the tokens after each step."""

@@ -257,19 +257,18 @@ class Layout:
         slot.tokens_x = xs.pop(len(left))
         for end, x in zip(ends, xs):
             end.x = x
-            if end in left:
-                end.gate = edges[0], slot.tokens_x - slot.tokens / 2 - 4
-            else:
-                end.gate = slot.tokens_x + slot.tokens / 2 + 4, edges[1]
+        beside_tokens = slot.tokens / 2 + 4
+        _share_gate(left, edges[0], slot.tokens_x - beside_tokens)
+        _share_gate(right, slot.tokens_x + beside_tokens, edges[1])
 
     def place_bottom_ends(self, slot: Slot) -> None:
-        """Spread the arrows on the bottom edge of a box. One from the box directly below is vertical if it can be."""
+        """Spread the arrows on the bottom edge of a box. One from directly below, or from a crowd, is steep."""
         ends = self.ends_of(slot, on_top=False)
         items = []
         for end in ends:
             wish = preferred_x(end)
-            if abs(end.toward.x - slot.x) < GAP:
-                lower_ends = self.ends_of(end.toward, on_top=True)
+            lower_ends = self.ends_of(end.toward, on_top=True)
+            if abs(end.toward.x - slot.x) < GAP or _is_crowded(lower_ends):
                 wish = next((lower.x for lower in lower_ends if lower.toward is slot), wish)
             items.append(Wish(wish, PORT, 1))
         for end, x in zip(ends, spread(items, slot.x, slot.width - PORT)):
@@ -305,6 +304,20 @@ class Layout:
             gates += [(top, gate), (bottom, gate)]
         gates.sort(reverse=start[1] > goal[1])
         return [start, *corners(start, gates, goal), goal]
+
+
+def _is_crowded(ends: Sequence[End]) -> bool:
+    """Return whether the top edge of a box has a loop, or two arrows that link it with the same box."""
+    boxes = [end.toward for end in ends if not end.slot.is_dot]
+    return len(set(boxes)) < len(boxes)
+
+
+def _share_gate(ends: Sequence[End], left: float, right: float) -> None:
+    """Let some arrows pass between two values of x. Those that lead to the same box bend at different points."""
+    for index, end in enumerate(ends):
+        before = sum(other.toward is end.toward for other in ends[:index])
+        after = sum(other.toward is end.toward for other in ends[index + 1 :])
+        end.gate = left + before * PORT, right - after * PORT
 
 
 def _loop_below(dot: Rect, spare: float) -> list[Point]:

@@ -11,6 +11,7 @@ from crdtviz.pictures.graphs.model import StateGraph
 from tests.cases import slow_except
 from tests.pictures.examples import NAMES, renamed
 from tests.runs.random_schedules import at_random
+from tests.runs.subclasses import SIX, KeepsFirst
 from tests.types.flag import flag
 
 SEEDS = [*range(16), 17, 20, 24, 25]  # the last five have rare faults, such as a wrong order of letters
@@ -84,6 +85,7 @@ CROWDED = {  # the arguments of a Player
         "enable a; disable a; enable a; enable a; enable a; disable a; enable a",
         ["a"],
     ),
+    "a loop beside an arrow": ("mv_register:once", SIX, None, [KeepsFirst, "fixed"]),
     "parallel arrows": ("or_set", "add ana x; ana -> ben; rem ben x; ben -> ana", THREE[:2], [NeverRemoves, "fixed"]),
 }
 

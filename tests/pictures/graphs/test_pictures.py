@@ -14,6 +14,7 @@ from matplotlib.transforms import Bbox
 
 from crdtviz import FAMILIES, Player, Playground, Trace, Workshop, draw_merge_graph
 from crdtviz.cli.entry import main
+from crdtviz.models.variants import MvOnce
 from crdtviz.pictures.player.graph import GraphFigure
 from crdtviz.pictures.primitives.shapes import Arrow, Rect, Text
 from tests import says
@@ -32,7 +33,11 @@ from tests.pictures.graphs.examples import (
 )
 from tests.pictures.graphs.reading import area, styled, written
 from tests.runs.random_schedules import at_random
+from tests.runs.subclasses import EIGHT, SIX, KeepsFirst
 from tests.types.flag import flag
+
+# With these methods of its own, a subclass may keep its data anywhere, so no step of it is blamed.
+UNEXPLAINED = {"view": lambda self: MvOnce.view(self), "write": lambda self, value: MvOnce.write(self, value)}
 
 
 def apart(areas):
@@ -105,6 +110,37 @@ def test_the_same_holds_in_crowded_graphs(story):
     for drawing in comparison.drawings:
         for k in drawing.steps:
             check_step(comparison, drawing, k)
+
+
+def touch(line, other):
+    """Whether two lines come within 3 units of each other."""
+    points = Path(line).interpolated(50).vertices
+    near = [Bbox.from_bounds(x - 3, y - 3, 6, 6) for x, y in points]
+    return any(Path(other).intersects_bbox(square, filled=False) for square in near)
+
+
+@pytest.mark.parametrize(
+    ("family", "version", "steps"),
+    [
+        ("mv_register:once", KeepsFirst, SIX),
+        ("mv_register:once", KeepsFirst, EIGHT),
+        ("mv_register:once", type("Unexplained", (KeepsFirst,), UNEXPLAINED), SIX),
+        ("counter", "broken", "increment constantinople; constantinople -> b; increment b; decrement b"),
+    ],
+)
+def test_arrows_that_leave_a_box_together_stay_apart(family, version, steps):
+    (drawing, _) = compared(Player(family, steps, versions=[version, "fixed"]).traces).drawings
+    for links in drawing.links:
+        tracks = [link.track for link in links if drawing.dot not in link.track[:2]]
+        lines = [drawing.positions.lines[track] for track in tracks]
+        assert not any(touch(*pair) for pair in combinations(lines, 2))
+
+
+def test_the_number_of_a_fault_does_not_hide_its_loop():
+    (drawing,) = compared([Trace("mv_register:once", KeepsFirst, SIX)]).drawings
+    (loop,) = styled(drawing.picture(6), Arrow, "fault")
+    (number,) = styled(drawing.picture(6), Rect, "fault")
+    assert not Path(loop.points).intersects_bbox(area(number), filled=False)
 
 
 def test_the_same_holds_if_a_loop_has_more_faults_than_it_has_room_for():
