@@ -62,7 +62,7 @@ def own_methods(family: Any, version: type) -> set[str]:
     """Return the methods of a `Family` that a subclass replaces, apart from the rule."""
     replaced = overridden(version, family.base)
     for name in overridden(family.fixed, family.base):  # with other semantics, the fixed version replaces some too
-        if has_fixed_method(family, version, name):
+        if _has_fixed_method(family, version, name):
             replaced.discard(name)
     return replaced
 
@@ -71,12 +71,20 @@ def replaced_methods(family: Any, version: type) -> set[str]:
     """Return the methods of a subclass that are not those of the fixed version, which may include the rule."""
     names = overridden(version, family.base) | overridden(family.fixed, family.base) | {family.rule}
     present = [name for name in names if hasattr(version, name)]
-    return {name for name in present if not has_fixed_method(family, version, name)}
+    return {name for name in present if not _has_fixed_method(family, version, name)}
 
 
-def has_fixed_method(family: Any, version: type, name: str) -> bool:
+def _has_fixed_method(family: Any, version: type, name: str) -> bool:
     """Return whether a class has the very same method as the fixed version."""
     return getattr(version, name, None) is getattr(family.fixed, name)
+
+
+def has_our_form(family: Any, version: type) -> bool:
+    """Return False if a rule of its own decides the form of what a class stores, as with tags.
+
+    The data of the fixed version then cannot be compared with it, and would give the rule away.
+    """
+    return not family.telling or _has_fixed_method(family, version, family.rule)
 
 
 def safe_to_ask(replica: Any) -> Any:

@@ -24,19 +24,19 @@ LWW, OR, MV, DELTA, GC = "lww_element_set", "or_set", "mv_register", "causal_con
 # the data type, the class, a story, the step at fault, the first step after which a screen is wrong, and the cause
 STORIES = [
     (LWW, own.RemoveForgets, "add a x 1; a -> b; rem a x 2; b -> a", 3, 4, "a's remove … adds … removes"),
-    (LWW, own.AddOverwrites, "add a x 5; add a x 1; rem b x 3; b -> a", 2, 4, "a's add … adds"),
-    (OR, own.NoTombstones, "add a x; a -> b; rem a x; add b y; b -> a", 3, 5, "a's remove … buried"),
+    (LWW, own.AddOverwrites, "add a x 5; add a x 1; rem b x 3; b -> a", 2, 4, "a's add stores {x: 1} … adds … {x: 5}"),
+    (OR, own.NoTombstones, "add a x; a -> b; rem a x; add b y; b -> a", 3, 5, "a's remove leaves (a, 1) out … buried"),
     (OR, own.AddDoesNotCount, "add a x; add a y; rem a x; a -> b", 1, 4, "a's add … count"),
     (OR, own.MergePushes, "add b x; add a y; a -> b", 3, 3, "b's merge changes a"),
     (OR, own.CountsItsMerges, "add a x; a -> b; rem a x; b -> a", 3, 4, "a's remove … buried"),
     (MV, own.MergeReplaces, "write a x; write b y; a -> b; b -> c", 3, 3, "b's merge … siblings"),
-    (f"{MV}:once", own.KeepsFirst, own.SIX, 4, 6, "pia's merge … siblings"),
+    (f"{MV}:once", own.KeepsFirst, own.SIX, 4, 6, "pia's merge … (Park, {noah: 1}) … siblings"),
     (f"{MV}:once", own.KeepsFirst, own.EIGHT, 4, 6, "pia's merge … siblings"),
     (MV, own.WritesWithoutRule, "write a x; a -> b; write b y; b -> a", 3, 4, "y does not record"),
     (DELTA, own.ClaimsOneMore, "add a x", 1, 1, "a's add … dots"),
     (DELTA, own.SilentRemove, "add a x; delta a b 1; rem a x; add a y; delta a b 2", 3, 5, "a's remove … delta"),
     (GC, own.PurgesAll, "add a x; a -> b; rem a x; purge a; b -> a", 4, 5, "a's purge … tombstones"),
-    (GC, own.AcksItself, "add a x; a -> b; rem a x; ack b a; purge a; b -> a", 4, 6, "a does not store … acks"),
+    (GC, own.AcksItself, "add a x; a -> b; rem a x; ack b a; purge a; b -> a", 4, 6, "a stores … acks"),
 ]
 WRONG = list(dict.fromkeys(story[:2] for story in STORIES))
 RIGHT_IN_ANOTHER_WAY = [
@@ -102,6 +102,15 @@ def test_a_missing_tombstone_is_drawn_if_the_class_has_our_tags():
     trace = Trace(OR, own.NoTombstones, "add a x; a -> b; rem a x; b -> a")
     missing = StateTimeline([trace]).versions[0].box(3, "a").missing
     assert [field.text for row in missing.rows for field in row] == ["(a, 1)"]
+
+
+def test_a_cause_does_not_give_the_fixed_tags_away_to_a_class_with_its_own():
+    class Forgets(own.OwnTags):
+        def add(self, element):
+            self.count += 1
+
+    (cause,) = Trace(OR, Forgets, "add a x").why(1).values()
+    assert "live" in cause and "(a, 1)" not in cause
 
 
 def after_step(trace, k, version):

@@ -7,7 +7,7 @@ from collections.abc import Iterable, Mapping
 from itertools import product
 from typing import NamedTuple
 
-from ...types.subclasses import has_fixed_method
+from ...types.subclasses import has_our_form
 from .model import StateGraph
 
 EMPTY: list[list] = [[], [0]]  # the views of a start that is drawn as a dot
@@ -119,10 +119,7 @@ def comparable(graph: StateGraph) -> bool:
 
     It cannot for a class with other fields, nor if another rule decides the form of what is stored, as with tags.
     """
-    family, version = graph.trace.family, graph.trace.version
-    if family.telling and not has_fixed_method(family, version, family.rule):
-        return False
-    return graph.exact
+    return graph.exact and has_our_form(graph.trace.family, graph.trace.version)
 
 
 def alike(node: Node, right: Node) -> bool:
