@@ -6,6 +6,7 @@ from playwright.sync_api import expect
 from crdtviz import Player
 from crdtviz.widgets.walkthrough.walkthrough import EDITED, _page
 from tests.browser.screens import LEGIBLE, MEASURE, SCREENS, VIEWS, choose, smallest, whole
+from tests.browser.test_long_stories import TITLES
 from tests.browser.walkthrough import FILLS
 from tests.notebooks.lessons import LESSONS, WITH_VERSIONS
 from tests.notebooks.pictures import on_main_path, player_of
@@ -68,6 +69,21 @@ def test_every_example_is_large_and_stays_in_place_in_all_views(screen, path):
             assert bool(found["graphs"]) == (view == "Merge graph")
             assert min(found["text"] + found["code"]) >= LEGIBLE, label
             assert smallest(found) >= least, label
+
+
+@pytest.mark.parametrize("versions", [None, ["broken"]])
+def test_tall_graphs_stay_legible_and_scroll_to_the_replica_that_acts(screen, versions):
+    steps = f"{TITLES}; write pia Town; pia -> mia"
+    player = Player("mv_register", steps, versions=versions, graph=True, code=True)
+    present(screen, player)
+    for k in range(1, len(player.schedule) + 1):
+        screen.keyboard.press("PageDown")
+        name = player.step(k)["at"]["name"]
+        tokens = screen.locator(f".replica:visible:has-text('{name}')")
+        expect(tokens).to_have_count(len(player.traces))
+        for part in tokens.all() + screen.locator(".caption:visible").all():
+            expect(part).to_be_in_viewport(ratio=0.99)
+    assert smallest(screen.evaluate(MEASURE)) >= 12.5
 
 
 @pytest.mark.slow

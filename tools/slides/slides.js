@@ -25,7 +25,7 @@ function alwaysFits(play) {
 }
 function fitPlayer(play) {
   const player = play.querySelector(".crdtviz");
-  if (play.matches(".versions *")) project(player, () => play.clientHeight, 1280 / SCREEN.width);
+  if (play.matches(".versions *")) project(player, () => play.clientHeight, {scale: 1280 / SCREEN.width});
   else enlarge(player, 190, 100, () => alwaysFits(play));
 }
 addEventListener("click", clickOnBar);

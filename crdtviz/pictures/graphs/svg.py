@@ -38,8 +38,10 @@ def frames(drawing: Drawing) -> Iterator[str]:
         if k == 0:
             outline = "".join(map(element, drawing.outline()))
             parts.insert(0, f"<g class=outline>{outline}</g>")
+        _, at = drawing.graph.trace.parties(k)
         for name, (rect, text) in tokens.items():
+            look = '"replica acts"' if name == at else "replica"
             start = f"{before[name].rect.x - rect.x:.0f}px,{before[name].rect.y - rect.y:.0f}px"
-            parts.append(f"<g class=replica style=--from:{start}>{written(rect)}{written(text)}</g>")
+            parts.append(f"<g class={look} style=--from:{start}>{written(rect)}{written(text)}</g>")
         yield "".join(parts)
         before = tokens

@@ -27,9 +27,20 @@ const pressOnSwitch = event => {
   next.focus();
 };
 
+// Scroll the graph of each step to the replica that acts. Most steps go up, so there is more room below it.
+const scrollToActors = player => {
+  for (const plot of player.querySelectorAll(".plot")) {
+    const {y, height} = plot.querySelector("svg").viewBox.baseVal;
+    const token = plot.querySelector(".acts rect");
+    const position = token ? (token.y.baseVal.value - y) / height : 1;
+    plot.scrollTop = position * plot.scrollHeight - plot.clientHeight / 4;
+  }
+};
+
 // Make the chosen view as large as a height allows. All steps lie on top of each other, so the tallest one counts.
 // The height is measured only after the style has changed, because each further layout takes time.
-const project = (player, measureHeight, scale = screenScale(), mostText = TEXT.most) => {
+// A graph that would shrink to less than `leastGraph` times its usual size keeps that size, and scrolls.
+const project = (player, measureHeight, {scale = screenScale(), mostText = TEXT.most, leastGraph = 0} = {}) => {
   const usual = 100 * scale;
   const view = chosenView(player);
   const rules = [...player.querySelectorAll(".step:last-child .rule")];
@@ -51,11 +62,14 @@ const project = (player, measureHeight, scale = screenScale(), mostText = TEXT.m
     for (const part of parts) part.style.setProperty("--graph-width", width + "px");
   };
   const resetGraphs = () => setGraphWidth(drawnWidth(graph) * LARGEST_GRAPH * scale);
-  const shrinkGraphs = () => {
+  const roomForGraphs = () => {
     const room = onScreen(graph.offsetHeight - 2) - excess();
-    const ratio = graph.offsetWidth / graph.offsetHeight;
     const least = 0.45 * measureHeight(); // below that, the timeline and the text shrink instead
-    setGraphWidth(ratio * Math.max(room, least));
+    return Math.max(room, least);
+  };
+  const shrinkGraphs = () => {
+    const ratio = graph.offsetWidth / graph.offsetHeight;
+    setGraphWidth(ratio * roomForGraphs());
   };
   const fitGraphs = () => {
     shrinkGraphs();
@@ -64,6 +78,16 @@ const project = (player, measureHeight, scale = screenScale(), mostText = TEXT.m
     player.classList.add("beside");
     resetGraphs();
     if (excess() > 0) shrinkGraphs();
+  };
+  const areGraphsTooSmall = () => onScreen(graph.offsetWidth) < leastGraph * scale * drawnWidth(graph);
+  const letGraphsScroll = () => {
+    player.classList.toggle("beside", rules.length == 1);
+    setGraphWidth(drawnWidth(graph) * scale);
+    setZoom(player, usual);
+    player.style.setProperty("--graph-height", roomForGraphs() + "px");
+    player.classList.add("scrolls");
+    if (!fits()) enlarge(player, usual, TEXT.least * usual, fits);
+    scrollToActors(player);
   };
   const enlargeText = () => {
     const room = (0.98 * measureHeight()) / onScreen(player.offsetHeight);
@@ -74,6 +98,7 @@ const project = (player, measureHeight, scale = screenScale(), mostText = TEXT.m
 
   player.dataset.projector = view;
   player.classList.toggle("beside", view == "graph" && rules.length == 1);
+  player.classList.remove("scrolls");
   player.style.setProperty("--screen-scale", scale);
   if (graph) resetGraphs();
 
@@ -81,6 +106,7 @@ const project = (player, measureHeight, scale = screenScale(), mostText = TEXT.m
   if (fits()) return enlargeText();
   if (view == "graph" && excess() > 0) fitGraphs();
   if (!fits()) enlarge(player, usual, TEXT.least * usual, fits);
+  if (view == "graph" && leastGraph && areGraphsTooSmall()) letGraphsScroll();
 };
 
 // Return whether the text of a fitted player has at least this share of its usual size.

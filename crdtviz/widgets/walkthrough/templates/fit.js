@@ -5,12 +5,13 @@
 const NARROW = 600; // below this width, the versions are below each other
 const SPARE = 10; // pixels of the notebook's window that a walkthrough leaves free
 const SMALLEST = 0.7; // if text had to shrink further to fit that window, the page scrolls instead
+const SMALLEST_GRAPH = 0.8; // if a graph had to shrink further to fit the screen, it scrolls instead
 
 const canFitInto = ({width, height}) => width >= NARROW && height > 0 && CSS.supports("zoom: 1");
 
 const fitToWindow = (area, player, room) => {
   if (!canFitInto(room)) return stopProjecting(player);
-  project(player, () => room.height - controlsHeight(area) - SPARE, 1, 1);
+  project(player, () => room.height - controlsHeight(area) - SPARE, {scale: 1, mostText: 1});
   if (!isLegible(player, SMALLEST)) stopProjecting(player);
 };
 
@@ -20,7 +21,7 @@ const fitToScreen = (screen, player) => {
     return innerHeight - above - controlsHeight(screen);
   };
   screen.style.setProperty("--screen-scale", screenScale());
-  if (innerWidth >= NARROW) project(player, freeHeight);
+  if (innerWidth >= NARROW) project(player, freeHeight, {leastGraph: SMALLEST_GRAPH});
   else stopProjecting(player);
 };
 
