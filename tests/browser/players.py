@@ -6,6 +6,11 @@ from tests.runs.random_schedules import at_random
 
 PEOPLE = {"a": "ana", "b": "ben", "c": "laptop", "w": "tea", "x": "milk", "y": "eggs", "z": "bread"}
 STORY = "add ana milk 1\nmerge ana ben\nrem ben milk 2\nmerge ben ana"
+TITLES = (
+    "write mia Park; write noah Beach; mia -> noah; noah -> pia; write pia Garden; pia -> mia; write mia Zoo; "
+    "write noah Lake; mia -> noah; noah -> pia; write pia Museum; pia -> noah; write mia Forest; noah -> mia; "
+    "mia -> pia"
+)
 ASK = {"question": "Who sees milk?", "options": [("nobody", "Not quite."), ("only ana", "So it is.")]}
 THEMES = {  # as JupyterLab sets them
     "light": "",

@@ -5,7 +5,7 @@ from playwright.sync_api import expect
 
 from crdtviz import Player
 from tests.browser.lab import tiny
-from tests.browser.players import click_next, document, shown
+from tests.browser.players import TITLES, click_next, document, shown
 from tests.browser.screens import choose
 from tests.browser.walkthrough import comparison, leave
 from tests.cases import everyday
@@ -13,11 +13,6 @@ from tests.cases import everyday
 DESK = (
     "add desk Mia; desk -> gate; desk -> guard; add guard Raj; rem desk Mia; desk -> gate; ack gate desk; purge desk; "
     "gate -> guard; guard -> desk from step 4; ack guard desk; purge desk"
-)
-TITLES = (
-    "write mia Park; write noah Beach; mia -> noah; noah -> pia; write pia Garden; pia -> mia; write mia Zoo; "
-    "write noah Lake; mia -> noah; noah -> pia; write pia Museum; pia -> noah; write mia Forest; noah -> mia; "
-    "mia -> pia"
 )
 SHOPPING = (
     "add ana milk 1; add ben eggs 2; ana -> ben; rem ben milk 3; add cleo tea 4; ben -> cleo; add ana rice 5; "

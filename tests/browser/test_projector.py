@@ -5,8 +5,8 @@ from playwright.sync_api import expect
 
 from crdtviz import Player
 from crdtviz.widgets.walkthrough.walkthrough import EDITED, _page
+from tests.browser.players import TITLES
 from tests.browser.screens import LEGIBLE, MEASURE, SCREENS, VIEWS, choose, smallest, whole
-from tests.browser.test_long_stories import TITLES
 from tests.browser.walkthrough import FILLS
 from tests.notebooks.lessons import LESSONS, WITH_VERSIONS
 from tests.notebooks.pictures import on_main_path, player_of

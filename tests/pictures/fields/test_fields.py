@@ -202,7 +202,7 @@ def test_fields_show_what_the_notation_leaves_out_and_keep_a_known_cause():
 def test_a_replay_that_goes_on_after_its_recording_can_be_drawn():
     replay = Recording("or_set", OwnTombstones, ["a"]).replay()
     replay.play(("add", "a", "x"))
-    assert "(x, (a, 1))" in StateTimeline([replay]).alt_text()
+    assert "(x, (a, 1))" in StateTimeline([replay], "fields").alt_text()
 
 
 def test_another_word_for_fields_gets_the_right_one():

@@ -40,7 +40,7 @@ def test_a_run_in_words_tells_a_fault_where_it_is_made_and_where_it_is_seen():
         "4. ana tries to purge. broken: The screens are right … mistake … ana purges the tombstone of lamp … ben",
         "5. ben adds tea. ben shows lamp, tea. broken: The screens are right … step 4 had a mistake.",
         "6. ana merges ben's copy. broken: ana shows lamp and tea … only tea. Because in step 4 ana purges … ben",
-        "7. ana leaves. broken: The screens are right … step 4 had a mistake.",
+        "7. ana leaves. broken: The screens are right … step 4 had a mistake … ana's … wrong after step 6.",
     ]
     lines = str(Player("tombstone_gc", lamp, ["ana", "ben"], ["broken", "fixed"])).splitlines()[2:]
     assert len(lines) == len(said) and all(map(says, lines, said))
