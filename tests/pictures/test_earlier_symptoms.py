@@ -5,6 +5,7 @@ import pytest
 from crdtviz import Player, Trace
 from crdtviz.pictures.graphs.focus import figure_graphs
 from crdtviz.pictures.graphs.sheet import Sheet
+from crdtviz.pictures.player.transfers import transfer
 from crdtviz.pictures.primitives.shapes import Text
 from crdtviz.pictures.timelines.states_content import StateTimeline
 from crdtviz.runs.verdicts import verdict
@@ -62,3 +63,9 @@ def test_no_verdict_is_good_after_a_wrong_screen(version, faults):
             assert verdict(trace, k, faults).status != "good"
             repairs += k not in wrong
     assert repairs
+
+
+def test_a_merge_is_not_said_to_ignore_the_removal_of_an_item_that_was_already_missing():
+    trace = Trace("mv_register:once", KeepsFirst, EIGHT)
+    sent = transfer(trace, 8, "noah", "pia")
+    assert sent["came"] == ["+ Lake"] and not sent["lost"]

@@ -89,7 +89,8 @@ def _changed_items(trace: Trace, k: int, source: str, at: str) -> _Transfer:
     now, right = trace.screens[k][at]
     made = differences(was, now)
     wrong = differences(right, now)
-    due = differences(was_right, right)
+    outstanding = differences(now, right)  # an item that was already missing need not be removed
+    due = [change for change in differences(was_right, right) if change in outstanding]
 
     came = as_text(change for change in made if change not in wrong)
     if not made:
