@@ -180,7 +180,14 @@ class ExplainedRun(Run):
         first = at if at == k else _first_made(self, at, violation, new_mistakes(self))
         yield first, violation[1]
 
-    def _is_one_method_at_fault(self, at: int, k: int, name: str, item: Any, count: int) -> bool:
+    def _is_one_method_at_fault(
+        self,
+        at: int,
+        k: int,
+        name: str,
+        item: Any,
+        count: int,
+    ) -> bool:
         """Return whether event `at` is also the last one at which it helps to fix only one method of the class.
 
         If it is not, the methods may agree with each other on another meaning of our fields. The fixed version then has

@@ -301,7 +301,8 @@ def same_identity(family: Family, version: type, replicas: Sequence[str]) -> boo
     same_update = kind, replicas[1], *rest
     merge_back = "merge", replicas[1], first
     case = Case([update, same_update, merge, merge_back, update], replicas)
-    if changes(family, version, case)[2:] != [[], [], [first]]:
+    after_updates = changes(family, version, case)[2:]
+    if after_updates != [[], [], [first]]:
         return False
     return _store_the_same(family, version, Case([update, same_update], replicas))
 

@@ -69,7 +69,8 @@ def own_methods(family: Any, version: type) -> set[str]:
 
 def replaced_methods(family: Any, version: type) -> set[str]:
     """Return the methods of a subclass that are not those of the fixed version, which may include the rule."""
-    names = overridden(version, family.base) | overridden(family.fixed, family.base) | {family.rule}
+    names = overridden(version, family.base) | overridden(family.fixed, family.base)
+    names.add(family.rule)
     present = [name for name in names if hasattr(version, name)]
     return {name for name in present if not _has_fixed_method(family, version, name)}
 
