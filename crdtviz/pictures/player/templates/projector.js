@@ -39,7 +39,7 @@ const scrollToActors = player => {
 
 // Make the chosen view as large as a height allows. All steps lie on top of each other, so the tallest one counts.
 // The height is measured only after the style has changed, because each further layout takes time.
-// A graph that would shrink to less than `leastGraph` times its usual size keeps that size, and scrolls.
+// A graph that is taller than the screen, and would shrink to less than `leastGraph` times its size, scrolls instead.
 const project = (player, measureHeight, {scale = screenScale(), mostText = TEXT.most, leastGraph = 0} = {}) => {
   const usual = 100 * scale;
   const view = chosenView(player);
@@ -80,6 +80,7 @@ const project = (player, measureHeight, {scale = screenScale(), mostText = TEXT.
     if (excess() > 0) shrinkGraphs();
   };
   const areGraphsTooSmall = () => onScreen(graph.offsetWidth) < leastGraph * scale * drawnWidth(graph);
+  const areGraphsTall = () => graph.querySelector("svg").viewBox.baseVal.height * scale > innerHeight;
   const letGraphsScroll = () => {
     player.classList.toggle("beside", rules.length == 1);
     setGraphWidth(drawnWidth(graph) * scale);
@@ -106,7 +107,7 @@ const project = (player, measureHeight, {scale = screenScale(), mostText = TEXT.
   if (fits()) return enlargeText();
   if (view == "graph" && excess() > 0) fitGraphs();
   if (!fits()) enlarge(player, usual, TEXT.least * usual, fits);
-  if (view == "graph" && leastGraph && areGraphsTooSmall()) letGraphsScroll();
+  if (view == "graph" && leastGraph && areGraphsTall() && areGraphsTooSmall()) letGraphsScroll();
 };
 
 // Return whether the text of a fitted player has at least this share of its usual size.

@@ -5,7 +5,7 @@
 const NARROW = 600; // below this width, the versions are below each other
 const SPARE = 10; // pixels of the notebook's window that a walkthrough leaves free
 const SMALLEST = 0.7; // if text had to shrink further to fit that window, the page scrolls instead
-const SMALLEST_GRAPH = 0.8; // if a graph had to shrink further to fit the screen, it scrolls instead
+const SMALLEST_GRAPH = 0.8; // if a tall graph had to shrink further to fit the screen, it scrolls instead
 
 const canFitInto = ({width, height}) => width >= NARROW && height > 0 && CSS.supports("zoom: 1");
 
