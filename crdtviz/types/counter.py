@@ -84,7 +84,7 @@ def rows(world: World, me: str) -> list[Row]:
         row += [cell._replace(text="") for cell in entries]  # initials above them would make a graph too tall
     if not row:
         return []
-    return [[item(f"{world[me].view()} ="), *row]]
+    return [[item(f"{world[me].view()}="), *row]]
 
 
 LEGEND = {"entry": "each replica's entry, {name} first; blank if it has none", "common": "an entry that all share"}

@@ -109,9 +109,9 @@ def test_a_vector_is_a_cell_for_each_replica_in_its_colour_and_the_initials_stan
 @pytest.mark.parametrize(
     ("version", "schedule", "read"),
     [
-        ("fixed", "increment a; increment b; b -> a; decrement a", "1 = up 1 1 down 1 \xa0"),
-        ("fixed", "decrement a", "-1 = down 1 \xa0"),
-        ("broken", "increment a", "1 = up 1"),
+        ("fixed", "increment a; increment b; b -> a; decrement a", "1= up 1 1 down 1 \xa0"),
+        ("fixed", "decrement a", "-1= down 1 \xa0"),
+        ("broken", "increment a", "1= up 1"),
     ],
 )
 def test_a_counter_has_the_same_cells_for_up_and_down(version, schedule, read):
