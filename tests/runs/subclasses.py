@@ -2,6 +2,7 @@
 
 from crdtviz.models import Delta, DeltaFixed, GcFixed, LwwFixed, MvFixed, OrFixed, OrSet, covers, joined
 from crdtviz.models.mv_register import MvRegister
+from tests.notebooks.designs import OwnTombstones
 
 # Wrong classes
 
@@ -147,24 +148,16 @@ class CountsInTens(GcFixed):
 # Wrong classes of that kind, in which only the merge has a mistake
 
 
-class KeepsOnlyOwnPairs(BuriesPairs):
-    def merge(self, source):
-        own = set(self.buried)
-        super().merge(source)
-        self.buried = own
+class KeepsOnlyOwnPairs(OwnTombstones, BuriesPairs):
+    pass
 
 
-class NumbersItsOwnWay(OrFixed):
+class NumbersItsOwnWay(OwnTombstones):
     """Its tags are unique, although it leaves `count` at 0."""
 
     def add(self, element):
         self.made = getattr(self, "made", 0) + 1
         self.live.add((element, (self.me, self.made)))
-
-    def merge(self, source):
-        own = set(self.buried)
-        super().merge(source)
-        self.buried = own
 
 
 class KeepsOneSibling(VectorsAsPairs):
