@@ -81,10 +81,10 @@ class ExplainedRun(Run):
     ) -> dict[int, str]:
         """Return the causes of the mistakes after k events, as {number of the event: sentence}.
 
-        The cause of a wrong element is the latest event from which on the fixed version would still have prevented it
-        or, if that event only repeats a violation of the invariant, the first one that made it. It can also be a wrong
-        clock, or a state that arrived too late even for the fixed version. In a run of more than 100 events, the cause
-        is an event at which the fixed version would have helped, but not always that one.
+        The cause of a wrong element is the latest event at which the fixed version could take over and still prevent
+        it. If that event only repeats a violation of the invariant, the cause is the first one that made it. It can
+        also be a wrong clock, or a state that arrived too late even for the fixed version. In a run of more than 100
+        events, the cause is an event at which the fixed version would have helped, but not always the latest.
 
         replicas: whose mistakes to explain; by default, all.
         effort: no more mistakes are examined once `self.effort` is greater.
@@ -229,10 +229,10 @@ class ExplainedRun(Run):
         return self.family.view(as_version(network.world[name], self.family.fixed))
 
     def too_late(self, k: int, name: str, element: Any, count: int) -> int:
-        """Return the last event from which on the fixed version would still make `element` right after event k.
+        """Return the last event at which the fixed version could take over, and get `element` right after event k.
 
         Returns 0 if there is none, or if the fixed version cannot read the data. A long run is bisected. That finds an
-        event from which on the fixed version would have helped, but not from the next one on.
+        event at which it is early enough to take over, while the next one is too late.
         """
         k = step_number(k, self.schedule)
 

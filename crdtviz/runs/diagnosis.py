@@ -13,15 +13,15 @@ Each item that is wrong on a screen is examined on its own, here the missing foo
 
 1. Go back to the step in which the item turned wrong on this screen, which is step 3. Later steps have only failed to
    repair it.
-2. Find the last step from which on the fixed version would still have prevented that. From step 3 on, it comes too
-   late. From step 2 on, it does not.
+2. Find the last step at which the fixed version could take over and still prevent that. Step 3 is too late, but step 2
+   is not.
 3. Take the violation of the invariant in that step. Unless the step has turned the screen wrong itself, look for an
    earlier one with the same violation. If the fixed rule in that step alone would have prevented both, the later one
    only repeats it. So step 1 is at fault, and its violation is the cause.
 
 The same works for a subclass, whichever methods it replaces. If the step violates no invariant, the cause only says
 what it does differently from the fixed version; see `deviations.py`. A class that replaces several methods may give our
-fields another meaning. Such a step is then blamed only if fixing one of these methods leads to the same step. If a
+fields another meaning, so a step is blamed only if it is also found by fixing just one of these methods. If a
 subclass has a rule and other methods of its own, and the fixed rule alone would not repair its run, a violation is
 named only if it is a `Fact` that holds for this class. A class with its own storage usually gets no cause.
 
@@ -61,8 +61,8 @@ WRONG_VIEW = "the method view() is wrong: with the same data, the fixed version 
 class Diagnosis(NamedTuple):
     """How a version did after a step.
 
-    status: "good"; "bad" if a screen is wrong; or "soon" if there is a fault that no screen shows, or if one was
-        wrong earlier.
+    status: "good"; "bad" if a screen is wrong; or "soon" if there is a fault that no screen shows, or if a screen
+        was wrong earlier.
     faults: the steps at fault, in order, each with its cause.
     wrong: the replicas with a wrong screen, each with the faults that cause it. In a long run, only those for which
         this step has changed something.

@@ -129,7 +129,7 @@ class Drawing:
         return any(rows[start] > rows[place] for start in starts)
 
     def _has_enclosed_loop(self, place: int) -> bool:
-        """Return whether a fault is a loop on a place that a step also leaves. Its number then has to go above it."""
+        """Return whether a place has a faulty loop next to another arrow. The loop's number then needs room above."""
         links = [link for link in self.all_links if link.track.start == place]
         has_loop = any(link.style == "fault" and link.track.end == place for link in links)
         return has_loop and any(link.style in ("past", "now") and link.track.end != place for link in links)

@@ -262,7 +262,10 @@ class Layout:
         _share_gate(right, slot.tokens_x + beside_tokens, edges[1])
 
     def place_bottom_ends(self, slot: Slot) -> None:
-        """Spread the arrows on the bottom edge of a box. One from directly below, or from a crowd, is steep."""
+        """Spread the arrows on the bottom edge of a box.
+
+        An arrow is as vertical as it can be if its other box is directly below, or has a crowded top edge.
+        """
         ends = self.ends_of(slot, on_top=False)
         items = []
         for end in ends:

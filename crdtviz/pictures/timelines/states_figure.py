@@ -21,8 +21,8 @@ from ..primitives.colours import replica_colours
 from ..primitives.shapes import LEADING, Arrow, Point, Rect, Shape, Text, extent, moved, paragraph, shortened
 from .states_content import EMPTY_FIELDS, Box, Card, Data, Message, StateTimeline, Step, Summary
 
-BAND_WIDTH = 760  # for the columns of a band, unless the figure has to fit a given room
-MOST_WRAPPINGS = 24  # that are tried for such a room; a long story has hundreds
+BAND_WIDTH = 760  # for the columns of a band, unless the figure has to fit an Axes
+MOST_WRAPPINGS = 24  # how many are tried to fit an Axes; a long story has hundreds
 NARROWEST = 480  # for the text below the bands
 BESIDE_WIDTH = 340  # for that text, if it is beside them
 NOTE_WIDTH = 120  # for the text on a card, unless its box is wider
@@ -82,8 +82,8 @@ Wrapping = list[list[Column]]  # the columns of each band
 class TimelineSheet:
     """The `shapes` of a figure, its `width` and `height`, and `alt`, a text that can take its place.
 
-    aspect: the ratio of width to height of a room into which it will be scaled. It then gets the layout in which
-        it is largest: with more or fewer bands, and with the captions below or beside them.
+    aspect: the ratio of width to height of the area that it has to fit. It then gets the layout with the largest text:
+        with more or fewer bands, and with the captions below or beside them.
     """
 
     x, y = 0, 0  # its top left corner
@@ -119,7 +119,7 @@ def _largest_layout(
     story: StateTimeline | None,
     aspect: float,
 ) -> list[Shape]:
-    """Return the layout that can be enlarged most in a room with an aspect ratio. A story, if given, adds captions."""
+    """Return the layout that can be enlarged most in an area of a shape. If a story is given, it has captions."""
     wrappings = list(_all_wrappings(columns))
     stride = ceil(len(wrappings) / MOST_WRAPPINGS)
     layouts = []
@@ -132,7 +132,7 @@ def _largest_layout(
 
 
 def _needed_width(shapes: Sequence[Shape], aspect: float) -> float:
-    """Return the width of the smallest room with an aspect ratio into which some shapes fit, with their margins."""
+    """Return the width of the smallest area with this aspect ratio that holds some shapes and their margins."""
     area = extent(shapes)
     return max(area.right + 2 * MARGIN, (area.bottom + 2 * MARGIN) * aspect)
 

@@ -103,7 +103,7 @@ def attributes(replica: object) -> set[str]:
 
 
 def clue(trace: Trace) -> tuple[str, str]:
-    """Return where to look for the mistake of a whole class, whose player cannot name a cause, and the evidence.
+    """Return where to look for the mistake of a whole class, whose player may name no cause, and the evidence.
 
     Each is "" if there is none.
     """
