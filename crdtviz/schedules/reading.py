@@ -71,12 +71,11 @@ def read_schedule(
         expected = 'the events of a data type, such as FAMILIES["or_set"].events'
         raise ScheduleError(f"the grammar must be {expected}, not {short(grammar)}")
     names = check_replicas(replicas)
-    parsed, doubts, _ = as_reading(schedule, grammar)
-    refuse_guesses([doubt for doubt in doubts if not doubt.replica])  # an unlisted replica is refused below
-    checked = check_events(parsed, frozenset(names), grammar)
-    for doubt in doubts:
-        is_settled = doubt.replica or (doubt.clock and has_clocks)
-        if not is_settled:
+    reading = as_reading(schedule, grammar)
+    refuse_guesses(reading.unsettled)  # an unlisted replica is refused below
+    checked = check_events(reading.parsed, frozenset(names), grammar)
+    for doubt in reading.unsettled:
+        if not (doubt.clock and has_clocks):
             warn(doubt.message)
     return checked, names
 

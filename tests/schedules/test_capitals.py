@@ -72,19 +72,6 @@ def test_a_walkthrough_draws_the_steps_without_a_warning_and_keeps_their_wording
     assert (walkthrough.player.schedule, walkthrough.steps.value) == (MEANT, TYPED)
 
 
-def test_a_walkthrough_still_refuses_a_misspelled_name():
-    walkthrough = Walkthrough("or_set", "add laptop eggs", ["laptop", "phone"])
-    walkthrough.steps.value = "lpatop -> Phone"
-    assert says(walkthrough.says.value, "lpatop … laptop")
-    assert walkthrough.player.schedule == [("add", "laptop", "eggs")]
-
-
-def test_in_a_walkthrough_a_single_capital_letter_is_still_a_new_replica():
-    walkthrough = Walkthrough("or_set", "add A eggs", ["a", "b"])
-    walkthrough.steps.value += "; A -> b"
-    assert walkthrough.player.schedule == [("add", "a", "eggs"), ("merge", "A", "b")]
-
-
 def test_a_playground_uses_the_names_of_those_who_take_part():
     playground = Playground("or_set", "Ana adds eggs", REPLICAS)
     assert playground.good
@@ -94,32 +81,13 @@ def test_a_playground_uses_the_names_of_those_who_take_part():
 
 
 @pytest.mark.parametrize(
-    ("steps", "said"),
-    [
-        ("Noah merges her state", "Step 1 … state"),
-        ("Noha merges Mia", "Noha … noah"),
-        ("Mai -> Noah", "Mai … mia"),
-        ("Cleo writes Zoo; celo -> mia", "celo … Cleo"),
-        ("mia -> everyone", "everyone"),
-    ],
-)
-def test_a_mistake_adds_nobody_to_a_walkthrough_or_a_playground(steps, said):
-    walkthrough = Walkthrough("mv_register", "write mia Beach", ["mia", "noah"])
-    walkthrough.steps.value = steps
-    assert says(walkthrough.says.value, f"✗ … {said}")
-    assert walkthrough.player.schedule == [("write", "mia", "Beach")]
-    playground = Playground("mv_register", "write mia Beach", ["mia", "noah"])
-    playground.story.value = steps
-    assert not playground.good and playground.draft.listed() == ["mia", "noah"]
-
-
-@pytest.mark.parametrize(
     ("steps", "replicas"),
     [("Cleo writes Zoo; cleo -> mia", ["mia", "noah", "Cleo"]), ("Cleo writes Zoo; cleo -> pia", ["Cleo", "pia"])],
 )
 def test_a_new_replica_of_a_walkthrough_is_one_person_whatever_its_capitals(steps, replicas):
     walkthrough = Walkthrough("mv_register", "write mia Beach", ["mia", "noah"])
     walkthrough.steps.value = steps
+    walkthrough.new_names.click()
     assert list(walkthrough.player.lanes) == replicas
     assert walkthrough.player.schedule[-1][1] == "Cleo"
 

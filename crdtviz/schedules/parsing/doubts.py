@@ -6,7 +6,7 @@ there treats "later" as a replica.
 
 import re
 from collections import Counter, defaultdict
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from itertools import repeat
 from typing import Any, NamedTuple
 
@@ -14,7 +14,7 @@ from ...base.words import short
 from ..events import REPLICA_ROLES, Grammar, event_place, keyed, replica_arguments, with_delta_step
 from ..writing import WHOSE, sentence
 from .forms import Trust
-from .spelling import as_listed, folded
+from .spelling import folded
 from .tables import KNOWN_COLUMNS
 from .tokens import plain_text
 
@@ -92,11 +92,6 @@ class Mention(NamedTuple):
     role: str
     trust: Trust
     step: Step
-
-
-def unsettled(found: Sequence[Doubt], replicas: Collection[str]) -> list[Doubt]:
-    """Return the doubts that remain if the user has listed these replicas."""
-    return [doubt for doubt in found if as_listed(doubt.replica, replicas) not in replicas]
 
 
 def doubts(

@@ -60,6 +60,11 @@ class Reading(NamedTuple):
     doubts: list[Doubt]
     ticks: int = 0  # how many of its times make a second, if the text shows that
 
+    @property
+    def unsettled(self) -> list[Doubt]:
+        """The doubts that remain if the user lists the replicas."""
+        return [doubt for doubt in self.doubts if not doubt.replica]
+
 
 def is_json(text: str) -> bool:
     """Return whether a schedule is written in JSON."""

@@ -9,22 +9,20 @@ from ...base.errors import ScheduleError
 from ...base.words import isolate, series, short
 from ...runs.merge_notation import own_or_typed
 from ...schedules.events import EVENTS, REPLICA_ROLES, Event, with_common
-from ...schedules.parsing.doubts import unsettled
 from ...schedules.parsing.formats import (
     COMMENT,
     Reading,
     is_json,
     own_lines,
-    parse_with_doubts,
     split_words,
     without_comment,
 )
 from ...schedules.parsing.refusals import refuse, refuse_guesses
 from ...schedules.parsing.samples import present_names
-from ...schedules.parsing.spelling import as_listed
 from ...schedules.reading import check_event, named_replicas, parse_text, read_schedule, readable
 from ...schedules.writing import show_event
 from ...types import FAMILIES, Family
+from ..shared.new_names import taking_part
 
 CHANGES = ("add", "rem", "write", "set")  # (kind, replica, item) and, in some data types, a value or a time
 SAME = {"add": "write", "write": "add"}  # where a data type lacks one, it may have the other
@@ -46,10 +44,9 @@ def tidied(text: str, listed: Sequence[str], family: Family) -> str:
     """
     text = own_or_typed(text, family)
     try:
-        (events, _, numbers, _), doubts, _ = parse_with_doubts(text, family.events)
-        refuse_guesses(unsettled(doubts, listed))
-        replicas = named_replicas(events, family.events)
-        read_schedule(events, replicas or ["a"], family.events)
+        reading = _certain(text, family)
+        events, _, numbers, _ = reading.parsed
+        read_schedule(events, listed, family.events)
     except ScheduleError:
         return text
     if is_json(text) and not numbers:
@@ -57,7 +54,7 @@ def tidied(text: str, listed: Sequence[str], family: Family) -> str:
     if own_lines(text, family.events):
         return text
     new: list[str] = []
-    doubtful = {doubt.line for doubt in doubts}
+    doubtful = {doubt.line for doubt in reading.unsettled}
     for number, line in enumerate(text.splitlines(), 1):
         here = [show_event(event) for event, at in zip(events, numbers) if at == number]
         rest = line[len(COMMENT.sub(r"\1", line)) :] if here and number not in doubtful else line
@@ -66,28 +63,27 @@ def tidied(text: str, listed: Sequence[str], family: Family) -> str:
     return "\n".join(new).strip("\n")
 
 
-def misread(text: str, replicas: Sequence[str], family: Family) -> str:
-    """Say which lines of a schedule with these replicas may have been misread, or return ""."""
+def misread(text: str, family: Family) -> str:
+    """Say which lines of a schedule may have been misread, or return ""."""
     try:
-        doubts = parse_with_doubts(own_or_typed(text, family), family.events).doubts
+        reading = _certain(own_or_typed(text, family), family)
     except ScheduleError:  # `read` reports it
         return ""
-    doubts = unsettled(doubts, replicas)
-    if not all(doubt.natural for doubt in doubts):  # `read` refuses the schedule
-        return ""
-    return "\n".join(f"⚠ {isolate(doubt.message)}." for doubt in doubts)
+    return "\n".join(f"⚠ {isolate(doubt.message)}." for doubt in reading.unsettled)
 
 
-def _certain(text: str, listed: Sequence[str], family: Family) -> Reading:
-    """Parse a schedule, and leave its warnings to `misread`. Raises ScheduleError if its meaning is in doubt."""
+def _certain(text: str, family: Family) -> Reading:
+    """Parse a schedule. Raises ScheduleError if its meaning is in doubt, whoever takes part."""
     reading = readable(text, family.events)
-    refuse_guesses(unsettled(reading.doubts, listed))
-    return reading._replace(doubts=[])
+    refuse_guesses(reading.unsettled)
+    return reading
 
 
-def named_in(text: str, listed: Sequence[str], family: Family) -> list[str]:
-    """Return the replicas that a schedule names. Raises ScheduleError if a step or a spelling is in doubt."""
-    return named_replicas(_certain(text, listed, family), family.events)
+def named_in(text: str, family: Family) -> list[str]:
+    """Return the replicas that a schedule names, without warnings. Raises ScheduleError if one of them is in doubt."""
+    reading = readable(own_or_typed(text, family), family.events)
+    refuse_guesses(reading.doubts)
+    return named_replicas(reading._replace(doubts=[]), family.events)
 
 
 def kind_of(event: Any) -> str:
@@ -222,35 +218,30 @@ class Mismatch(ScheduleError):
 def read(text: str, replicas: Sequence[str], family: Family) -> tuple[list[Event], tuple[str, ...]]:
     """Check a schedule and its replicas as `read_schedule` does, with messages that name the playground's controls.
 
-    Raises Mismatch if they do not fit together or do not fit the data type, and ScheduleError for other invalid input.
+    Raises Mismatch if nobody takes part or a step does not fit the data type, NewNames if a step needs somebody else,
+    and ScheduleError for other invalid input.
     """
     if not replicas:
         raise Mismatch("Nobody takes part", "write a name under “Who takes part”, for example ana")
-    events = _certain(text, replicas, family).parsed.events
+    events = _certain(text, family).parsed.events
     problems = []
-    known = frozenset(replicas)
     listed = events[:EVENTS] if isinstance(events, list) else []  # `read_schedule` reports anything else
     names = {} if is_json(text) else present_names(listed, family.events, replicas)
     for step, event in enumerate(listed, 1):
         try:
-            check_fit(event, step, known, family)
-            check_event(event, step, known, family.events, names=names)
+            check_fit(event, step, family)
+            check_event(event, step, None, family.events, names=names)
         except ScheduleError as error:
             problems.append(error)
-            known |= {*named_replicas([event], family.events)}  # a missing name is reported once
     refuse(problems)
-    return read_schedule(events, replicas, family.events)
+    return read_schedule(events, taking_part(listed, replicas, family.events), family.events)
 
 
-def check_fit(event: Any, step: int, replicas: frozenset[str], family: Family) -> None:
-    """Raise Mismatch if a step needs another data type, or a replica that does not take part."""
+def check_fit(event: Any, step: int, family: Family) -> None:
+    """Raise Mismatch if a step needs another data type."""
     kind = kind_of(event)
     if kind and kind not in with_common(family.events):
         remedy = f"use {series([*family.events], 'or')} instead, or choose another data type"
         if titles := [one.title for one in FAMILIES.values() if kind in one.events]:
             remedy += f", such as “{titles[0]}”"
         raise Mismatch(f"Step {step} uses {short(kind)}, which this data type does not have", remedy)
-    named = named_replicas([event], family.events)
-    if strangers := [name for name in named if as_listed(name, replicas) not in replicas]:
-        cause = f"Step {step} needs {short(strangers[0])}, which is not listed under “Who takes part”"
-        raise Mismatch(cause, "add it there, or change the step")

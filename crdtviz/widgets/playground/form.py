@@ -10,6 +10,7 @@ from ...base.words import isolate
 from ...pictures.player import Player
 from ...types import find
 from ..games.phones import Phones
+from ..shared.new_names import NewNamesButton
 from ..shared.panel import Panel, touchable
 from .incidents import choices
 
@@ -42,6 +43,7 @@ class Form(Panel):
         # each change replaces the player, and the kernel cannot see how its switch was set
         self.graph = w.Checkbox(False, description="Keep the merge graph open", indent=False, layout=fit)
         self.says = w.HTML().add_class("jp-RenderedHTMLCommon")
+        self.new_names = NewNamesButton()
         self._heading = w.HTML().add_class("heading")
         self.page = w.HTML()
 
@@ -61,13 +63,13 @@ class Form(Panel):
         tools = w.VBox([rare, self.new_item, self.graph])
         folded = w.Accordion([settings, tools], titles=(SETTINGS, TOOLS))
         stage = self.stage([self.story, self._bar("Undo", "Redo", "New schedule"), folded])
-        result = w.HBox([self.says, self._bar(LOAD)]).add_class("result")
+        result = w.HBox([self.says, self.new_names, self._bar(LOAD)]).add_class("result")
         stage.children = result, *stage.children
         return [stage.add_class("full"), self.page]
 
     def simple_form(self) -> list[w.Widget]:
         """Return the parts of a simple playground. It has the other controls too, but does not show them."""
-        self.unseen = self.kind, self.report, self.names, self.new_item, self.graph
+        self.unseen = self.kind, self.report, self.names, self.new_item, self.graph, self.new_names
         self.story.layout.display = "none"  # the web site saves the steps from it
         bar = self._bar(*self.buttons)
         stage = self.stage([bar, self.says]).add_class("simple")

@@ -14,7 +14,7 @@ from ...base.errors import ScheduleError, check_name
 from ...base.words import isolate, steps
 from ...pictures.arguments import STEPS, check_picture
 from ...pictures.player import Player
-from ...runs.merge_notation import own_or_typed, with_arrows
+from ...runs.merge_notation import with_arrows
 from ...runs.possible import following, latest
 from ...runs.trace import Trace
 from ...schedules.events import Event, keyed
@@ -62,7 +62,7 @@ def _default_replicas(schedule: str | Sequence[Event], family: Family) -> Sequen
     names = []
     with suppress(ScheduleError):  # the playground shows the error
         if isinstance(schedule, str):
-            named = named_in(own_or_typed(schedule, family), [], family)
+            named = named_in(schedule, family)
         else:
             named = named_replicas(schedule, family.events)
         names = list(check_replicas(named))
@@ -188,6 +188,7 @@ class Playground(Form):
             control.observe(partial(self.edited, name, action), "value")
         self.item.observe(partial(self.perform, self.offer), "value")
         self.graph.observe(partial(self.perform, None), "value")
+        self.new_names.on_click(partial(self.perform, self._accept_names))
         self.phones = Phones([], self.append)
         self.picture = ""
 
@@ -229,7 +230,7 @@ class Playground(Form):
         elif is_same and (built := former.built()):
             self._take_over(built)
         elif schedule:
-            self.perform(partial(misread, schedule, self.draft.replicas, self.draft.family))
+            self.perform(partial(misread, schedule, self.draft.family))
         else:
             self.perform(self.example)
         self.keeps = _Work(arguments, types, self.start, self.past, self.examples)
@@ -270,14 +271,17 @@ class Playground(Form):
         if self.busy:  # the action has changed the draft or a control, not the user
             return
         self.busy, messages = True, []
+        problem = None
         try:
             for part in filter(None, (action, self.show)):
                 try:
                     messages.append(part())
-                    self.good = True
+                    problem = None
                 except ScheduleError as error:
-                    messages.append("\n".join(f"✗ {isolate(problem)}" for problem in error.problems))
-                    self.good = False
+                    messages.append("\n".join(f"✗ {isolate(line)}" for line in error.problems))
+                    problem = error
+            self.good = problem is None
+            self.new_names.answer_to(problem)
             mark_example(self.story, self.text in self.examples or bool(self.draft.report))
             for control, field in zip(self.controls, SHOWN):
                 control.value = getattr(self.draft, field)
@@ -410,19 +414,20 @@ class Playground(Form):
     def write(self) -> str:
         """Deselect the report, because the schedule was edited, and write it in our format.
 
-        If it names only unknown replicas, let them take part. A single unknown name is left alone: it may be a typing
-        mistake. Returns warnings about lines that may have been misread and about step numbers, or "".
+        Returns warnings about lines that may have been misread and about step numbers, or "".
         """
         self.change(report="")
         family, warnings = self.draft.family, [self.tidy()]
         self._spell_as_listed()
-        replicas = named_in(self.text, self.draft.listed(), family)
-        if len(replicas) > 1 and not set(replicas) & set(self.draft.listed()):
-            self.take_part(replicas)
         with suppress(ScheduleError):  # `show` reports it
             events, _ = self.draft.read()
             warnings.append(shifted(self._last_valid, events, family))
         return "\n".join(filter(None, warnings))
+
+    def _accept_names(self) -> str:
+        """Let the new names in the schedule take part."""
+        self.take_part(self.new_names.question.replicas or self.draft.listed())  # a second click finds no question
+        return self.write()
 
     def _spell_as_listed(self) -> None:
         """Write names such as "Ana" as under "Who takes part"."""
@@ -439,9 +444,8 @@ class Playground(Form):
     def tidy(self) -> str:
         """Write the schedule in our format, and say which of its lines may have been misread."""
         text, family = self.draft.story, self.draft.family
-        listed = self.draft.listed()
-        self.text = tidied(text, listed, family)
-        return misread(text, listed, family)
+        self.text = tidied(text, self.draft.listed(), family)
+        return misread(text, family)
 
     def load(self) -> None:
         """Load the schedule of the chosen report."""

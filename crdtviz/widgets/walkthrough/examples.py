@@ -33,6 +33,7 @@ class Example(NamedTuple):
     replicas: Sequence[str]
     remark: str = ""
     clocks: Mapping[str, Any] = {}
+    accepted: Sequence[str] = ()  # further names, which the reader has let take part
 
 
 def example(schedule: Any, replicas: Sequence[str], family: Family) -> Example:

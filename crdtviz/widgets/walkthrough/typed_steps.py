@@ -7,18 +7,18 @@ from difflib import SequenceMatcher
 from typing import NamedTuple
 
 from ...base.errors import Place, ScheduleError, bounded
-from ...base.words import capitalized, short
+from ...base.words import capitalized
 from ...pictures.arguments import STEPS, check_picture
 from ...runs.merge_notation import own_or_typed
 from ...runs.world import identities
 from ...schedules.events import EVENTS, Event
-from ...schedules.parsing.doubts import VAGUE, Doubt, unsettled
+from ...schedules.parsing.doubts import Doubt
 from ...schedules.parsing.formats import TEXT, Reading, parse_with_doubts, without_comment
 from ...schedules.parsing.refusals import refuse_guesses
-from ...schedules.parsing.spelling import as_listed, same_name
 from ...schedules.reading import check_events, named_replicas, read_schedule
 from ...schedules.writing import show_event, show_schedule, show_step
 from ...types import Family
+from ..shared.new_names import taking_part
 
 QUOTED_OR_SEMICOLON = re.compile(r"""("(?:\\.|[^"\\])*"|(?<!\w)'[^']*')|;\s*""")
 
@@ -41,50 +41,12 @@ def split_steps(steps: str) -> list[str]:
     return parts
 
 
-def _parse(steps: str, known: Sequence[str], family: Family) -> Reading:
-    """Parse a line. Raises ScheduleError if the meaning of a step is in doubt."""
+def _parse(steps: str, family: Family) -> Reading:
+    """Parse a line. Raises ScheduleError if the meaning of a step is in doubt, whoever takes part."""
     lines = "\n".join(split_steps(steps))
     reading = parse_with_doubts(own_or_typed(lines, family), family.events)
-    refuse_guesses(unsettled(reading.doubts, known))
+    refuse_guesses(reading.unsettled)
     return reading
-
-
-def _looks_like(name: str, other: str) -> bool:
-    """Return whether a new name may be a typing error for another, as "Mai" and "Miaa" are for "mia"."""
-    name, other = name.lower(), other.lower()
-    if same_name(name, other, idle=False):
-        return True
-    if not name.isalpha() or len(other) < 3:
-        return False
-    return name[0] == other[0] and set(name) == set(other)
-
-
-def _taking_part(
-    events: Sequence[Event],
-    known: Sequence[str],
-    family: Family,
-) -> list[str]:
-    """Return the `known` and the new replicas, or only the new ones if the events name no others.
-
-    Raises ScheduleError for a misspelled name, and for a word such as "everyone".
-    """
-    named = named_replicas(events, family.events)
-    new: list[str] = []
-    for name in named:
-        present = [*known, *new]
-        if name in present:
-            continue
-        if name.lower() in VAGUE:
-            raise ScheduleError(f"{short(name)} does not look like a name; name one replica in its place")
-        similar = [other for other in present if _looks_like(name, other)]
-        if not similar:
-            new.append(name)
-        elif as_listed(name, present) not in present:
-            remedy = "correct the spelling, or give a new replica a clearly different name"
-            raise ScheduleError(f"{short(name)} looks like {short(similar[0])}; {remedy}")
-    if new and all(as_listed(name, new) in new for name in named):
-        return new
-    return [*known, *new]
 
 
 def read_steps(
@@ -92,29 +54,29 @@ def read_steps(
     known: Sequence[str],
     family: Family,
     earlier: Sequence[Event],
+    accepted: Sequence[str] = (),
 ) -> Typed:
     """Read a line. Raises ScheduleError if its steps are invalid, or too many for a picture.
 
-    New names are added to the `known` replicas, or replace them if the steps name none of these. Examples in messages
-    can have the names of the `earlier` steps.
+    known, accepted: as for `taking_part`.
+    earlier: the steps before an edit. Examples in messages can have their names.
     """
-    reading = _parse(steps, known, family)
+    reading = _parse(steps, family)
     events = check_events(reading.parsed, None, family.events, earlier=earlier)
-    names = _taking_part(events, known, family)
+    names = taking_part(reading.parsed.events, known, family.events, accepted)
     events, replicas = read_schedule(events, names, family.events)
     check_picture(events, replicas)
-    return Typed(events, replicas, unsettled(reading.doubts, replicas))
+    return Typed(events, replicas, reading.unsettled)
 
 
 def write_steps(events: Sequence[Event], family: Family, wording: str = "") -> str:
     """Write events on one line. That is the given `wording` if it means exactly these events."""
     with_arrows = "; ".join(show_step(event, family.events[event[0]]) for event in events)
-    known = named_replicas(events, family.events)
+    replicas = frozenset(named_replicas(events, family.events))
     for steps in (wording, with_arrows):
         with suppress(ScheduleError):
-            parsed = _parse(steps, known, family).parsed
-            replicas = _taking_part(parsed.events, known, family)
-            if check_events(parsed, frozenset(replicas), family.events) == list(events):
+            parsed = _parse(steps, family).parsed
+            if check_events(parsed, replicas, family.events) == list(events):
                 return steps
     return "; ".join(show_schedule(events).splitlines())
 
@@ -161,7 +123,7 @@ def possible_outsiders(events: Sequence[Event], known: Sequence[str]) -> list[st
     return remarks
 
 
-def new_names(events: Sequence[Event]) -> list[str]:
+def reset_remarks(events: Sequence[Event]) -> list[str]:
     """Return a remark for each reset. A picture shows the new name only as a prime."""
     resets = [(step, event[1]) for step, event in enumerate(events, 1) if event[0] == "reset"]
     remarks = []

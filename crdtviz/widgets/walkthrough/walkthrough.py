@@ -24,11 +24,12 @@ from ...schedules.reading import check_replicas
 from ...types import Family, find
 from ...types.family import THREE, Version, Versions, labelled_versions
 from ...user_code.guard import Case, users_call
+from ..shared.new_names import NewNamesButton
 from ..shared.own_code import kept_counterexample, run_versions
 from ..shared.panel import STYLE, Panel, mark_example, paragraphs
 from .examples import Example, example, further_example, published_examples
 from .menu import PROMPT, REMOVE, menu_entries, with_step, without_last_step
-from .typed_steps import as_sentence, new_names, possible_outsiders, read_steps, shifted
+from .typed_steps import as_sentence, possible_outsiders, read_steps, reset_remarks, shifted
 
 FIRST, EDITED = "The lesson's example", "Your own steps"  # in the list of examples
 EARLIER = "Your earlier steps"  # followed by a number
@@ -64,8 +65,9 @@ class Walkthrough(Panel):
         tick it again. Your code may take 10 seconds for a picture.
     elements: names for the new elements or values that the menu offers, one at a time. After them come x, y and z.
 
-    `player` is the Player that is shown, and `example`, `steps`, `then` and `shown` (by version) are the controls. The
-    first picture is an output of its own, so display a walkthrough directly, and not inside another widget.
+    `player` is the Player that is shown, and `example`, `steps`, `then` and `shown` (by version) are the controls. If
+    the steps name new replicas, the button `new_names` lets them take part. The first picture is an output of its own,
+    so display a walkthrough directly, and not inside another widget.
     """
 
     def __init__(
@@ -149,11 +151,13 @@ class Walkthrough(Panel):
             self.shown[label] = _checkbox(label)
             self.shown[label].observe(partial(self._perform, self._tick), "value")
         self.says = w.HTML(paragraphs([INSTRUCTIONS]))
+        self.new_names = NewNamesButton()
+        self.new_names.on_click(partial(self._perform, self._accept_names))
         self._answers = 0
         self._receipt = w.HTML(RECEIPT.format(0, self.steps.value)).add_class("crdtviz-receipt")
         choices = w.HBox([self.example, *self.shown.values()])
         editing = w.HBox([self.steps, self.then])
-        return [choices, editing, self._receipt, self.says]
+        return [choices, editing, self._receipt, self.says, self.new_names]
 
     def _restore_own_steps(self) -> None:
         """Offer again what the reader typed before the cell ran, unless the cell has other steps now."""
@@ -189,11 +193,14 @@ class Walkthrough(Panel):
         self._busy = True
         before = self.player
         remarks = ["✗ These steps could not be drawn. Change them, or choose an example."]  # after any other error
+        problem = None
         try:
             remarks = action()
         except ScheduleError as error:
             remarks = [f"✗ {as_sentence(error.place, error.reason or error.problems[0])}"]
+            problem = error
         finally:
+            self.new_names.answer_to(problem)
             self._update_controls(remarks, refused=self.player is before)
             self._busy = False
 
@@ -232,6 +239,14 @@ class Walkthrough(Panel):
         before = self.player.schedule
         remarks = self._draw()
         return [*remarks, shifted(before, self.player.schedule, self._family), kept]
+
+    def _accept_names(self) -> list[str]:
+        """Let the new names in the steps take part."""
+        self._accept([*self._chosen.accepted, *self.new_names.question.names])
+        return self._draw()
+
+    def _accept(self, names: Sequence[str]) -> None:
+        self._examples[self.example.value] = self._chosen._replace(accepted=names)
 
     def _keep_earlier(self, typed: Example) -> str:
         """Add steps that the reader has typed to the examples, and say so, unless an example has them already."""
@@ -280,7 +295,8 @@ class Walkthrough(Panel):
         chosen = self._chosen
         earlier = self.player.schedule
         self._run = None
-        events, replicas, doubts = read_steps(chosen.steps, chosen.replicas, self._family, earlier)
+        events, replicas, doubts = read_steps(chosen.steps, chosen.replicas, self._family, earlier, chosen.accepted)
+        self._accept(replicas)  # a name that has left the picture is new again
         self._run = Trace(self._family, "fixed", events, replicas)  # do not blame a version for an impossible step
         if not events:
             names = present_names(earlier, self._family.events, replicas)
@@ -293,7 +309,7 @@ class Walkthrough(Panel):
         if self._family.purging:
             remarks += possible_outsiders(events, chosen.replicas)
         if "reset" not in self._family.events:  # a data type's own event of this name renames nobody
-            remarks += new_names(events)
+            remarks += reset_remarks(events)
         return Case(events, replicas), remarks
 
     def _taking_part(self, replicas: Sequence[str]) -> str:

@@ -230,7 +230,7 @@ def test_the_command_line_prints_no_result_for_a_doubtful_step(tmp_path, capsys,
     assert not output and says(errors, "line 3 … ERROR")
 
 
-@pytest.mark.parametrize("text", [f"{START}phone sync fails", f"{START}phone merges her state", "ana syncs ben"])
+@pytest.mark.parametrize("text", [f"{START}phone sync fails", f"{START}phone deletes it", "ana syncs ben"])
 def test_the_playground_refuses_a_doubtful_step_and_keeps_the_text(text):
     edited = Playground("or_set", "add ana tea")
     edited.story.value = text
@@ -249,6 +249,7 @@ def test_the_playground_reads_a_doubtful_name_once_it_takes_part():
 def test_the_playground_warns_and_keeps_the_doubtful_line_as_a_comment():
     playground = Playground("or_set", "add ana tea")
     playground.story.value = f"{START}phone deletes tea"
+    playground.new_names.click()
     assert says(playground.says.value, "⚠ … line 3 … rem phone tea")
     assert says(playground.story.value, "rem phone tea … # phone deletes tea")
     assert says(Playground("or_set", "ana adds <b>").says.value, "line 1 … &lt;b&gt; … marks")
@@ -343,12 +344,13 @@ def test_a_step_with_the_name_after_a_reset_is_told_to_keep_the_old_name(schedul
 
 
 def test_a_walkthrough_doubts_a_name_with_a_prime_only_after_a_reset():
-    def doubts(steps):
-        return read_steps(steps, ["ben"], FAMILIES["counter"], []).doubts
+    def question(steps):
+        with pytest.raises(ScheduleError) as asked:
+            read_steps(steps, ["ben"], FAMILIES["counter"], [])
+        return str(asked.value)
 
-    with pytest.raises(ScheduleError, match='write "ben"'):
-        doubts("reset ben; increment ben\u2032")
-    assert not doubts("increment ben; increment ben\u2032")
+    assert says(question("reset ben; increment ben\u2032"), "reset … old name")
+    assert "reset" not in question("increment ben; increment ben\u2032")
 
 
 @pytest.mark.parametrize("line", ["ben gets pills", "ben receives pills", "ben gets delta"])
@@ -431,5 +433,5 @@ def test_a_walkthrough_refuses_a_step_that_gets_an_item():
 
     with pytest.raises(ScheduleError, match="delta ana ben 1"):
         doubts("ben gets pills")
-    assert not doubts("ben gets cleo's list")
+    assert not doubts("ben gets ana's list")
     assert not doubts("ben gets pills", known=("ana", "ben", "pills"))

@@ -42,7 +42,7 @@ def test_a_replica_that_is_not_listed_is_reported_once():
     message = refusal(text, replicas=["ana", "ben"])
     assert message.count("eva") == message.count("zoe") == 1
     page = Playground("or_set", text, ["ana", "ben"]).says.value
-    assert page.count("eva") == page.count("zoe") == 1
+    assert page.count("✗") == 1 and says(page, "eva … zoe")
 
 
 def test_one_time_in_another_style_does_not_make_the_later_lines_bad():
@@ -88,8 +88,8 @@ def test_the_playground_shows_each_bad_line_once_and_as_text():
 
 def test_the_playground_names_all_steps_that_do_not_fit():
     playground = Playground("or_set", "add ana tea")
-    playground.story.value = "add eva tea\nadd ana tea\nwrite ana tea\nadd ben"
-    assert says(unescape(playground.says.value), f"1 … eva … 3 … write … {FAMILIES['mv_register'].title} … 4")
+    playground.story.value = "set ana tea\nadd ana tea\nwrite ana tea\nadd ben"
+    assert says(unescape(playground.says.value), f"1 … set … 3 … write … {FAMILIES['mv_register'].title} … 4")
 
 
 @pytest.mark.slow

@@ -156,6 +156,7 @@ def test_shrinking_keeps_what_goes_wrong(ground):
 
 def test_a_schedule_from_elsewhere_brings_its_names(ground):
     ground.story.value = "add phone x 1\nmerge phone laptop"
+    ground.new_names.click()
     assert ground.names.value == "phone, laptop" and ground.good
     ground.story.value = "add fone x 1"
     assert not ground.good and ground.names.value == "phone, laptop", "a typing mistake adds no replica"
@@ -165,6 +166,7 @@ def test_a_schedule_in_another_form_is_shown_in_ours():
     ground = Playground("or_set", "ana: add milk\nana -> ben")
     assert ground.story.value == "add ana milk\nana -> ben" and ground.good
     ground.story.value = "It fails:\n```\n1. phone: add milk  // offline\n2. phone <-> tablet\n```"
+    ground.new_names.click()
     assert ground.good and ground.names.value == "phone, tablet"
     assert ground.story.value == "# It fails:\n\nadd phone milk  # offline\nphone -> tablet\ntablet -> phone"
     ground.story.value = '[{"op": "add", "device": "phone", "item": "milk"}]'
@@ -257,6 +259,7 @@ def test_running_the_cell_again_keeps_the_schedule_unless_its_arguments_changed(
 def test_a_pasted_schedule_is_kept_for_another_class(run_cell, request, first, then, kept):
     (ground,) = run_cell(first, cell=request.node.name)
     ground.story.value = "add kim tea\nkim -> lee"
+    ground.new_names.click()
     (ground,) = run_cell(then, cell=request.node.name)
     assert ground.good and ground.story.value == kept
 

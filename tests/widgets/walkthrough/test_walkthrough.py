@@ -75,7 +75,7 @@ def test_the_line_of_steps_means_the_schedule(family, schedule):
     ("steps", "message"),
     [
         ("write mia Park; noah <b>dances</b>; mia sings", "Step 2 … <b>dances</b> … write"),
-        ("write mia Park; mia -> noha", '"noha" … "noah"'),
+        ("write mia Park; mia -> noha", '"noha" … noah'),
         ("crash mia", "Step 1 … write mia Park … mia -> noah … reset mia … mia -> noah from step 2"),
         ("sync later", "mia -> noah … write mia Park"),
         ("write mia Zoo; mia -> noah lost", "Step 2 … lost … no step … write mia Zoo"),
@@ -102,6 +102,7 @@ def test_invalid_steps_keep_the_text_and_the_picture(steps, message):
 def test_edited_steps_are_kept_while_another_example_is_shown():
     walkthrough = Walkthrough(*PARTY)
     walkthrough.steps.value = typed = "mia writes Zoo;mia -> cleo;"
+    walkthrough.new_names.click()
     assert walkthrough.player.end and says(walkthrough.says.value, "mia, noah and cleo")
     walkthrough.example.value = FIRST
     assert walkthrough.player.html() == Walkthrough(*PARTY).player.html()
@@ -134,6 +135,7 @@ def test_ticking_a_version_does_not_show_the_end():
 def test_a_new_name_is_explained_whichever_step_is_shown(family, steps, remark):
     walkthrough = Walkthrough(family, "add ana tea; ana -> ben")
     walkthrough.steps.value = steps
+    walkthrough.new_names.click()
     assert says(walkthrough.says.value, remark) and not is_dimmed(walkthrough)
 
 
@@ -150,6 +152,7 @@ def test_a_new_name_is_explained_whichever_step_is_shown(family, steps, remark):
 def test_observe_is_offered_for_a_new_name_that_only_acknowledges(steps, is_offered):
     walkthrough = Walkthrough("tombstone_gc", "add door tom; door -> laptop")
     walkthrough.steps.value = f"add door tom; {steps}"
+    walkthrough.new_names.click()
     assert not is_dimmed(walkthrough)
     offers = re.findall("<code>(.*?)</code>", walkthrough.says.value)
     assert offers == (["observe printer door"] if is_offered else [])
@@ -289,7 +292,8 @@ def test_a_question_keeps_its_clocks_also_when_it_is_edited():
     assert walkthrough.player.traces[0].screens == Player(ask="slow-clock").traces[0].screens
     walkthrough.steps.value += "; ana -> ben"
     assert "ben" in walkthrough.player.traces[0].wrong(-1) and says(walkthrough.says.value, "ana … clock … 5 behind")
-    walkthrough.steps.value = "add eva tea 1"
+    walkthrough.steps.value = "add eva tea 1; eva -> leo"
+    walkthrough.new_names.click()
     assert not is_dimmed(walkthrough) and "clock" not in walkthrough.says.value
 
 
