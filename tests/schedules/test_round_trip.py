@@ -1,4 +1,4 @@
-"""What `show_schedule` writes reads back unchanged and without a warning, whatever the names are."""
+"""What `show_schedule` writes reads back unchanged, whatever the names are. Only a likely typo gets a warning."""
 
 import pytest
 from hypothesis import given
@@ -7,6 +7,8 @@ from hypothesis import strategies as st
 from crdtviz import FAMILIES, Player, Playground, read_schedule, show_schedule
 from tests.cases import slow_except
 from tests.schedules.words import WORDS, single_letters
+
+pytestmark = pytest.mark.filterwarnings("ignore:.*(is never added|is not the same element):crdtviz.ScheduleWarning")
 
 GAPS = ["", " ", "\t", "\xa0", "\n", "\r", "\x85", "\u2028", "\u2029"]
 WORD = st.sampled_from(WORDS)

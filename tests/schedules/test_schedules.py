@@ -242,6 +242,7 @@ def schedules_of_any_names(grammar):
 
 
 @pytest.mark.parametrize("family", slow_except(GRAMMARS, "tombstone_gc"))
+@pytest.mark.filterwarnings("ignore:.*is never added:crdtviz.ScheduleWarning")
 def test_what_is_shown_reads_back(family):
     grammar = GRAMMARS[family]
 

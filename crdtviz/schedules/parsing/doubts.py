@@ -63,6 +63,10 @@ class Step(NamedTuple):
         """Return the step with the text that it was read from, unless its text is already set."""
         return self._replace(text=self.text or text)
 
+    def has_quoted(self, name: str) -> bool:
+        """Return whether its text has quotes around a name. Those of JSON do not count, because they are required."""
+        return any(f"{quote}{name}{quote}" in self.text for quote in "\"'`")
+
     def guessed(self) -> Step:
         """Return a copy of the step in which the word for the acting replica is unlikely to be a name."""
         lowered = [Trust.UNLIKELY if trust == Trust.ACTOR else trust for trust in self.trust]
@@ -100,8 +104,8 @@ def doubts(
     grammar: Grammar,
 ) -> list[Doubt]:
     """Return the doubts about the used and the skipped steps of a text. A name or a column is not reported again."""
+    steps = _without_guesses(steps)
     names = Names([mention for step in steps for mention in mentions_of(step, grammar)])
-    printed = _printed_names(steps, grammar)
     found: list[Doubt] = []
     reported: set[tuple[str, bool]] = set()
     for step in steps:
@@ -112,7 +116,6 @@ def doubts(
                 continue  # its words may not be names at all
         for mention in mentions_of(step, grammar):
             why, natural = names.doubt(mention)
-            natural = natural or (mention.name, mention.role in REPLICA_ROLES) in printed
             if why and (mention.name, natural) not in reported:
                 reported.add((mention.name, natural))
                 remedy = remedy_for(mention)
@@ -161,23 +164,25 @@ def _is_printed(step: Step) -> bool:
     return step.label == str(step.first_event) and _in_our_words(step)
 
 
-def _printed_names(steps: Sequence[Step], grammar: Grammar) -> set[tuple[str, bool]]:
-    """Return the names in the output of `run`, where any word can be one; each with whether it is a replica."""
-    if not any(step.has_result for step in steps):
-        return set()
-    names = set()
-    for step in filter(_is_printed, steps):
-        for mention in mentions_of(step, grammar):
-            names.add((mention.name, mention.role in REPLICA_ROLES))
-    return names
+def _without_guesses(steps: Sequence[Step]) -> list[Step]:
+    """Return the steps, but trust every word of our own format and of the output of `run`, where any can be a name."""
+    is_own = all(step.own for step in steps)
+    is_output = any(step.has_result for step in steps)
+    trusted = []
+    for step in steps:
+        if is_own or (is_output and _is_printed(step)):
+            step = step._replace(trust=())
+        trusted.append(step)
+    return trusted
 
 
 def remedy_for(mention: Mention) -> str:
     """Say how to remove the doubt about a name."""
     if mention.role == "destination" and mention.step.event[1] == mention.name:
         return "give each replica a name of its own"
-    has_quotes = any(f"{quote}{mention.name}{quote}" in mention.step.text for quote in "\"'")
-    if has_quotes and mention.step.kind == "merge":
+    if not mention.step.text:  # in JSON
+        return "check its spelling"
+    if mention.step.has_quoted(mention.name):
         return "if it is a replica, write an arrow; a line that only reads a value needs no step"
     return 'if it is meant as a name, put "…" around it, and otherwise correct the line'
 
@@ -201,6 +206,8 @@ def doubt_about(step: Step, why: str, replica: str = "", natural: bool = False) 
     written = short(step.text) if step.text else "this"
     verb = "was" if natural else "could be"
     reason = f"{written} {verb} read as {short(event)}, but {why}"
+    if natural and step.text in ("", event):
+        reason = f"in {short(event)}, {why}"
     return Doubt(step.where, reason, step.line, replica, natural=natural)
 
 
@@ -261,7 +268,7 @@ class Names:
         """Return why a word may not be meant as a name, or ""; and whether that reading is still the natural one."""
         name = mention.name
         if mention.trust == Trust.LITERAL:
-            return "", True
+            return self._typo(mention), True
         if name.lower() in VAGUE:
             return "does not look like a name", False
         if PUNCTUATED.search(name) or name.partition("=")[0] in KNOWN_COLUMNS - {name}:
@@ -301,11 +308,19 @@ class Names:
             return "may describe the letters instead of naming them", False
         if OUTCOME.fullmatch(name) and self.first[name].trust != Trust.LITERAL:
             return "may say how the step ended", _in_our_words(self.first[name].step)
-        if role.endswith("element") and (first := self.spelling[folded(name)]) != name:
-            return f"is not the same element as {short(first)}", True
+        return self._typo(mention), True
+
+    def _typo(self, mention: Mention) -> str:
+        """Return why an element may be misspelled, or ""."""
+        name, role, _, step = mention
+        if not role.endswith("element") or step.has_quoted(name):
+            return ""
+        first = self.spelling[folded(name)]
+        if first != name:
+            return f"is not the same element as {short(first)}"
         if step.kind == "rem" and name not in self.added:
-            return "is never added", True
-        return "", True
+            return "is never added"
+        return ""
 
 
 def _may_be_another_word(mention: Mention) -> bool:

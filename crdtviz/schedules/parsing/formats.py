@@ -89,7 +89,7 @@ def _read(text: str, grammar: Grammar) -> Reading:
     text = text.removeprefix("\ufeff")  # a byte order mark, as some editors write it
     bounded(text, TEXT, "characters", "the schedule")
     if own := own_lines(text, grammar):
-        return Reading(own, name_called_at(own, text, grammar))
+        return Reading(own, doubts(_own_steps(own, text, grammar), [], with_common(grammar)))
     plain = plain_text(text)
     reader = Reader(grammar, plain)
     lines = [(number, COMMENT.sub(r"\1", line).strip()) for number, line in fenced(plain)]
@@ -99,20 +99,8 @@ def _read(text: str, grammar: Grammar) -> Reading:
     if unreadable(parsed.events):
         return Reading(parsed, [])  # without these lines, names would seem to occur nowhere else
     found = doubts(reader.used, reader.skipped, reader.grammar)
-    if found and _is_own_with_semicolons(text, parsed, grammar):
-        return Reading(parsed, [])
     found += _rows_taken_for_comments(plain, lines, reader)
     return Reading(parsed, found + _wrong_clock(lines), reader.calendar.ticks)
-
-
-def _is_own_with_semicolons(text: str, parsed: Parsed, grammar: Grammar) -> bool:
-    """Return whether a text, with a new line for each semicolon, has the same events in our own format."""
-    lines = []
-    for line in map(without_comment, text.splitlines()):
-        lines += between_semicolons(line) or [line]
-    separate = "\n".join(lines)
-    own = own_lines(separate, grammar)
-    return own is not None and own.events == parsed.events and not name_called_at(own, separate, grammar)
 
 
 def _rows_taken_for_comments(text: str, lines: Lines, reader: Reader) -> Iterator[Doubt]:
@@ -155,15 +143,19 @@ def _wrong_clock(lines: Lines) -> list[Doubt]:
     return []
 
 
-def name_called_at(own: Parsed, text: str, grammar: Grammar) -> list[Doubt]:
-    """Return the only doubts about our own format: `add milk at 4` fits it, but probably lacks its replica."""
-    lines, found = text.splitlines(), []
+def _own_steps(own: Parsed, text: str, grammar: Grammar) -> list[Step]:
+    """Return the steps of a text in our own format. `add milk at 4` fits that, but probably lacks its replica."""
+    lines = text.splitlines()
+    steps = []
     for number, (event, line) in enumerate(zip(own.events, own.lines), 1):
+        code = without_comment(lines[line - 1]).strip()
         roles = grammar.get(event[0], ())
-        if roles[2:] and roles[-1] == "timestamp" and without_comment(lines[line - 1]).split()[-2] == "at":
-            what = f'"at" would be read as the {roles[-2]}, and {short(event[1])} as the replica'
-            found.append(Doubt(event_place(number, line), f'{what}; write all parts, or put "…" around "at"', line))
-    return found
+        doubt = ""
+        if roles[2:] and roles[-1] == "timestamp" and code.split()[-2] == "at":
+            what = f'"at" would be the {roles[-2]}, and {short(event[1])} the replica'
+            doubt = f'{what}; write all parts, or put "…" around "at"'
+        steps.append(Step(event, doubt=doubt, first_event=number, line=line, text=code))
+    return steps
 
 
 def data_or_lines(text: str, lines: Lines, reader: Reader) -> Parsed:
@@ -173,7 +165,7 @@ def data_or_lines(text: str, lines: Lines, reader: Reader) -> Parsed:
         data = loaded(text, body)
         if not isinstance(data, ValueError):
             return records(data, reader)
-        if not reader.events(body.strip().partition("\n")[0]):  # [phone] add milk
+        if not reader.steps(body.strip().partition("\n")[0]):  # [phone] add milk
             raise ScheduleError(f'schedule: this is not JSON ({data}); write [["add", …], …]')
     return foreign_lines(lines, reader, text)
 

@@ -10,7 +10,7 @@ from ...base.words import short
 from ..events import COUNT_ROLES, EVENTS, REPLICA_ROLES, AmbiguousMerge, Grammar, keyed, with_common
 from ..writing import LINKS
 from . import tables
-from .amounts import is_delete, single_steps
+from .amounts import is_delete
 from .dates import Calendar
 from .doubts import Step
 from .forms import AT_ONCE, NO_DIRECTION, NO_NAMES, SYNONYMS, Form, Name, Sentence, Trust, forms_of, stems
@@ -89,18 +89,11 @@ class Reader:
             self.calendar.use(last)
         return event
 
-    def events(self, line: str) -> list[list]:
-        """Return the events that a line describes; none if it cannot be understood.
+    def steps(self, line: str) -> list[Step]:
+        """Return the steps that a line describes; none if it cannot be understood.
 
         Raises ScheduleError if it is not clear who sends to whom.
         """
-        events: list[list] = []
-        for step in self.steps(line):
-            events += single_steps(step.event, self.grammar, len(events), step.amount)
-        return events
-
-    def steps(self, line: str) -> list[Step]:
-        """Return the events of a line as `events` does, each with what is known about how it was written."""
         line = OUR_REMARK.sub(r"\1\2", line)
         if steps := self.statement(line):
             return steps

@@ -165,7 +165,7 @@ def test_a_column_whose_values_all_mean_success_is_ignored(column, value):
 @pytest.mark.parametrize(
     ("family", "text"),
     [
-        ("or_set", "add oat milk\nmerge milk fails\nrem it Milk"),  # our own format
+        ("or_set", "add oat milk\nmerge milk fails\nadd it the"),  # our own format
         ("or_set", "phone: add milk"),
         ("or_set", "add at milk\nmerge at phone"),
         ("or_set", f"{START}phone syncs laptop:"),
@@ -178,7 +178,7 @@ def test_a_column_whose_values_all_mean_success_is_ignored(column, value):
         ("or_set", "phone adds milk\nphone deletes milk\nserver -> tablet"),
         ("tombstone_gc", "phone purges"),
         ("or_set", f'{START}phone pushes "later"\n"user" deletes "it"'),
-        ("or_set", f"{START}phone syncs to tablet\nlaptop merges phone's copy\nphone -> watch\nrem phone tea"),
+        ("or_set", f"{START}phone syncs to tablet\nlaptop merges phone's copy\nphone -> watch\nrem phone milk"),
         ("or_set", "Add phone milk\nSync phone tablet\nSync tablet phone"),
         ("or_set", f"Sync test steps:\n{START}phone -> server"),
         ("lww_map", "ana sets owner to ben at 5\nana -> ben\nana sets name to owner at 6\nana: set a 1 7"),
@@ -196,6 +196,21 @@ def test_clear_forms_are_quiet(family, text):
 @pytest.mark.parametrize("form", FORMS)
 def test_every_documented_form_is_quiet(form):
     assert read(FORMS[form](OWN, FAMILIES["or_set"].events)) == ([[*event] for event in OWN], [])
+
+
+@pytest.mark.parametrize("form", [form for form in FORMS if form not in ("curly quotes", "method calls")])
+@pytest.mark.parametrize(("item", "said"), [("mlik", '"mlik" … never added'), ("Milk", '"Milk" … "milk"')])
+def test_a_misspelled_element_gets_the_same_warning_in_every_form(form, item, said):
+    schedule = [*OWN[:2], ("rem", "tablet", item)]
+    events, [message] = read(FORMS[form](schedule, FAMILIES["or_set"].events))
+    assert events == [[*event] for event in schedule]
+    assert says(message, f"event 3 … {said}")
+    assert ("around it" in message) == ("line" in message), "JSON has quotes already"
+
+
+@pytest.mark.parametrize("text", ['rem ana "tea"', "rem ana 'tea'", "ana removes “tea”", 'op,who,item\nrem,ana,"tea"'])
+def test_quotes_end_the_warning_about_an_element(text):
+    assert read(text) == ([["rem", "ana", "tea"]], [])
 
 
 def test_a_listed_replica_is_not_in_doubt_but_an_element_still_is():

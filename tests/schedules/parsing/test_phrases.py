@@ -261,4 +261,4 @@ def test_json_keeps_its_clocks_and_a_parsed_text_can_be_checked_later():
     ],
 )
 def test_a_users_events_may_have_our_names_with_other_arguments(grammar, text, event):
-    assert Reader(grammar).events(text) == ([event] if event else [])
+    assert [step.event for step in Reader(grammar).steps(text)] == ([event] if event else [])

@@ -174,7 +174,7 @@ def test_no_step_is_skipped_without_a_message(gap, before, skipped):
 @pytest.mark.parametrize(
     ("family", "line", "start"),
     [
-        ("counter", "increment a; increment b; b increments", 'event 1 (line 1): "increment a" '),
+        ("counter", "increment a; increment b; b increments", 'event 1 (line 1): in "increment a", '),
         ("or_set", "a adds x. a -> b. b removes y.", 'event 3 (line 1): "b removes y" '),
         ("or_set", "1. a adds x; 2. a removes y", 'event 2 (line 1): "2. a removes y" '),
         ("or_set", "a -> b -> nobody", 'event 2 (line 1): "b -> nobody" '),
