@@ -11,6 +11,7 @@ from ..base.errors import Place, ScheduleError
 from ..base.words import short
 
 EVENTS = 1000  # most events in a schedule
+NAMES = 50  # most replicas in a schedule
 
 Event = tuple
 

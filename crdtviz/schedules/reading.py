@@ -10,6 +10,7 @@ from ..base.words import amount, listed, series, short
 from .events import (
     COUNT_ROLES,
     EVENTS,
+    NAMES,
     REPLICA_ROLES,
     AmbiguousMerge,
     Event,
@@ -23,9 +24,7 @@ from .parsing.doubts import names_after_reset
 from .parsing.formats import Parsed, Reading, parse_with_doubts, unreadable
 from .parsing.refusals import NotUnderstood, how_to_write, left_out, refuse, refuse_guesses
 from .parsing.samples import NamesByRole, present_names, sample_step
-from .parsing.spelling import as_listed, check_names
-
-NAMES = 50  # most replicas in a schedule
+from .parsing.spelling import as_listed
 
 Replicas = frozenset[str] | None  # None as long as they are not known
 
@@ -139,25 +138,15 @@ def named_replicas(schedule: Any, grammar: Grammar) -> list[str]:
     ScheduleError for text that cannot be parsed, whose meaning is in doubt, or in which a replica seems to be spelled
     in two ways. Issues a ScheduleWarning for a replica that may be a mistake.
     """
-    (events, given, lines, _), doubts, _ = readable(schedule, grammar)
+    (events, given, _, _), doubts, _ = readable(schedule, grammar)
     if given:
         return [*check_replicas(given)]
-    if not isinstance(events, (list, tuple)):
-        events = []
-    events = [event if isinstance(event, (list, tuple)) else () for event in events]
-    uses: dict[str, list[int]] = {}  # the events that name a replica
-    idle: set[str] = set()
-    for number, role, name in replica_arguments(events, grammar):
-        if role == "source" and name not in uses:
-            idle.add(name)
-        uses.setdefault(name, []).append(number)
-    if isinstance(schedule, (str, Reading)) and len(uses) <= NAMES:
-        check_names(events, uses, idle, lines, grammar=grammar)
     refuse_guesses(doubts)
     for doubt in doubts:
         if doubt.replica:
             warn(doubt.message)
-    return list(uses)
+    names = [name for _, _, name in replica_arguments(events, grammar)]
+    return list(dict.fromkeys(names))
 
 
 def replicas_or_named(

@@ -7,14 +7,23 @@ there treats "later" as a replica.
 import re
 from collections import Counter, defaultdict
 from collections.abc import Iterator, Mapping, Sequence
-from itertools import repeat
+from itertools import combinations, repeat
 from typing import Any, NamedTuple
 
 from ...base.words import short
-from ..events import REPLICA_ROLES, Grammar, event_place, keyed, replica_arguments, with_delta_step
+from ..events import (
+    NAMES,
+    REPLICA_ROLES,
+    AmbiguousMerge,
+    Grammar,
+    event_place,
+    keyed,
+    replica_arguments,
+    with_delta_step,
+)
 from ..writing import WHOSE, sentence
 from .forms import Trust
-from .spelling import folded
+from .spelling import folded, same_name
 from .tables import KNOWN_COLUMNS
 from .tokens import plain_text
 
@@ -30,6 +39,8 @@ OUTCOME = re.compile(r"[a-z]{3,}ed|fails?|failure|error|timeout|lost|pending|ok|
 _ADVERBS = {*"first next last later once instead offline online locally concurrently".split()}
 DESCRIPTION = re.compile("(?:space|blank|newline|tab|comma|letter|char|character|word|text)s?", re.IGNORECASE)
 FIRST_STEPS = ("add", "set", "write")  # what a replica can do before it has received anything
+CHANGES = (*FIRST_STEPS, "rem")  # their arguments begin with a replica and an item
+LIST_THEM = "list all replicas yourself, as in --replicas a,b (in Python, replicas=)"
 MAP_VALUE = "value of a key"  # in this role, anything can stand, also the name of a replica
 
 
@@ -106,8 +117,8 @@ def doubts(
     """Return the doubts about the used and the skipped steps of a text. A name or a column is not reported again."""
     steps = _without_guesses(steps)
     names = Names([mention for step in steps for mention in mentions_of(step, grammar)])
-    found: list[Doubt] = []
-    reported: set[tuple[str, bool]] = set()
+    found = [*_swapped(steps, names)] or [*_spelled_in_two_ways(names)]
+    reported = {(doubt.replica, doubt.natural) for doubt in found}
     for step in steps:
         if step.doubt or step.remark:
             natural = not step.doubt or (step.has_result and _is_printed(step))
@@ -118,7 +129,7 @@ def doubts(
             why, natural = names.doubt(mention)
             if why and (mention.name, natural) not in reported:
                 reported.add((mention.name, natural))
-                remedy = remedy_for(mention)
+                remedy = names.remedy(mention)
                 if step.kind == "merge" and mention.role == "source":  # as in `ben gets pills`
                     remedy = with_delta_step(remedy, grammar)
                 replica = mention.name if mention.role in REPLICA_ROLES else ""
@@ -148,6 +159,7 @@ def names_after_reset(
             line = lines[index] if lines else 0
             place = event_place(index + 1, line)
             reason = f"{short(name)} would be a further replica; for the one that was reset, write {short(stem)}"
+            reason += f", and otherwise {LIST_THEM}"
             found.setdefault(name, Doubt(place, reason, line, name))
         if events[index][0] == "reset":
             reset.add(name)
@@ -176,15 +188,51 @@ def _without_guesses(steps: Sequence[Step]) -> list[Step]:
     return trusted
 
 
-def remedy_for(mention: Mention) -> str:
-    """Say how to remove the doubt about a name."""
-    if mention.role == "destination" and mention.step.event[1] == mention.name:
-        return "give each replica a name of its own"
-    if not mention.step.text:  # in JSON
-        return "check its spelling"
-    if mention.step.has_quoted(mention.name):
-        return "if it is a replica, write an arrow; a line that only reads a value needs no step"
-    return 'if it is meant as a name, put "…" around it, and otherwise correct the line'
+def _swapped(steps: Sequence[Step], names: Names) -> Iterator[Doubt]:
+    """Yield a doubt if every change has its item before its replica, as `add milk ana` does."""
+    changes = [step for step in steps if step.kind in CHANGES and len(step.event) > 2]
+    for step in changes:
+        _, replica, item, *_ = step.event
+        if replica in names.merging or item not in names.merging or step.has_quoted(item):
+            return
+    for step in changes[:1]:
+        item = step.event[2]
+        what = f"{short(item)} takes part in merges; if it is the replica, put it first, as in {_turned(step)}"
+        yield Doubt(step.where, f"{what}; otherwise, {_how_to_insist(step, 'it')}", step.line, item)
+
+
+def _turned(change: Step) -> str:
+    """Return a change such as `add milk ana` with its two names the other way round."""
+    kind, item, replica = change.event[:3]
+    return f"{kind} {short(replica)} {short(item)}"
+
+
+def _spelled_in_two_ways(names: Names) -> Iterator[Doubt]:
+    """Yield a doubt for each two replicas that are probably one. In JSON, a similar name gets only a warning."""
+    replicas = list(names.replicas.values())[:NAMES]
+    for earlier, later in combinations(replicas, 2):
+        name, _, _, step = later[0]
+        other = earlier[0].name
+        if _may_be_a_typo(earlier, name) or _may_be_a_typo(later, other):
+            what = f"{short(other)} and {short(name)} may be the same replica"
+            remedy = f"use one spelling, or else {_how_to_insist(step, 'both')}"
+            natural = not step.text and folded(name) != folded(other)
+            yield Doubt(step.where, f"{what}; {remedy}", step.line, name, natural=natural)
+
+
+def _may_be_a_typo(uses: Sequence[Mention], other: str) -> bool:
+    """Return whether the mentions of a replica may be meant for another one."""
+    name, role, _, step = uses[0]
+    if step.has_quoted(name):
+        return False
+    if folded(name) == folded(other):
+        return len(name + other) > 2  # a and A are two letters
+    return len(uses) == 1 and same_name(name, other, idle=role == "source")
+
+
+def _how_to_insist(step: Step, which: str) -> str:
+    """Say how to confirm the names in a step. In JSON, they have quotes already."""
+    return f'put "…" around {which}, or {LIST_THEM}' if step.text else LIST_THEM
 
 
 def mentions_of(step: Step, grammar: Grammar) -> Iterator[Mention]:
@@ -206,7 +254,7 @@ def doubt_about(step: Step, why: str, replica: str = "", natural: bool = False) 
     written = short(step.text) if step.text else "this"
     verb = "was" if natural else "could be"
     reason = f"{written} {verb} read as {short(event)}, but {why}"
-    if natural and step.text in ("", event):
+    if natural and step.text in ("", event):  # there is no other reading to show
         reason = f"in {short(event)}, {why}"
     return Doubt(step.where, reason, step.line, replica, natural=natural)
 
@@ -260,14 +308,16 @@ class Names:
                     self.added.add(mention.name)
             if mention.role != MAP_VALUE:
                 self.first.setdefault(mention.name, mention)
+        in_merges = [mention for mention in mentions if mention.step.kind == "merge"]
         self.merges = any(mention.role == "destination" for mention in mentions)
+        self.merging = {use.name for use in in_merges if not self._is_got_item(use)}
         self.own_steps = {mention.step.where for mention in mentions if mention.step.own}
         self.confirmed = {name for name, uses in self.replicas.items() if confirm_each_other(uses)}
 
     def doubt(self, mention: Mention) -> tuple[str, bool]:
         """Return why a word may not be meant as a name, or ""; and whether that reading is still the natural one."""
         name = mention.name
-        if mention.trust == Trust.LITERAL:
+        if mention.trust == Trust.LITERAL and not self._is_got_item(mention):
             return self._typo(mention), True
         if name.lower() in VAGUE:
             return "does not look like a name", False
@@ -278,12 +328,32 @@ class Names:
             return self.about_a_replica(mention)
         return ("", True) if mention.role == MAP_VALUE else self.about_an_item(mention)
 
+    def remedy(self, mention: Mention) -> str:
+        """Say how to remove the `doubt` about a name."""
+        name, role, _, step = mention
+        if role == "destination" and step.event[1] == name:
+            return "give each replica a name of its own"
+        if not step.text:  # in JSON
+            return "check its spelling"
+        if step.has_quoted(name):
+            return "if it is a replica, write an arrow; a line that only reads a value needs no step"
+        if self._is_got_item(mention):
+            swap = f"if it is a replica, put it first there, as in {_turned(self.first[name].step)}"
+            return f'{swap}; to merge a state, write an arrow, as in "ana -> ben"'
+        return 'if it is meant as a name, put "…" around it, and otherwise correct the line'
+
+    def _is_got_item(self, mention: Mention) -> bool:
+        """Return whether the source of a merge is an item of an earlier step, as in `ben gets pills`."""
+        is_object = mention.role == "source" and isinstance(mention.step.event, AmbiguousMerge)
+        return is_object and self.first[mention.name].role not in REPLICA_ROLES
+
     def about_a_replica(self, mention: Mention) -> tuple[str, bool]:
         """Return the `doubt` about a word that was read as a replica."""
         name, role, trust, step = mention
         if self.first[name].role not in REPLICA_ROLES:
             roles = {use.role for use in self.replicas[name] if use.trust > Trust.GUESS}
-            return "is also an element", bool(roles - {"source"})  # an item neither acts nor receives
+            acts = bool(roles - {"source"})  # an item neither acts nor receives
+            return f"is an element in {self.first[name].step.where}", acts
         if " " in name and name.split()[-1] in self.replicas:
             return f"may be the same replica as {short(name.split()[-1])}", False
         if role == "destination" and step.event[1] == name:

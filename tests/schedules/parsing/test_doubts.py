@@ -7,6 +7,7 @@ import pytest
 
 from crdtviz import FAMILIES, Player, ScheduleError, ScheduleWarning, show_schedule
 from crdtviz.cli.entry import main
+from crdtviz.schedules.reading import named_replicas
 from crdtviz.widgets.playground.playground import Playground
 from crdtviz.widgets.walkthrough.typed_steps import read_steps
 from tests import says
@@ -211,6 +212,32 @@ def test_a_misspelled_element_gets_the_same_warning_in_every_form(form, item, sa
 @pytest.mark.parametrize("text", ['rem ana "tea"', "rem ana 'tea'", "ana removes “tea”", 'op,who,item\nrem,ana,"tea"'])
 def test_quotes_end_the_warning_about_an_element(text):
     assert read(text) == ([["rem", "ana", "tea"]], [])
+
+
+@pytest.mark.parametrize(
+    ("text", "quoted"),
+    [
+        ("add Daniel tea\nmerge Daniela Daniel", 'add Daniel tea\nmerge "Daniela" Daniel'),
+        ("Carla adds tea\nCarla -> Carola", '"Carla" adds tea\n"Carla" -> "Carola"'),
+        ("Phone -> phone", "'Phone' -> 'phone'"),
+        ("add cleo ben\nmerge ana ben", 'add cleo "ben"\nmerge ana ben'),
+    ],
+)
+def test_a_refusal_of_a_name_says_how_to_insist_and_quotes_do_it(text, quoted):
+    assert says(refusal(text), '"…" around … --replicas')
+    events, messages = read(quoted)
+    assert not messages
+    assert read(text, replicas=named_replicas(events, FAMILIES["or_set"].events)) == (events, [])
+
+
+def test_in_json_a_similar_name_is_taken_as_it_stands_with_a_warning():
+    schedule = [["add", "Daniel", "tea"], ["merge", "Daniela", "Daniel"]]
+    events, [message] = read(json.dumps(schedule))
+    assert events == schedule and says(message, '"Daniel" … "Daniela" … --replicas')
+
+
+def test_an_item_in_quotes_that_somebody_gets_does_not_become_a_replica():
+    assert says(refusal('ana adds "oat milk"\nana -> ben\nben gets "oat milk"'), "line 3 … oat milk … arrow")
 
 
 def test_a_listed_replica_is_not_in_doubt_but_an_element_still_is():
