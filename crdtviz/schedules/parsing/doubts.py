@@ -24,7 +24,7 @@ from ..events import (
 from ..writing import WHOSE, sentence
 from .forms import Trust
 from .spelling import folded, same_name
-from .tables import KNOWN_COLUMNS
+from .tables import FAILURES, KNOWN_COLUMNS
 from .tokens import plain_text
 
 # Pronouns, negations and auxiliary verbs. Unlike nouns, they are few, so they can be listed.
@@ -35,7 +35,7 @@ VAGUE = WHOSE | {
     *(start + end for start in ("every", "some", "any", "no") for end in ("one", "body", "thing", "where")),
 }
 PUNCTUATED = re.compile(r"""^[?!*~`_(\[{<"']|[?!*~`_)\]}>"'.:…]$|n't$""")
-OUTCOME = re.compile(r"[a-z]{3,}ed|fails?|failure|error|timeout|lost|pending|ok|done", re.IGNORECASE)  # write failed
+OUTCOMES = FAILURES | {*"ok done started succeeded completed finished".split()}  # as in `tablet write failed`
 _ADVERBS = {*"first next last later once instead offline online locally concurrently".split()}
 DESCRIPTION = re.compile("(?:space|blank|newline|tab|comma|letter|char|character|word|text)s?", re.IGNORECASE)
 FIRST_STEPS = ("add", "set", "write")  # what a replica can do before it has received anything
@@ -376,7 +376,7 @@ class Names:
             return "is also a replica", role == "letter" or _in_our_words(step)
         if role == "letter" and DESCRIPTION.fullmatch(name):
             return "may describe the letters instead of naming them", False
-        if OUTCOME.fullmatch(name) and self.first[name].trust != Trust.LITERAL:
+        if name.lower() in OUTCOMES and self.first[name].trust < Trust.CLEAR:
             return "may say how the step ended", _in_our_words(self.first[name].step)
         return self._typo(mention), True
 
@@ -397,7 +397,7 @@ def _may_be_another_word(mention: Mention) -> bool:
     """Return whether a replica is more likely an object, or says how or when, as in `sync phone failed`."""
     if mention.trust != Trust.GUESS:
         return mention.trust == Trust.UNLIKELY
-    return mention.name.lower() in _ADVERBS or bool(OUTCOME.fullmatch(mention.name))
+    return mention.name.lower() in _ADVERBS | OUTCOMES
 
 
 def confirm_each_other(uses: Sequence[Mention]) -> bool:

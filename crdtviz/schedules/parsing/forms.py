@@ -124,7 +124,7 @@ class Trust(IntEnum):
     UNLIKELY = -1  # it stands where an object, an adverb or the number of a line does: `phone pushes later`
     GUESS = 0  # any word could stand in its place: `add oat milk`
     ACTOR = 1  # it stands where the one who acts does
-    CLEAR = 2  # only a replica can stand there, as next to an arrow
+    CLEAR = 2  # only a name can stand there, as next to an arrow
     LITERAL = 3  # it is in quotes, or was read as it stands
 
 
@@ -302,12 +302,29 @@ class Sentence:
         if token.sort == "quoted":
             yield Name(token.text, Trust.LITERAL), at + 1
             return
+        trust = Trust.CLEAR if self._is_object(at) else Trust.GUESS
         end = at + 1
         while self.continues_a_name(end):
             end += 1
         if end > at + 1 and self.keywords[at + 1] == "=":  # the key in `title=draft`
-            yield Name(token.text, Trust.GUESS), at + 1
-        yield Name(joined(self.tokens[at:end]), Trust.GUESS), end
+            yield Name(token.text, trust), at + 1
+        yield Name(joined(self.tokens[at:end]), trust), end
+
+    def _is_object(self, at: int) -> bool:
+        """Return whether its neighbours show that a word is an object, as in `mia wrote done` or `set done to true`.
+
+        Otherwise, the verb may be a noun, and the word may say how the step ended: `tablet write done`.
+        """
+        before = self.keywords[at - 1]
+        after = self.keywords[at + 1]
+        if before in LINKS or before in WHOSE:
+            return True
+        if after in LINKS:
+            return "fail" not in stems(self.keywords[at])  # as in `update failed to save`
+        if at < 2 or not self.kinds[at - 1]:
+            return False
+        is_past = before in IRREGULAR or before.endswith("ed")
+        return is_past or (before.endswith("s") and after == "at")
 
     def continues_a_name(self, at: int) -> bool:
         """Return whether a token is part of the name before it."""

@@ -35,6 +35,11 @@ _NUMBERING = "# no nr step seq"
 HARMLESS = f"{COLUMNS['timestamp']} {REPLICA} {_NUMBERING} n number index line comment".split()
 IDENTIFIER = re.compile(r"(?i:(?:^|[^a-z])(?:uu)?id)$|[a-z]I[dD]$")  # id, request_id, requestId
 ALL_IS_WELL = {*"ok okay success successful succeeded done complete completed passed info debug".split()}
+FAILURES = {  # whole words that say that a step did not happen
+    *"fail fails failed failure error errored timeout timed lost rejected refused denied declined aborted".split(),
+    *"cancelled canceled dropped discarded ignored skipped blocked throttled conflicted reverted interrupted".split(),
+    *"crashed expired stalled stopped suspended disconnected pending queued deferred delayed postponed retried".split(),
+}
 _SUCCESS = {  # the names of columns, and the values that mean success only there
     "|".join(ALL_IS_WELL): "true|yes|1",
     "errors?|err|failed|failure": "false|no|none|null|0|-",

@@ -50,7 +50,7 @@ def test_what_people_type_is_read_quietly_or_rejected(case):
         ("Sync phone tablet", '"tablet" … nowhere else'),
         ("phone adds server", '"server" … replica'),
         ("phone adds tablet\nphone -> tablet", '"tablet" … element'),
-        ("phone adds seaweed", '"seaweed" … ended'),
+        ("phone adds rejected", '"rejected" … ended'),
         ("phone adds Milk", '"Milk" … "milk"'),
         ("phone deletes tea", '"tea" … never added'),
     ],
@@ -94,6 +94,60 @@ def test_a_natural_reading_is_used_with_a_warning(line, said):
 )
 def test_a_step_whose_meaning_is_in_doubt_is_refused_with_the_reason(line, said):
     assert says(refusal(START + line), f"line 3 … {said}")
+
+
+@pytest.mark.parametrize(
+    ("family", "text", "own"),
+    [
+        ("or_set", "ana: add seaweed", "add ana seaweed"),
+        ("or_set", "ana adds seaweed", "add ana seaweed"),
+        ("or_set", "sync ana ahmed\nahmed adds tea\nana adds jam", "merge ana ahmed\nadd ahmed tea\nadd ana jam"),
+        ("text", "ana inserts tired at 0", "insert ana 0 tired"),
+        ("text", "ana types ok at 0", "insert ana 0 ok"),
+        ("lww_map", "phone sets done to true at 5", "set phone done true 5"),
+        (
+            "lww_map",
+            "phone: set timeout to 30 at 5\nphone: rem timeout 6",
+            "set phone timeout 30 5\nrem phone timeout 6",
+        ),
+        ("mv_register", "mia wrote Untitled", "write mia Untitled"),
+        ("mv_register", "mia wrote rejected", "write mia rejected"),
+        ("mv_register", "mia: set to pending", "write mia pending"),
+        ("mv_register", 'tablet write "failed"', "write tablet failed"),
+    ],
+)
+def test_neither_the_ending_of_a_word_nor_a_clear_object_reports_a_failure(family, text, own):
+    assert read(text, family) == (read(own, family)[0], [])
+
+
+def test_a_replica_whose_name_ends_like_failed_is_read_like_any_other():
+    events, messages = read("sync ana ahmed")
+    assert events == [["merge", "ana", "ahmed"]]
+    assert len(messages) == len(read("sync ana ben")[1])
+
+
+@pytest.mark.parametrize("word", ["failed", "FAILED", "rejected", "denied", "aborted", "dropped", "timeout", "lost"])
+@pytest.mark.parametrize(
+    ("family", "form"),
+    [
+        ("mv_register", "tablet write {}"),
+        ("mv_register", "9:05 tablet: write: {}"),
+        ("mv_register", "tablet edits {}"),
+        ("mv_register", "write {} on tablet"),
+        ("mv_register", "{} write on tablet"),
+        ("or_set", "Add phone {}"),
+        ("or_set", "sync phone {}"),
+        ("lww_element_set", "phone delete {} at 5"),
+        ("lww_map", "phone update {}: offline at 5"),
+        ("text", "phone insert {} at 0"),
+    ],
+)
+def test_a_step_that_reports_a_failure_is_refused(family, form, word):
+    assert says(refusal(form.format(word), family), f'"{word}" … "…" around')
+
+
+def test_an_update_that_failed_to_do_something_sets_no_key():
+    assert says(refusal("phone update failed to save at 5", "lww_map"), '"failed" … ended')
 
 
 def test_a_warning_about_a_name_does_not_hide_a_later_guess():
