@@ -285,7 +285,7 @@ def unused_columns(steps: Sequence[Step]) -> Iterator[Doubt]:
     for name, having in columns.items():
         values = [short(step.unused[name]) for step in having]
         value, _ = Counter(values).most_common()[-1]
-        remedy = "remove or correct the steps whose meaning it changes, and then remove that column or key"
+        remedy = 'remove or correct the steps whose meaning it changes, and then call that column or key "comment"'
         step = having[values.index(value)]
         ignored = f"it also has {short(name)}: {value}, which would be ignored"
         yield doubt_about(step, f"{ignored}; {remedy}")

@@ -33,6 +33,7 @@ KNOWN_COLUMNS = {*" ".join((EVENT, *COLUMNS.values())).split()}
 UNDIRECTED = {*REPLICA.split(), *ITEM.split()}  # these do not say whether a replica sends or receives
 _NUMBERING = "# no nr step seq"
 HARMLESS = f"{COLUMNS['timestamp']} {REPLICA} {_NUMBERING} n number index line comment".split()
+_REMARKS = "note notes comments description remark remarks".split()  # as columns, these have text for people
 IDENTIFIER = re.compile(r"(?i:(?:^|[^a-z])(?:uu)?id)$|[a-z]I[dD]$")  # id, request_id, requestId
 ALL_IS_WELL = {*"ok okay success successful succeeded done complete completed passed info debug".split()}
 FAILURES = {  # whole words that say that a step did not happen
@@ -60,6 +61,9 @@ def may_matter(name: str, value: Any) -> bool:
     if column(name).lower().rstrip(".") in HARMLESS or written in ALL_IS_WELL:
         return False
     letters = re.sub(r"[^a-z]", "", name.lower())
+    if letters in _REMARKS:
+        first_words = re.findall("[a-z]+", written)[:2]  # as in "sync failed"
+        return not FAILURES.isdisjoint(first_words)
     for names, values in _SUCCESS.items():
         if re.fullmatch(names, letters) and re.fullmatch(values, written):
             return False

@@ -217,6 +217,21 @@ def test_a_column_whose_values_all_mean_success_is_ignored(column, value):
     assert read(f"op,from,to,{column}\nsync,a,b,{value}") == ([["merge", "a", "b"]], [])
 
 
+@pytest.mark.parametrize("column", ["notes", "Comments", "description", "Note", "remarks"])
+def test_a_column_of_remarks_is_ignored_unless_it_reports_a_failure(column):
+    table = f"op,device,item,to,{column}\nadd,ana,tea,,while offline\nsync,ana,,ben,"
+    events = [["add", "ana", "tea"], ["merge", "ana", "ben"]]
+    assert read(table + "here the tea gets lost") == (events, [])
+    assert read(json.dumps({"op": "add", "device": "ana", "item": "tea", column: "first"})) == (events[:1], [])
+    for remark in ("failed", "Sync failed.", "rejected by the server"):
+        assert says(refusal(table + remark), f'line 3 … {remark} … "comment"')
+        assert read(table.replace(column, "comment") + remark) == (events, [])
+
+
+def test_a_note_is_no_remark_in_a_table_whose_items_are_notes():
+    assert says(refusal("op,device,note,to\nadd,ana,list,\nsync,ana,list,ben"), 'line 3 … "note": "list"')
+
+
 @pytest.mark.parametrize(
     ("family", "text"),
     [
