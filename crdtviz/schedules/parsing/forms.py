@@ -15,7 +15,7 @@ from typing import NamedTuple
 from ..events import COUNT_ROLES, REPLICA_ROLES, keyed
 from ..writing import LINKS, SAYS, WHOSE
 from .amounts import COUNTING, NUMBER, is_delete
-from .tokens import Token, joined
+from .tokens import TICK, Token, joined
 
 VERBS = {
     "SEND": "send push upload",
@@ -105,7 +105,7 @@ MERGE = {
 EDIT = {  # the position, then the letter of an insert
     "VERB {0} {1} …": "",
     "{0} VERB {1} …": "",
-    "{0} VERB [the] [letter] … at [position|index] {1}": "",
+    "{0} VERB [the] [letter|character|char] … at [position|index] {1}": "",
     "VERB {0} … at [position|index] {1}": "",
 }
 UNITS = "character|characters|char|chars|letter|letters"
@@ -288,7 +288,9 @@ class Sentence:
         if len(words) == 1:
             yield from ((name, colon + 1) for name, after in self.replicas(0, trust) if after == colon)
         elif words and all(token.sort != "quoted" for token in words):
-            yield Name(joined(words), trust), colon + 1
+            name = joined(words)
+            if not TICK.match(name):
+                yield Name(name, trust), colon + 1
 
     def items(
         self,

@@ -14,7 +14,7 @@ from .amounts import is_delete
 from .dates import Calendar
 from .doubts import Step
 from .forms import AT_ONCE, NO_DIRECTION, NO_NAMES, SYNONYMS, Form, Name, Sentence, Trust, forms_of, stems
-from .tokens import ARROWS, CALL, Token, as_sentence, joined, tokens_of, undecorated
+from .tokens import ARROWS, CALL, TICK, Token, as_sentence, joined, tokens_of, undecorated
 
 BEFORE_A_TIME = [words.split() for words in ("at time", "at t =", "at", "time", "@", "t =", "ts =", "time =")]
 OUR_CLOCK = re.compile(r" \(its clock says \d+\)")
@@ -108,7 +108,10 @@ class Reader:
     def statement(self, line: str) -> list[Step]:
         """Read a line, or a part of one between semicolons, with the decoration around it."""
         text, time, trouble, maybe_name, label = undecorated(line)
-        steps = [step._replace(label=label) for step in self.row_or_sentences(text, time)]
+        steps = self.row_or_sentences(text, time)
+        if not steps and (tick := TICK.match(text)):
+            steps = self.row_or_sentences(text[tick.end() :], time or tick[1])
+        steps = [step._replace(label=label) for step in steps]
         if not steps and maybe_name:
             steps = [step.guessed() for step in self.row_or_sentences(maybe_name + text, time)]
         elif trouble:

@@ -23,13 +23,16 @@ IN_FRONT = re.compile(  # a time before an event; a small number is one only aft
     re.IGNORECASE,
 )
 NO_ARROW = r"(?=\s)(?!\s*-+>)"  # in `1 -> 2`, the 1 is a replica, not the number of a step
+LOGGER = r"[^\W\d][\w.-]*:(?=\S)"  # as Python's logging names it: `INFO:root:ana adds milk`
 MARK = re.compile(  # what can stand before an event: a bullet, a number, a word of a log
     rf"(?:[>|*•●○◦▪–—]+|[+$-]+(?!\d)|\[[ xX✓]?\]|\(?\d+[.):](?!\d)|step\s+\d+[.:)]?|\d+{NO_ARROW}"
     rf"|(?:then|next|finally|on),?{NO_ARROW}|\[\s*\d+\.\d+\]"
-    rf"|\[?(?:debug|info|notice|(?P<trouble>warn(?:ing)?|error))(?:\]:?|:|{NO_ARROW}))\s*",
+    rf"|\[?(?:debug|info|notice|(?-i:TRACE)|(?P<trouble>warn(?:ing)?|error|(?-i:CRITICAL|FATAL)))"
+    rf"(?:\]:?|:(?:{LOGGER})?|{NO_ARROW}))\s*",
     re.IGNORECASE,
 )
 _LABEL = re.compile(r"(?:step\s+|\()?0?(\d{1,9})[.):]?\s*", re.IGNORECASE)  # a MARK that numbers its line
+TICK = re.compile(r"\[?[tT](\d{1,9})\]?[,:]?\s+")  # a time such as `t1`, unless that is the replica
 EMPHASIS = re.compile(r"""("[^"]*"|`[^`]*`|(?<!\w)'[^']*')|(?<![\w*])(\*\*?)([^\s*](?:[^*]*[^\s*])?)\2(?![\w*])""")
 WRAPPED = re.compile(r"""`+([^`]*)`+|"([^"]*)"|\(([^()]*)\)|\[([^\[\]]*)\]""")  # a whole line
 TAGGED = re.compile(r"[\[<]([^\[\]<>]+)[\]>]:?\s+")  # [phone] add milk

@@ -63,6 +63,13 @@ def events_of(text):
         ("ana adds tea\nsync from ana to ben from step 1", "add/ana/tea; deliver/ana/ben/1"),
         ("ana adds tea\nsync ana -> ben from step 1", "add/ana/tea; deliver/ana/ben/1"),
         ("ana loses its data and starts again", "reset/ana"),
+        ("t1: ana adds milk\n[t2] ana -> ben\nT3 rem ben milk", "add/ana/milk; merge/ana/ben; rem/ben/milk"),
+        ("t1 phone: add milk\nt2 old tablet: add tea", "add/phone/milk; add/old tablet/tea"),
+        ("t1: add milk\nt1 -> t2\nt2 removes milk", "add/t1/milk; merge/t1/t2; rem/t2/milk"),
+        ('"t1 phone": add milk', "add/t1 phone/milk"),
+        ("INFO:root:ana adds milk\nDEBUG:my_app.sync:ana -> ben", "add/ana/milk; merge/ana/ben"),
+        ("INFO:__main__:phone: add milk\nINFO:phone: add tea", "add/phone/milk; add/phone/tea"),
+        ("INFO:9:05 ana adds milk\nTRACE ana: add tea", "add/ana/milk; add/ana/tea"),
     ],
 )
 def test_what_a_form_still_reads(text, events):
@@ -80,6 +87,9 @@ def test_what_a_form_still_reads(text, events):
         ("lww_element_set", "@5 add ana tea 6", "add/ana/tea/6"),
         ("lww_element_set", '[["Add", "ana", "tea", 5.0]]', "add/ana/tea/5"),
         ("lww_element_set", "ana adds at @5", "add/ana/at/5"),
+        ("lww_element_set", "t1: ana adds tea\nt2 ana: rem tea at 9", "add/ana/tea/1; rem/ana/tea/9"),
+        ("lww_element_set", "t1: add tea 5", "add/t1/tea/5"),
+        ("text", "ana inserts the character x at 0; ana deletes the character at 0", "insert/ana/0/x; delete/ana/0"),
         ("tombstone_gc", "ana adds x; my printer observes ana", "add/ana/x; observe/printer/ana"),
         ("tombstone_gc", "printer reports to ana, but has no list", "observe/printer/ana"),
     ],
