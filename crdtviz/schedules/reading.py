@@ -60,8 +60,9 @@ def read_schedule(
     - A row that begins with `#` is a comment. Below a header, it is refused if the `#` may be part of its first
       cell, as in `#DIV/0!`. A space after the `#` avoids that.
     - A time can be written as `1.2E+01`, if no digit is missing.
-    - Dates count in seconds, or in a finer unit if one of them needs it. Unix times of 13, 16 or 19 digits count in
-      milli-, micro- or nanoseconds. The output uses that unit, and so do the numbers in `--clocks` that have none.
+    - Dates count in seconds, or in a finer unit if one of them needs it. So do Unix times such as `1774432800.75`.
+      Those of 13, 16 or 19 digits count in milli-, micro- or nanoseconds. A time with more than nine decimal places
+      is refused. The output uses the unit of the times, and so do the numbers in `--clocks` that have none.
       `run --json` records a unit finer than seconds as `ticks_per_second`.
     - A date without a year is in the next year if it would otherwise be more than half a year before the previous
       date. The first such date is taken to be in a leap year.

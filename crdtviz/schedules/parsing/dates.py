@@ -1,8 +1,10 @@
 """Read dates and times of day, as people and programs write them, as integers."""
 
 import re
+from collections.abc import Sequence
 from contextlib import suppress
 from datetime import UTC, datetime, timedelta
+from math import ceil
 
 from ...base.errors import ScheduleError
 from ...base.words import short
@@ -16,19 +18,29 @@ ZONE = r"(?:Z| ?[+-]\d\d:?\d\d|[+-]\d\d)"
 MOMENT = rf"(?:(?:{DAY}(?:T|,? )|{LONG} ){CLOCK}{ZONE}?|{DAY})"
 SCIENTIFIC = re.compile(r"(\d)(?:[.,](\d{1,30}))?[Ee]\+(\d\d?)", re.ASCII)  # as a spreadsheet may write a number
 GROUPED = re.compile(r"\+?[1-9]\d{0,2}\.000", re.ASCII)  # in many languages, 1.000 is a thousand
+DECIMAL = re.compile(r"(\d{1,1000})(?:\.(\d+))?", re.ASCII)
+UNIX_SECONDS = range(10**9, 10**12)  # a larger Unix time counts in a finer unit
+UNIX_FRACTION = re.compile(r"\b\d{10,12}\.(\d*[1-9])0*", re.ASCII)
+CLOCK_FRACTION = re.compile(r":\d\d[.,](\d{6,}[1-9]|\d{1,6})")  # without zeros after the microseconds
 TWO_NUMBERS = "{} can mean two numbers; write it without a point"
 EPOCH = datetime(1970, 1, 1, tzinfo=UTC)
 LEAP_YEAR = 1972  # in which a log without years begins
 CLASH = [{"clock", "date"}, {"clock", "s"}, {"clock", "ms"}, {"clock", "n"}, {"date", "n"}, {"date", "ms"}, {"s", "ms"}]
 
 
+def _decimal_places(fractions: Sequence[str]) -> int:
+    """Return 0, 3, 6 or 9, for the unit that some fractions of a second need."""
+    longest = max(map(len, fractions), default=0)
+    return min(3 * ceil(longest / 3), 9)
+
+
 def _time_of_day(clock: str) -> timedelta:
-    """Return how long after midnight a CLOCK is. Raises ValueError if no clock shows that."""
-    clock = clock.lower().replace(",", ".")
-    hour, minute, *rest = map(float, re.findall(r"[\d.]+", clock))
+    """Return how many whole seconds after midnight a CLOCK is. Raises ValueError if no clock shows that."""
+    clock = clock.lower()
+    hour, minute, *rest = map(int, re.findall(r"\d+", clock)[:3])
     second = rest[0] if rest else 0
     last_hour = 12 if "am" in clock else 23
-    if hour > last_hour or minute >= 60 or second >= 61:  # 60 is a leap second
+    if hour > last_hour or minute >= 60 or second > 60:  # 60 is a leap second
         raise ValueError(clock)
     if "m" in clock:
         hour = hour % 12 + (12 if "pm" in clock else 0)
@@ -46,8 +58,8 @@ class Calendar:
     """A reader of the times in one text, in which all follow the same habits."""
 
     def __init__(self, text: str):
-        fractions = [len(part) for part in re.findall(r":\d\d[.,](\d+)", text)]
-        self.digits = min(-(-max(fractions, default=0) // 3) * 3, 6)  # decimal places of a second that are kept
+        self.digits = _decimal_places(CLOCK_FRACTION.findall(text))  # of its dates and times of day
+        self.unix_digits = _decimal_places(UNIX_FRACTION.findall(text))
         pairs = [[*map(int, pair)] for pair in re.findall(r"(?<![\d/-])(\d\d?)[/-](\d\d?)[/-]\d\d", text)]
         self.day_first = any(one > 12 for one, _ in pairs) or (None if all(two < 13 for _, two in pairs) else False)
         self.latest, self.sorts = 0, set[str]()
@@ -63,8 +75,9 @@ class Calendar:
         if GROUPED.fullmatch(word):
             self.unclear = TWO_NUMBERS.format(short(word))
             return None
-        if re.fullmatch(r"\d{1,1000}(?:\.0+)?", word, re.ASCII):  # a spreadsheet may write 5.0
-            return int(word.partition(".")[0])
+        if found := DECIMAL.fullmatch(word):
+            whole, decimals = found.groups("")
+            return self.plain_number(int(whole), decimals)
         if found := SCIENTIFIC.fullmatch(word):
             return self._scientific(found)
         if not re.fullmatch(rf"{MOMENT}|{CLOCK}", word, re.ASCII | re.IGNORECASE):
@@ -81,7 +94,23 @@ class Calendar:
         except ValueError:
             self.unclear = f"{short(written)} is not a valid date or time; correct it"
             return None
-        return max(since // timedelta(microseconds=10 ** (6 - self.digits)), 0)
+        decimals = "".join(CLOCK_FRACTION.findall(clock))
+        return self._in_ticks(since // timedelta(seconds=1), decimals, self.digits)
+
+    def plain_number(self, whole: int, decimals: str = "") -> int | None:
+        """Return a number as an integer, or None. Only a Unix time can have a fraction; a spreadsheet may write 5.0."""
+        if whole in UNIX_SECONDS:
+            return self._in_ticks(whole, decimals, self.unix_digits)
+        return None if decimals.strip("0") else whole
+
+    def _in_ticks(self, seconds: int, decimals: str, digits: int) -> int | None:
+        """Return a time in the unit that has so many `digits` after the point, or None if it would lose one."""
+        decimals = decimals.rstrip("0")
+        if len(decimals) > digits:
+            self.unclear = "a time can have at most nine decimal places; round it"
+            return None
+        fraction = int(decimals.ljust(digits, "0") or 0)
+        return max(seconds * 10**digits + fraction, 0)
 
     def _scientific(self, found: re.Match[str]) -> int | None:
         """Return a number such as 1.2E+01, if it is an integer and all its digits are written."""
@@ -90,8 +119,7 @@ class Calendar:
         if len(decimals) < places:
             self.unclear = f"{short(found[0])} may be rounded; write the number with all its digits"
             return None
-        fraction = decimals[places:].strip("0")
-        return None if fraction else int(first + decimals[:places])
+        return self.plain_number(int(first + decimals[:places]), decimals[places:])
 
     def day(self, text: str) -> datetime:
         """Return the day that a date names; without a date, the first day."""
@@ -134,14 +162,15 @@ class Calendar:
         """Note that a word is the time of an event. Raises ScheduleError if it cannot be compared with those before."""
         number = self.number(word) or 0
         sort = "date"
-        if word.replace(".", "").isdigit() or SCIENTIFIC.fullmatch(word):
-            sort = "ms" if number >= 10**12 else "s" if number >= 10**9 else "n"
+        if DECIMAL.fullmatch(word) or SCIENTIFIC.fullmatch(word):
+            size = float(word.replace(",", "."))
+            sort = "ms" if size >= 10**12 else "s" if size >= 10**9 else "n"
         elif re.fullmatch(CLOCK, word, re.IGNORECASE):
             sort = "clock"
             if self.latest - number > 6 * 3600 * 10**self.digits:
                 raise ScheduleError(f"{word} is much earlier than the time before; if it is the next day, write dates")
             self.latest = max(self.latest, number)
-        clashes = [*CLASH, {"date", "s"}] if self.digits else CLASH  # such dates do not count in seconds
+        clashes = [*CLASH, {"date", "s"}] if self.digits != self.unix_digits else CLASH  # their units differ
         if any(pair <= {sort, *self.sorts} for pair in clashes):
             raise ScheduleError(f"{short(word)} cannot be compared with the times before; write all in the same way")
         self.sorts.add(sort)

@@ -12,6 +12,7 @@ from ast import literal_eval
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from copy import copy
+from functools import partial
 from typing import Any, NamedTuple
 
 from ...base.errors import ScheduleError, bounded, check_integer, located
@@ -19,6 +20,7 @@ from ...base.words import short
 from ..events import COUNT_ROLES, EVENTS, Grammar, event_place, keyed, with_common
 from ..writing import LINKS, SAYS, WHOSE
 from .amounts import is_insert, single_steps
+from .dates import UNIX_FRACTION
 from .doubts import Doubt, Step, doubts, names_after_reset
 from .forms import SYNONYMS
 from .letters import literal_insert
@@ -215,11 +217,16 @@ def fenced(text: str) -> Iterator[tuple[int, str]]:
 def loaded(text: str, body: str) -> Any:
     """Return the data in a text: JSON, a JSON value per line, or Python literals. If it has none, return the error."""
 
+    def exact(number: str) -> str | float:
+        return number if UNIX_FRACTION.fullmatch(number) else float(number)  # a float cannot hold nanoseconds
+
+    from_json = partial(json.loads, parse_float=exact)
+
     def each_line(text: str) -> list:
-        return [json.loads(line) for line in text.splitlines() if line.strip()]
+        return [from_json(line) for line in text.splitlines() if line.strip()]
 
     first: Exception | None = None
-    attempts: list[tuple[Callable, str]] = [(json.loads, text), (json.loads, body), (each_line, body)]
+    attempts: list[tuple[Callable, str]] = [(from_json, text), (from_json, body), (each_line, body)]
     for load, source in (*attempts, (literal_eval, body.strip())):
         try:
             return load(source)

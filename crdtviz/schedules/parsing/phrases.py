@@ -62,10 +62,10 @@ class Reader:
 
     def count(self, word: Any) -> int | None:
         """Return a number, a date or a time of day as an integer, or None if a word is none of these."""
-        if type(word) is float and word.is_integer() and word < 2**53:  # larger ones have lost their last digits
-            word = int(word)
+        if type(word) is float and word < 2**53:  # larger ones have lost their last digits
+            word = repr(word)
         if is_integer(word):
-            return int(word) if word >= 0 else None
+            return self.calendar.plain_number(int(word)) if word >= 0 else None
         if not isinstance(word, str):
             return None
         return self.calendar.number(word)

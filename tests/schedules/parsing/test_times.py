@@ -21,6 +21,8 @@ LOGS = {  # the text, the ticks in a second, and the second in which the phone w
     "microseconds": (LOG.format(*(f"2026-06-19 {time},250001" for time in TIMES)), 10**6, UNIX[2]),
     "times of day": (LOG.format(*(f"[{time}.5]" for time in TIMES)), 10**3, 51540),
     "no year": (LOG.format(*(f"Jan 1 {time}.000001" for time in TIMES)), 10**6, 63123540),
+    "nanoseconds": (LOG.format(*(f"2026-06-19T{time}.0000001Z" for time in TIMES)), 10**9, UNIX[2]),
+    "Unix seconds with a fraction": (LOG.format(*(f"{time}.75" for time in UNIX)), 10**3, UNIX[2]),
     "Unix milliseconds": (LOG.format(*(time * 10**3 for time in UNIX)), 10**3, UNIX[2]),
     "Unix microseconds": (OWN.format(*(time * 10**6 for time in UNIX)), 10**6, UNIX[2]),
     "Unix nanoseconds": (OWN.format(*(time * 10**9 for time in UNIX)), 10**9, UNIX[2]),
@@ -111,6 +113,55 @@ def test_a_hunt_counts_in_seconds_and_its_result_can_be_run(run, capsys):
 def times_of(*dates):
     text = "\n".join(f"{date} a adds x" for date in dates)
     return [event[-1] for event in read_schedule(text, ["a"], FAMILIES["lww_element_set"].events)[0]]
+
+
+@pytest.mark.parametrize(
+    "form",
+    [
+        "a sets k to new at {0}\nb sets k to old at {1}\nb -> a\na -> b",
+        "{0} set a k new\n{1} set b k old\n{0} b -> a\n{0} a -> b",
+        "op,who,key,value,time\nset,a,k,new,{0}\nset,b,k,old,{1}\nb -> a\na -> b",
+        '[["set", "a", "k", "new", {0}], ["set", "b", "k", "old", {1}], "b -> a", "a -> b"]',
+    ],
+)
+@pytest.mark.parametrize(
+    ("later", "earlier"),
+    [
+        ("2026-03-25T10:00:00.123456400Z", "2026-03-25T10:00:00.123456100Z"),
+        ("10:00:00.1234561", "10:00:00.123456"),
+        ("1774432800.75", "1774432800.7"),
+        ("1774432801", "1774432800.75"),
+        ("1774432800.123456402", "1774432800.123456401"),
+    ],
+)
+def test_the_later_write_wins_however_small_its_lead(run, form, later, earlier):
+    if form.startswith("[") and ":" in later:
+        later, earlier = json.dumps(later), json.dumps(earlier)
+    assert end(run(form.format(later, earlier), "--json")) == [["k: new"]] * 2
+    assert end(run(form.format(earlier, later), "--json")) == [["k: old"]] * 2
+
+
+def test_zeros_at_the_end_do_not_change_the_unit():
+    assert times_of("10:00:00.123456000") == [36_000_123_456]
+    assert times_of("1774432800.0", "1774432801.00") == [1774432800, 1774432801]
+
+
+def test_a_python_literal_can_have_a_unix_time_with_a_fraction():
+    assert time_of("[('add', 'a', 'x', 1774432800.75)]") == 1774432800750
+
+
+@pytest.mark.parametrize(
+    ("times", "said"),
+    [
+        (["10:00:00.1234567891"], "nine decimal places"),
+        (["1774432800.1234567891"], "nine decimal places"),
+        (["1774432800.123456", "1774432800999"], "cannot be compared"),
+        (["1774432800.75", "2026-03-25T10:00:01Z"], "cannot be compared"),
+    ],
+)
+def test_a_time_is_refused_rather_than_cut_or_compared_in_another_unit(times, said):
+    with pytest.raises(ScheduleError, match=said):
+        times_of(*times)
 
 
 def test_an_edit_in_the_new_year_wins(run):
