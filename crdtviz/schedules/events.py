@@ -41,8 +41,8 @@ def with_common(grammar: Grammar) -> Grammar:
     return {**grammar, **COMMON, **grammar}  # its own events come first, and replace common ones of the same name
 
 
-def replica_arguments(events: object, grammar: Grammar) -> Iterator[tuple[int, str, str]]:
-    """Yield the index of the event, the role and the name of each replica in some events. Skip what is malformed."""
+def named_arguments(events: object, grammar: Grammar) -> Iterator[tuple[int, str, str]]:
+    """Yield the index of the event, the role and the name of each name in some events. Skip what is malformed."""
     if not isinstance(events, (list, tuple)):
         return
     known = with_common(grammar)
@@ -53,8 +53,15 @@ def replica_arguments(events: object, grammar: Grammar) -> Iterator[tuple[int, s
         if not isinstance(kind, str):
             continue
         for role, name in zip(known.get(kind, ()), arguments):
-            if role in REPLICA_ROLES and isinstance(name, str):
+            if isinstance(name, str):
                 yield index, role, name
+
+
+def replica_arguments(events: object, grammar: Grammar) -> Iterator[tuple[int, str]]:
+    """Yield the index of the event and the name of each replica in some events."""
+    for index, role, name in named_arguments(events, grammar):
+        if role in REPLICA_ROLES:
+            yield index, name
 
 
 def keyed(roles: Iterable[str]) -> bool:

@@ -146,7 +146,7 @@ def named_replicas(schedule: Any, grammar: Grammar) -> list[str]:
     for doubt in doubts:
         if doubt.replica:
             warn(doubt.message)
-    names = [name for _, _, name in replica_arguments(events, grammar)]
+    names = [name for _, name in replica_arguments(events, grammar)]
     return list(dict.fromkeys(names))
 
 

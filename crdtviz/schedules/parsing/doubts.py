@@ -32,7 +32,8 @@ VAGUE = WHOSE | {
     *"he she we they him it them itself this that these those here there other others another same".split(),
     *"all both each either neither none not never cannot again back twice too".split(),
     *"is are was were be been being has have had got gets".split(),
-    *(start + end for start in ("every", "some", "any", "no") for end in ("one", "body", "thing", "where")),
+    *"everyone everybody everything everywhere someone somebody something somewhere".split(),
+    *"anyone anybody anything anywhere noone nobody nothing nowhere".split(),
 }
 PUNCTUATED = re.compile(r"""^[?!*~`_(\[{<"']|[?!*~`_)\]}>"'.:…]$|n't$""")
 OUTCOMES = FAILURES | {*"ok done started succeeded completed finished".split()}  # as in `tablet write failed`
@@ -153,7 +154,7 @@ def names_after_reset(
     """Return a doubt for each name such as "ben'" that comes after a reset of ben. The events may be malformed."""
     reset = set()
     found: dict[str, Doubt] = {}
-    for index, _, name in replica_arguments(events, grammar):
+    for index, name in replica_arguments(events, grammar):
         stem = name.rstrip("\u2032\u2019'")
         if stem != name and stem in reset:
             line = lines[index] if lines else 0
@@ -195,7 +196,8 @@ def _swapped(steps: Sequence[Step], names: Names) -> Iterator[Doubt]:
         _, replica, item, *_ = step.event
         if replica in names.merging or item not in names.merging or step.has_quoted(item):
             return
-    for step in changes[:1]:
+    if changes:
+        step = changes[0]
         item = step.event[2]
         what = f"{short(item)} takes part in merges; if it is the replica, put it first, as in {_turned(step)}"
         yield Doubt(step.where, f"{what}; otherwise, {_how_to_insist(step, 'it')}", step.line, item)
@@ -203,7 +205,7 @@ def _swapped(steps: Sequence[Step], names: Names) -> Iterator[Doubt]:
 
 def _turned(change: Step) -> str:
     """Return a change such as `add milk ana` with its two names the other way round."""
-    kind, item, replica = change.event[:3]
+    kind, item, replica, *_ = change.event
     return f"{kind} {short(replica)} {short(item)}"
 
 
@@ -330,14 +332,12 @@ class Names:
 
     def remedy(self, mention: Mention) -> str:
         """Say how to remove the `doubt` about a name."""
-        name, role, _, step = mention
-        if role == "destination" and step.event[1] == name:
-            return "give each replica a name of its own"
+        name, _, _, step = mention
         if not step.text:  # in JSON
             return "check its spelling"
         if step.has_quoted(name):
             return "if it is a replica, write an arrow; a line that only reads a value needs no step"
-        if self._is_got_item(mention):
+        if self._is_got_item(mention) and self.first[name].step.kind in CHANGES:
             swap = f"if it is a replica, put it first there, as in {_turned(self.first[name].step)}"
             return f'{swap}; to merge a state, write an arrow, as in "ana -> ben"'
         return 'if it is meant as a name, put "…" around it, and otherwise correct the line'
@@ -349,15 +349,13 @@ class Names:
 
     def about_a_replica(self, mention: Mention) -> tuple[str, bool]:
         """Return the `doubt` about a word that was read as a replica."""
-        name, role, trust, step = mention
+        name, _, trust, step = mention
         if self.first[name].role not in REPLICA_ROLES:
             roles = {use.role for use in self.replicas[name] if use.trust > Trust.GUESS}
             acts = bool(roles - {"source"})  # an item neither acts nor receives
             return f"is an element in {self.first[name].step.where}", acts
         if " " in name and name.split()[-1] in self.replicas:
             return f"may be the same replica as {short(name.split()[-1])}", False
-        if role == "destination" and step.event[1] == name:
-            return "sends to itself", False
         if name in self.confirmed:
             return "", True
         if _may_be_another_word(mention):

@@ -226,8 +226,13 @@ def loaded(text: str, body: str) -> Any:
         return [from_json(line) for line in text.splitlines() if line.strip()]
 
     first: Exception | None = None
-    attempts: list[tuple[Callable, str]] = [(from_json, text), (from_json, body), (each_line, body)]
-    for load, source in (*attempts, (literal_eval, body.strip())):
+    attempts: list[tuple[Callable, str]] = [
+        (from_json, text),
+        (from_json, body),
+        (each_line, body),
+        (literal_eval, body.strip()),
+    ]
+    for load, source in attempts:
         try:
             return load(source)
         except (ValueError, SyntaxError, TypeError, MemoryError, RecursionError) as error:
@@ -384,12 +389,14 @@ def steps_of(code: str, row: Row, reader: Reader) -> list[Step]:
 
 def line_steps(code: str, reader: Reader) -> list[Step]:
     """Return the steps in a line. Our own format has more ways to use quotes than the forms, so it is tried too."""
-    own = own_lines(code, reader.grammar)
     steps = reader.steps(code)
-    if not steps and own and "'\"" in code:
+    if not steps and "'\"" in code and (own := own_lines(code, reader.grammar)):
         steps = [*map(Step, own.events)]
-    own_parts = {part for part in between_semicolons(code) if own_lines(part, reader.grammar)}
-    return [step._replace(own=bool(own) or step.text in own_parts) for step in steps]
+    marked = []
+    for step in steps:
+        own = own_lines(step.text or code, reader.grammar)
+        marked.append(step._replace(own=bool(own)))
+    return marked
 
 
 def malformed(code: str, row: Row, reader: Reader) -> list:

@@ -1,8 +1,8 @@
 """Examples of steps for error messages, with the names that the schedule uses."""
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 
-from ..events import REPLICA_ROLES, Grammar, with_common
+from ..events import REPLICA_ROLES, Grammar, named_arguments, with_common
 from ..writing import show_step
 
 NamesByRole = Mapping[str, str]
@@ -31,33 +31,23 @@ def sample_step(kind: str, roles: Sequence[str], names: NamesByRole) -> str:
 
 
 def present_names(
-    schedule: Iterable,
+    schedule: Sequence,
     events: Grammar,
     replicas: Iterable[str],
 ) -> NamesByRole:
     """Return names for examples, by role: the first ones in a schedule, which may have malformed events."""
-    events = with_common(events)
+    known = with_common(events)
     names: dict[str, str] = {}
     named = []
-    for event in schedule:
-        for role, name in named_arguments(event, events):
-            if role in REPLICA_ROLES:
-                named.append(name)
-            elif role.endswith(("element", "value")):
-                names.setdefault(role.split()[-1], name)
+    for index, role, name in named_arguments(schedule, events):
+        kind, *arguments = schedule[index]
+        is_complete = len(arguments) == len(known[kind])
+        if not is_complete or not name.isprintable() or not 0 < len(name) <= SAMPLE_LENGTH:
+            continue
+        if role in REPLICA_ROLES:
+            named.append(name)
+        elif role.endswith(("element", "value")):
+            names.setdefault(role.split()[-1], name)
     named += [*replicas, str(SAMPLES["replica"]), str(SAMPLES["destination"])]
     names["replica"], names["destination"], *_ = dict.fromkeys(named)
     return names
-
-
-def named_arguments(event: object, events: Grammar) -> Iterator[tuple[str, str]]:
-    """Yield the role and the name of each argument that a message can repeat. A malformed event has none."""
-    if not isinstance(event, (list, tuple)) or not event:
-        return
-    kind, *arguments = event
-    roles = events.get(kind, ()) if isinstance(kind, str) else ()
-    if len(arguments) != len(roles):
-        return
-    for role, name in zip(roles, arguments):
-        if isinstance(name, str) and name.isprintable() and 0 < len(name) <= SAMPLE_LENGTH:
-            yield role, name

@@ -6,8 +6,7 @@ from collections.abc import Collection
 from ...base.errors import CHARACTERS
 from ...base.words import common_start
 
-ROWS = "qwertyuiop", "asdfghjkl", "zxcvbnm"  # of a keyboard
-KEYS = {letter: (row, place) for row, keys in enumerate(ROWS) for place, letter in enumerate(keys)}
+KEYBOARD = "qwertyuiop asdfghjkl zxcvbnm"
 
 
 def folded(name: str) -> str:
@@ -38,8 +37,7 @@ def same_name(one: str, other: str, idle: bool) -> bool:
         return wrong == right[::-1]
     if {len(wrong), len(right)} == {0, 1}:  # a letter is missing
         return idle or (end > 0 and shorter > 4)
-    if len(wrong) == len(right) == 1 and wrong in KEYS and right in KEYS:
-        (row, place), (its_row, its_place) = KEYS[wrong], KEYS[right]
-        near = abs(row - its_row) < 2 and abs(place - its_place) < 2 and len(one) > 4
-        return end > 0 and (idle or near or len(one) > 5)
+    if len(wrong) == len(right) == 1 and end > 0:
+        is_next_key = wrong + right in KEYBOARD or right + wrong in KEYBOARD
+        return idle or shorter > 5 or (is_next_key and shorter > 4)
     return False

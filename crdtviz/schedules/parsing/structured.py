@@ -61,8 +61,6 @@ class _Cells:
         for key, value in record.items():
             if value not in ("", None):
                 self.unused[str(key)] = value
-        items = {*map(tables.column, record)} & {*tables.COLUMNS["value"].split()}
-        self.items_are_notes = items == {"note"}  # otherwise, a note is a remark
         self.keys = {tables.column(key): key for key in reversed(self.unused)}
 
     def take(self, choices: str) -> tuple[str, Any]:
@@ -97,8 +95,7 @@ class _Cells:
         """Return the unused values that may change the meaning of the event."""
         keys = []
         for key, value in self.unused.items():
-            is_item = self.items_are_notes and tables.column(key) == "note"
-            if is_item or tables.may_matter(key, value):
+            if tables.may_matter(key, value):
                 keys.append(key)
         if lacks_amount:  # a number may be that of the row, or an amount
             keys += [key for key in self.unused if tables.column(key) in ("n", "number")]

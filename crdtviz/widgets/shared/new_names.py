@@ -48,7 +48,7 @@ def taking_part(
     """
     everyone = list(known)
     first_steps: dict[str, int] = {}  # by the name of a replica
-    for index, _, name in replica_arguments(events, grammar):
+    for index, name in replica_arguments(events, grammar):
         spelling = as_listed(name, everyone)
         first_steps.setdefault(spelling, index + 1)
         if spelling not in everyone:

@@ -75,7 +75,6 @@ def test_a_natural_reading_is_used_with_a_warning(line, said):
         ("my old phone: add tea\nmy old phone: add eggs", '"my old phone" … same replica as "phone"'),
         ("1 adds tea", '"1 adds tea" … "1" … nowhere else'),
         ("ERROR 1. phone -> server", "ERROR"),
-        ("my phone -> your phone", '"phone" … itself'),
         ("nobody merges phone's copy", '"nobody" … name'),
         ("phone adds something", '"something" … name'),
         ("phone -> server?", '"server?" … marks'),
@@ -153,6 +152,11 @@ def test_an_update_that_failed_to_do_something_sets_no_key():
     assert says(refusal("phone update failed to save at 5", "lww_map"), '"failed" … ended')
 
 
+def test_two_devices_with_one_name_cannot_merge():
+    with pytest.raises(ScheduleError, match="event 3.*two replicas"):
+        Player("or_set", f"{START}my phone -> your phone")
+
+
 def test_a_warning_about_a_name_does_not_hide_a_later_guess():
     assert says(refusal(f"{START}phone adds server\nphone deletes server"), 'line 4 … "server"')
 
@@ -220,7 +224,7 @@ def test_a_column_whose_values_all_mean_success_is_ignored(column, value):
     assert read(f"op,from,to,{column}\nsync,a,b,{value}") == ([["merge", "a", "b"]], [])
 
 
-@pytest.mark.parametrize("column", ["notes", "Comments", "description", "Note", "remarks"])
+@pytest.mark.parametrize("column", ["notes", "Comments", "description", "remarks"])
 def test_a_column_of_remarks_is_ignored_unless_it_reports_a_failure(column):
     table = f"op,device,item,to,{column}\nadd,ana,tea,,while offline\nsync,ana,,ben,"
     events = [["add", "ana", "tea"], ["merge", "ana", "ben"]]
@@ -231,7 +235,7 @@ def test_a_column_of_remarks_is_ignored_unless_it_reports_a_failure(column):
         assert read(table.replace(column, "comment") + remark) == (events, [])
 
 
-def test_a_note_is_no_remark_in_a_table_whose_items_are_notes():
+def test_a_note_is_no_remark_because_it_can_be_an_item():
     assert says(refusal("op,device,note,to\nadd,ana,list,\nsync,ana,list,ben"), 'line 3 … "note": "list"')
 
 
