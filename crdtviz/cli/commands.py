@@ -10,7 +10,7 @@ from itertools import islice
 from pathlib import Path
 from typing import Any, BinaryIO
 
-from ..base.errors import ScheduleError, pick
+from ..base.errors import ScheduleError, pick, warn
 from ..base.words import amount, short
 from ..homework.score import marks, table
 from ..pictures.graphs.drawing import why_not_drawn
@@ -323,7 +323,9 @@ def read(options: argparse.Namespace) -> tuple[list[Event], tuple[str, ...]]:
 
     Sets `options.ticks` to how many of its times make a second, and converts `options.clocks` to that unit.
     """
-    text, family = text_of(options.schedule), find(options.family)
+    with warnings_on(options.terminal):  # on its own, because the encoding may explain a later error
+        text = text_of(options.schedule)
+    family = find(options.family)
     reading = parse_with_doubts(text, family.events)
     with warnings_on(options.terminal):
         replicas = replicas_of(options, reading)
@@ -350,15 +352,21 @@ def text_of(file: str) -> str:
 
 def _read_text(stream: BinaryIO, name: str) -> str:
     """Read and decode a file, which may be endless. Raises ScheduleError if it is too long, or is not text."""
-    from ..base.decoding import decoded
+    from ..base.decoding import decoding
 
     most = 4 * (TEXT + 1)  # a character has up to four bytes, and a byte order mark does not count
     data = stream.read(most + 1)
     if len(data) > most:
         raise ScheduleError(f"the schedule: {short(name)} has too many characters; the limit is {TEXT:,}")
-    text = decoded(data)
+    result = decoding(data)
+    text = result.unicode_markup or ""
     if "\0" in text:
         raise ScheduleError(f"{short(name)} cannot be read as text; save it as plain text or CSV, in UTF-8")
+    encoding = str(result.original_encoding)
+    is_unicode = encoding.startswith("utf") and not result.contains_replacement_characters
+    if text and not is_unicode:
+        what = f"{short(name)} is not valid UTF-8, and was read as {encoding}"
+        warn(f"{what}, so names may have wrong letters; save it as UTF-8")
     return text
 
 

@@ -32,7 +32,7 @@ def run(request, tmp_path, capsys):
         file.write_text((SCHEDULES / name).read_text(encoding="utf-8"), encoding=request.param)
         assert main(["run", family, "fixed", str(file), "--json"]) == 0
         output, warnings = capsys.readouterr()
-        assert not warnings
+        assert not warnings or (request.param in warnings and len(warnings.splitlines()) == 1)
         return json.loads(output)
 
     return run_file
