@@ -283,8 +283,7 @@ def record_events(item: Any, reader: Reader, before: int) -> list:
     event = step.event if isinstance(item, str) else reader.event(step.event)
     if not event:
         return [step.event if isinstance(item, dict) and step.kind else item]
-    reader.used.append(step._replace(event=event, first_event=before + 1))
-    return single_steps(event, reader.grammar, before, step.amount)
+    return _events_of([step._replace(event=event)], "", reader, before, line=0)
 
 
 def foreign_lines(lines: Lines, reader: Reader, text: str) -> Parsed:

@@ -28,6 +28,7 @@ OUR_REMARK = re.compile(  # in our own output for an operation-based class, a pu
 OUR_VIEW = re.compile(r"(?:.*: )?(?:\S+ shows|.+ and \S+ show|Should be:) .+")
 OUR_VERDICT = re.compile(r".*: (?:The screens are right|Correct for this data type|Still wrong)")
 OUR_EXPLANATION = re.compile(rf"Because |The tombstone of |There is no tombstone|{OUR_VERDICT.pattern}")
+TWO_VERBS = 'either of its first two words can be the verb; put "…" around the one that is a name'
 LONGEST = 500  # most tokens in a sentence; a name such as x=1 has several
 POSITION = re.compile(r"\d{1,8}")  # a longer number is a time
 NEXT_TO_AN_ARROW = Form("merge", ("source",), ("{0}!",))
@@ -126,7 +127,7 @@ class Reader:
         call = CALL.fullmatch(text)
         text = as_sentence(text)
         tokens = tokens_of(text)
-        if tokens and self.kind(tokens[0].text):
+        if tokens and self.kind(tokens[0].keyword):
             steps = self.row(text, tokens, time) or self.sentences(text, tokens, time)
         else:
             steps = self.sentences(text, tokens, time) or self.row(text, tokens, time)
@@ -147,9 +148,11 @@ class Reader:
             if len(tokens) > LONGEST or len(cells) < 2 or not all(cells) or not all(whole):
                 continue  # it is no row, or text in quotes would be split
             first = tokens_of(cells[0])
-            if len(first) < 2 or not self.kind(first[0].text):  # otherwise, it is as in `add phone, oat milk`
+            has_verb = len(first) > 1 and self.kind(first[0].text)  # as in `add phone, oat milk`
+            if not has_verb or separator == ";":
                 first = [Token(cells[0])]
-            if steps := self.by_form([*first, *map(Token, cells[1:])], time):
+            others = [Token(cell, "quoted" if f'"{cell}"' in text else "word") for cell in cells[1:]]
+            if steps := self.by_form([*first, *others], time):
                 return steps
         return []
 
@@ -268,7 +271,20 @@ class Reader:
         """
         if len(tokens) > LONGEST:
             return []
-        kinds = [self.kind(token.text) for token in tokens]
+        kinds = [self.kind(token.keyword) for token in tokens]
+        with_quoted = [self.kind(token.text) for token in tokens]  # as a last resort, a word in quotes is the verb
+        steps = self._first_form(tokens, kinds, time, timed)
+        if steps or with_quoted == kinds:
+            return steps
+        return self._first_form(tokens, with_quoted, time, timed)
+
+    def _first_form(
+        self,
+        tokens: Sequence[Token],
+        kinds: Sequence[str | None],
+        time: str,
+        timed: bool,
+    ) -> list[Step]:
         whole, without_last = Sentence(tokens, kinds), Sentence(tokens[:-1], kinds)
         for form in self.forms:
             needs_time = len(form.roles) < len(self.grammar[form.kind])
@@ -279,11 +295,20 @@ class Reader:
                 if (found := sentence.match(form)) is None:
                     continue
                 names = [found[place] for place in sorted(found)]
+                if form.parts[0].isupper() and self._has_second_verb(tokens):
+                    form = form._replace(doubt=TWO_VERBS)
                 if form.doubt == NO_DIRECTION:
                     raise ScheduleError(NO_DIRECTION.format(*(name.text for name in names)))
                 if event := self.event([form.kind, *(name.text for name in names)], its_time):
                     return [as_step(event, names, form, tokens)._replace(amount=sentence.amount)]
         return []
+
+    def _has_second_verb(self, tokens: Sequence[Token]) -> bool:
+        """Return whether a first word may be a replica, although it is a verb: `copy adds milk`, `copy: add milk`."""
+        _, second, third, *_ = [*(token.keyword for token in tokens), "", ""]
+        if second == ":":
+            return bool(self.kind(third))
+        return bool(self.kind(second)) and second not in self.verbs
 
     def arrows(self, tokens: Sequence[Token]) -> list[Step]:
         """Read replicas with arrows between them, which may follow a verb: `sync phone -> server -> tablet`."""
@@ -341,7 +366,7 @@ def as_step(event: list, names: Sequence[Name], form: Form, tokens: Sequence[Tok
     if written == [form.kind, *(name.text for name in names)]:
         replica = Trust.CLEAR if "destination" in form.roles else Trust.ACTOR
         least = [replica if role in REPLICA_ROLES else Trust.LITERAL for role in form.roles]
-        return Step(event, [*map(max, trusts, least)])
+        return Step(event, [*map(max, trusts, least)], form.doubt)
     if "GET" in form.parts:
         event = AmbiguousMerge(event)
     return Step(event, trusts, form.doubt.format(*event[1:]))

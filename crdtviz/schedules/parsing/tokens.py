@@ -33,6 +33,7 @@ MARK = re.compile(  # what can stand before an event: a bullet, a number, a word
 )
 _LABEL = re.compile(r"(?:step\s+|\()?0?(\d{1,9})[.):]?\s*", re.IGNORECASE)  # a MARK that numbers its line
 TICK = re.compile(r"\[?[tT](\d{1,9})\]?[,:]?\s+")  # a time such as `t1`, unless that is the replica
+_NO_NAME = re.compile(r"\W.*\s|[A-Z]{4}.*|[a-zA-Z]+:\S*")  # a MARK that is a bullet, or as in `INFO` or `info:root:`
 EMPHASIS = re.compile(r"""("[^"]*"|`[^`]*`|(?<!\w)'[^']*')|(?<![\w*])(\*\*?)([^\s*](?:[^*]*[^\s*])?)\2(?![\w*])""")
 WRAPPED = re.compile(r"""`+([^`]*)`+|"([^"]*)"|\(([^()]*)\)|\[([^\[\]]*)\]""")  # a whole line
 TAGGED = re.compile(r"[\[<]([^\[\]<>]+)[\]>]:?\s+")  # [phone] add milk
@@ -109,7 +110,7 @@ def undecorated(line: str) -> Line:
             trouble = found["trouble"] or trouble
         if number := _LABEL.fullmatch(found[0]):
             label = number[1]
-        if found[0][0].isalnum() or not found[0][-1].isspace():  # a bullet is no name
+        if not _NO_NAME.fullmatch(found[0]):
             name_start = start
         start = found.end()
     text = line[start:]
