@@ -63,13 +63,15 @@ class Form(Panel):
         tools = w.VBox([rare, self.new_item, self.graph])
         folded = w.Accordion([settings, tools], titles=(SETTINGS, TOOLS))
         stage = self.stage([self.story, self._bar("Undo", "Redo", "New schedule"), folded])
-        result = w.HBox([self.says, self.new_names, self._bar(LOAD)]).add_class("result")
+        answers = self.new_names, self._bar(LOAD)
+        result = w.HBox([self.says, *answers]).add_class("result")
         stage.children = result, *stage.children
         return [stage.add_class("full"), self.page]
 
     def simple_form(self) -> list[w.Widget]:
         """Return the parts of a simple playground. It has the other controls too, but does not show them."""
-        self.unseen = self.kind, self.report, self.names, self.new_item, self.graph, self.new_names
+        settings = self.kind, self.report, self.names
+        self.unseen = *settings, self.new_item, self.graph, self.new_names
         self.story.layout.display = "none"  # the web site saves the steps from it
         bar = self._bar(*self.buttons)
         stage = self.stage([bar, self.says]).add_class("simple")

@@ -295,7 +295,8 @@ class Walkthrough(Panel):
         chosen = self._chosen
         earlier = self.player.schedule
         self._run = None
-        events, replicas, doubts = read_steps(chosen.steps, chosen.replicas, self._family, earlier, chosen.accepted)
+        typed = read_steps(chosen.steps, chosen.replicas, self._family, earlier, chosen.accepted)
+        events, replicas, doubts = typed
         self._accept(replicas)  # a name that has left the picture is new again
         self._run = Trace(self._family, "fixed", events, replicas)  # do not blame a version for an impossible step
         if not events:
