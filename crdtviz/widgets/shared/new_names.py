@@ -32,7 +32,6 @@ class NewNamesButton(w.Button):
         """Show the button if an error asks about new names, and otherwise hide it."""
         self.question = error if isinstance(error, NewNames) else NewNames()
         self.description = isolate(self.question.label)
-        self.tooltip = "\n".join(self.question.names)  # the web site saves the accepted names from here
         self.layout.display = None if self.question.names else "none"
 
 
@@ -63,7 +62,8 @@ def taking_part(
     step = first_steps[names[0]]
     label = f"Use {series(new)}" if replaces else f"Add {series(names)}"
     present = [name for name in everyone if name not in names]
-    question = NewNames(_reason(names, present, label) + _advice(events[:step], names[0], grammar))
+    advice = _advice(events[:step], names[0], grammar)
+    question = NewNames(_reason(names, present, label) + advice)
     question.names = names
     question.replicas = replicas
     question.label = label

@@ -1,5 +1,5 @@
 // The text fields of ipywidgets: what a phone may do in them, and Jupyter's keys, which they keep to themselves.
-/* global jupyter */
+/* global jupyter, onRedraw */
 /* exported isSaveKey, isTextField, keepAsTyped, sendText, handleKeysInTextFields */
 const isSaveKey = event => (event.ctrlKey || event.metaKey) && event.key.toLowerCase() == "s";
 
@@ -18,6 +18,25 @@ const sendText = field => {
   field.focus({preventScroll: true});
 };
 
+// The button that accepts new names then disappears. If a key has pressed it, the focus goes back to the steps.
+const returnFocusFromNewNames = (area, signal) => {
+  let focused = null;
+  const focusSteps = () => {
+    const field = area.querySelector("textarea");
+    field?.focus({preventScroll: true});
+    focused = field ?? focused;
+  };
+  const click = ({target, isTrusted, detail}) => {
+    const isByKey = isTrusted && detail == 0;
+    if (isByKey && target.matches(".crdtviz-new-names")) focusSteps();
+  };
+  area.addEventListener("click", click, {signal});
+  area.addEventListener("pointerdown", () => (focused = null), {signal});
+  onRedraw(area, signal, () => {
+    if (focused && !focused.isConnected) focusSteps(); // with new phones, a playground gets a new field
+  });
+};
+
 // Ctrl+S saves. Shift+Enter and Ctrl+Enter send the text, because running the cell would discard it.
 const handleKeysInTextFields = (area, signal) => {
   const press = event => {
@@ -29,4 +48,5 @@ const handleKeysInTextFields = (area, signal) => {
     }
   };
   area.addEventListener("keydown", press, {capture: true, signal});
+  returnFocusFromNewNames(area, signal);
 };
