@@ -380,6 +380,33 @@ def test_typed_chosen_and_tapped_steps_and_a_win_are_still_there_after_a_reload(
         expect(page.locator(".crdtviz-live [name=step]")).to_have_count(3)
 
 
+def test_after_a_reload_an_accepted_name_takes_part_and_any_other_is_asked_about_again(chromium, address):
+    with closing(Chromium(chromium)) as window:
+        student, page = Student(window, address), window.page
+        field = page.get_by_role("textbox", name="Steps")
+        button = page.get_by_role("button", name="Add Anna")
+        steps = page.locator(".crdtviz-live [name=step]")
+
+        def open_controls():
+            student.open()
+            student.tap("What if", ".views button")
+            expect(field).to_be_editable(timeout=120_000)
+
+        open_controls()
+        field.fill("add Anna tea at 1; Anna -> ana")
+        field.press("Enter")
+        expect(button).to_be_visible()
+        open_controls()
+        expect(button).to_be_visible()
+        student.wait(f"JSON.stringify({MODEL}.toJSON()).includes('unconfirmed')")
+        page.wait_for_timeout(1000)  # in which the page would have accepted the name
+        button.click()
+        expect(steps).to_have_count(3)
+        open_controls()
+        expect(steps).to_have_count(3)
+        expect(button).to_be_hidden()
+
+
 def test_answers_that_are_chosen_in_two_tabs_all_stay(student):
     def guesses():
         return student.window.page.locator(".jp-Notebook form:has([name=guess])")

@@ -14,6 +14,7 @@ const PARTS = {
     write: (model, source) => model.sharedModel.setSource(source),
   },
   schedule: inMetadata("schedule"), // see schedules.js
+  unconfirmed: inMetadata("unconfirmed"), // likewise
   solved: inMetadata("solved"), // see progress.js
   outputs: {
     read: cell => cell.outputs ?? null,

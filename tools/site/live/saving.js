@@ -24,7 +24,7 @@ let queue = Promise.resolve();
 function leaveUnsaved() {
   saves.dispatchEvent(new Event("leaving"));
   if (!model.dirty || isLeaving) return;
-  const edits = editsBetween(known.content, model.toJSON()).filter(isTyped);
+  const edits = editsBetween(known.content, model.toJSON()).filter(edit => isTyped(edit) || edit.part == "unconfirmed");
   if (!edits.length) return;
   const earlier = JSON.parse(localStorage.getItem(UNSAVED) ?? "[]");
   localStorage.setItem(UNSAVED, JSON.stringify([...earlier, ...edits]));
@@ -37,7 +37,7 @@ function takeUnsaved() {
   localStorage.removeItem(UNSAVED);
   const replaced = [];
   for (const edit of edits) {
-    if (clashes(edit)) replaced.push(model.toJSON());
+    if (isTyped(edit) && clashes(edit)) replaced.push(model.toJSON());
     applyEdit(edit);
   }
   return replaced;
