@@ -108,7 +108,9 @@ class Reader:
 
     def statement(self, line: str) -> list[Step]:
         """Read a line, or a part of one between semicolons, with the decoration around it."""
-        text, time, trouble, maybe_name, label = undecorated(line)
+        text, time, trouble, maybe_name, label, logger = undecorated(line)
+        if logger and self.kind(text.partition(" ")[0]):
+            return []  # in `INFO:phone:add oat milk`, the replica can be the phone or oat
         steps = self.row_or_sentences(text, time)
         if not steps and (tick := TICK.match(text)):
             steps = self.row_or_sentences(text[tick.end() :], time or tick[1])

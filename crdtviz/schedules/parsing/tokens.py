@@ -23,7 +23,8 @@ IN_FRONT = re.compile(  # a time before an event; a small number is one only aft
     re.IGNORECASE,
 )
 NO_ARROW = r"(?=\s)(?!\s*-+>)"  # in `1 -> 2`, the 1 is a replica, not the number of a step
-LOGGER = r"[^\W\d][\w.-]*:(?=\S)"  # as Python's logging names it: `INFO:root:ana adds milk`
+# As Python's logging names it: `INFO:root:ana adds milk`. A logger with another name may stand for a replica.
+LOGGER = r"(?:root|__main__|(?!error|warn)(?P<logger>[^\W\d][\w.-]*)):(?=\S)"
 MARK = re.compile(  # what can stand before an event: a bullet, a number, a word of a log
     rf"(?:[>|*•●○◦▪–—]+|[+$-]+(?!\d)|\[[ xX✓]?\]|\(?\d+[.):](?!\d)|step\s+\d+[.:)]?|\d+{NO_ARROW}"
     rf"|(?:then|next|finally|on),?{NO_ARROW}|\[\s*\d+\.\d+\]"
@@ -83,6 +84,7 @@ class Line(NamedTuple):
     trouble: str = ""  # a word in front of it, such as ERROR, which suggests that the step failed
     maybe_name: str = ""  # the last marks before the text, if they can be a name after all, as in `1 adds milk`
     label: str = ""  # the number that stood in front of it
+    logger: str = ""  # the name of its logger, unless that is a default one
 
 
 def plain_text(text: str) -> str:
@@ -102,12 +104,13 @@ def undecorated(line: str) -> Line:
     """Remove emphasis, what stands before the event, the full stop after it, and brackets or quotes around it."""
     line = EMPHASIS.sub(lambda found: found[1] or found[3], line).strip()
     start, name_start, time, trouble = 0, len(line), "", ""
-    label = ""
+    label = logger = ""
     while found := IN_FRONT.match(line, start) or MARK.match(line, start):
         if found.re is IN_FRONT:
             time = found[1]
         else:
             trouble = found["trouble"] or trouble
+            logger = found["logger"] or logger
         if number := _LABEL.fullmatch(found[0]):
             label = number[1]
         if not _NO_NAME.fullmatch(found[0]):
@@ -118,7 +121,7 @@ def undecorated(line: str) -> Line:
         text = text.removesuffix(".")
     if found := WRAPPED.fullmatch(text):
         text = "".join(filter(None, found.groups()))
-    return Line(text.strip(), time, trouble, line[name_start:start], label)
+    return Line(text.strip(), time, trouble, line[name_start:start], label, logger)
 
 
 def as_sentence(text: str) -> str:

@@ -117,6 +117,8 @@ def test_what_the_forms_of_other_data_types_read(family, text, events):
         ("copy adds tea", 'verb … "…" around'),
         ("put: add tea", 'verb … "…" around'),
         ("INFO add tea", "not understood"),
+        ("INFO:phone:add oat milk", "not understood"),
+        ("INFO:error:ana -> ben", "marked error"),
         ("INFO:root:again adds tea", "not understood"),
         ("ana adds the", '"the" … name'),
         ('ana adds "x"y', "not understood"),
