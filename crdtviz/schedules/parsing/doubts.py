@@ -289,7 +289,7 @@ def unused_columns(steps: Sequence[Step]) -> Iterator[Doubt]:
     for name, having in columns.items():
         values = [short(step.unused[name]) for step in having]
         value, _ = Counter(values).most_common()[-1]
-        remedy = 'remove or correct the steps whose meaning it changes, and then call that column or key "comment"'
+        remedy = "leave out or correct any step that it changes, and then remove that column or key"
         step = having[values.index(value)]
         ignored = f"it also has {short(name)}: {value}, which would be ignored"
         yield doubt_about(step, f"{ignored}; {remedy}")
@@ -342,7 +342,7 @@ class Names:
         if self._is_got_item(mention) and self.first[name].step.kind in CHANGES:
             swap = f"if it is a replica, put it first there, as in {_turned(self.first[name].step)}"
             return f'{swap}; to merge a state, write an arrow, as in "ana -> ben"'
-        return 'if it is meant as a name, put "…" around it, and otherwise correct the line'
+        return 'correct the line, or put "…" around the word if you mean it like that'
 
     def _is_got_item(self, mention: Mention) -> bool:
         """Return whether the source of a merge is an item of an earlier step, as in `ben gets pills`."""

@@ -40,6 +40,7 @@ FAILURES = {  # whole words that say that a step did not happen
     *"fail fails failed failure error errored timeout timed lost rejected refused denied declined aborted".split(),
     *"cancelled canceled dropped discarded ignored skipped blocked throttled conflicted reverted interrupted".split(),
     *"crashed expired stalled stopped suspended disconnected pending queued deferred delayed postponed retried".split(),
+    *"unsuccessful timedout timed-out timed_out".split(),
 }
 _SUCCESS = {  # the names of columns, and the values that mean success only there
     "|".join(ALL_IS_WELL): "true|yes|1",
@@ -62,12 +63,17 @@ def may_matter(name: str, value: Any) -> bool:
         return False
     letters = re.sub(r"[^a-z]", "", name.lower())
     if letters in _REMARKS:
-        first_words = re.findall("[a-z]+", written)[:2]  # as in "sync failed"
-        return not FAILURES.isdisjoint(first_words)
+        return _reports_a_failure(written)
     for names, values in _SUCCESS.items():
         if re.fullmatch(names, letters) and re.fullmatch(values, written):
             return False
     return column(name) in KNOWN_COLUMNS or not IDENTIFIER.search(name)
+
+
+def _reports_a_failure(remark: str) -> bool:
+    """Return whether a remark is like "sync rejected" or "not sent". Later words are often about the symptom."""
+    words = re.findall("[a-z]+", remark)
+    return "failed" in words or bool({*words[:2]} & {*FAILURES, "not", "never"})
 
 
 def number_of(record: Mapping[str, Any]) -> str:

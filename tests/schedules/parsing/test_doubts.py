@@ -230,9 +230,8 @@ def test_a_column_of_remarks_is_ignored_unless_it_reports_a_failure(column):
     events = [["add", "ana", "tea"], ["merge", "ana", "ben"]]
     assert read(table + "here the tea gets lost") == (events, [])
     assert read(json.dumps({"op": "add", "device": "ana", "item": "tea", column: "first"})) == (events[:1], [])
-    for remark in ("failed", "Sync failed.", "rejected by the server"):
-        assert says(refusal(table + remark), f'line 3 … {remark} … "comment"')
-        assert read(table.replace(column, "comment") + remark) == (events, [])
+    for remark in ("failed", "Sync failed.", "rejected by the server", "the sync to ben failed", "never arrived"):
+        assert says(refusal(table + remark), f"line 3 … {remark} … remove that column")
 
 
 def test_a_note_is_no_remark_because_it_can_be_an_item():
@@ -282,7 +281,7 @@ def test_a_misspelled_element_gets_the_same_warning_in_every_form(form, item, sa
     events, [message] = read(FORMS[form](schedule, FAMILIES["or_set"].events))
     assert events == [[*event] for event in schedule]
     assert says(message, f"event 3 … {said}")
-    assert ("around it" in message) == ("line" in message), "JSON has quotes already"
+    assert ("around" in message) == ("line" in message), "JSON has quotes already"
 
 
 @pytest.mark.parametrize("text", ['rem ana "tea"', "rem ana 'tea'", "ana removes “tea”", 'op,who,item\nrem,ana,"tea"'])
