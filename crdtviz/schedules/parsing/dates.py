@@ -67,6 +67,10 @@ class Calendar:
         self.previous: datetime | None = None  # the last date that was the time of an event
         self.unclear = ""  # why a date was not read as a number
 
+    def scales_needlessly(self) -> bool:
+        """Return whether Unix times got a finer unit only because of a number that has turned out to be a value."""
+        return self.unix_digits > 0 and bool(self.sorts) and "fraction" not in self.sorts
+
     def number(self, word: str) -> int | None:
         """Return a number, a date or a time of day as an integer, or None if a word is none of these.
 
@@ -161,6 +165,8 @@ class Calendar:
     def use(self, word: str) -> None:
         """Note that a word is the time of an event. Raises ScheduleError if it cannot be compared with those before."""
         number = self.number(word) or 0
+        if UNIX_FRACTION.fullmatch(word):
+            self.sorts.add("fraction")
         sort = "date"
         if DECIMAL.fullmatch(word) or SCIENTIFIC.fullmatch(word):
             size = float(word.replace(",", "."))

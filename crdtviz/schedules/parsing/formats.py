@@ -96,6 +96,10 @@ def _read(text: str, grammar: Grammar) -> Reading:
     reader = Reader(grammar, plain)
     lines = [(number, COMMENT.sub(r"\1", line).strip()) for number, line in fenced(plain)]
     parsed = data_or_lines(text, lines, reader)
+    if reader.calendar.scales_needlessly():
+        reader = Reader(grammar, plain)
+        reader.calendar.unix_digits = 0
+        parsed = data_or_lines(text, lines, reader)
     in_blocks = dict(lines)
     skip([line for line in enumerate(plain.splitlines(), 1) if line[0] not in in_blocks], reader)
     if unreadable(parsed.events):

@@ -86,8 +86,8 @@ class Reader:
                 event[place] = self.count(event[place])
         if len(event) != len(roles) + 1 or None in event:
             return None
-        if is_timed and isinstance(last, str):
-            self.calendar.use(last)
+        if is_timed and (isinstance(last, str) or self.calendar.unix_digits):  # otherwise, an integer has no unit
+            self.calendar.use(str(last))
         return event
 
     def steps(self, line: str) -> list[Step]:

@@ -146,6 +146,21 @@ def test_zeros_at_the_end_do_not_change_the_unit():
     assert times_of("1774432800.0", "1774432801.00") == [1774432800, 1774432801]
 
 
+def test_a_value_that_looks_like_a_time_does_not_change_the_unit():
+    events = [["set", "a", "seen", "1774432800.75", 1774432801], ["rem", "a", "seen", 1774432802000]]
+    assert [list(event) for event in Trace("lww_map", "fixed", json.dumps(events)).schedule] == events
+    assert Trace("lww_map", "fixed", "a sets seen to 1774432800.75 at 1774432801").schedule == [tuple(events[0])]
+
+
+def test_json_does_not_compare_a_fraction_with_microseconds():
+    with pytest.raises(ScheduleError, match="cannot be compared"):
+        time_of('[["add", "a", "x", 1774432800750000], ["rem", "a", "x", 1774432800.9]]')
+
+
+def test_a_data_type_without_times_ignores_a_fraction():
+    assert Trace("or_set", "fixed", "a adds x at 1774432800.75").schedule == [("add", "a", "x")]
+
+
 def test_a_python_literal_can_have_a_unix_time_with_a_fraction():
     assert time_of("[('add', 'a', 'x', 1774432800.75)]") == 1774432800750
 
