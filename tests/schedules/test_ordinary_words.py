@@ -20,7 +20,8 @@ from tests.schedules.messages import read
 WORD = "zzz"  # where the word stands in a schedule
 OTHER_NAMES = {"phone", "tablet", "milk", "note"}
 # With one of these, a line such as `t1 sync into tablet` or `set phone note to 5` is a sentence with another meaning.
-SMALL_WORDS = {"all", "everything", "with", "as", "to", "into", "onto", *WHOSE}
+SMALL_WORDS = {"as", "to", "into", "onto", *WHOSE}
+OTHER_ADVICE = {"all", "everything", "with", "send", "sends", "sent"}  # their refusals are about their usual meaning
 
 SCHEDULES = [
     ("or_set", [("add", "phone", WORD), ("merge", "phone", "tablet"), ("rem", "tablet", WORD)]),
@@ -75,7 +76,7 @@ def is_refused(word, template):
     plain = text.replace(WORD, word)
     found, messages = read(plain, family)
     assert found in (meant, None), plain
-    assert found or '"…" around' in messages[0], plain
+    assert found or '"…" around' in messages[0] or word.lower() in OTHER_ADVICE, plain
     return found is None
 
 

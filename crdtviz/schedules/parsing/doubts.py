@@ -183,9 +183,7 @@ def _without_guesses(steps: Sequence[Step]) -> list[Step]:
     is_output = any(step.has_result for step in steps)
     trusted = []
     for step in steps:
-        if is_own:
-            step = step._replace(trust=(), doubt="")
-        elif is_output and _is_printed(step):
+        if is_own or (is_output and _is_printed(step)):
             step = step._replace(trust=())
         trusted.append(step)
     return trusted

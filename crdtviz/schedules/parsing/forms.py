@@ -234,7 +234,7 @@ class Sentence:
         """Yield each name that can begin at a token, with the place of the token after it."""
         if role in REPLICA_ROLES or role == "outsider":
             trust = Trust.CLEAR if form.parts[part].endswith("!") else Trust.GUESS if part else Trust.ACTOR
-            if form.parts[part].endswith("?"):
+            if form.parts[part].endswith("?") or self._is_second_verb(at):
                 trust = Trust.UNLIKELY
             yield from self.replicas(at, trust)
             if part == 0 and ":" in self.keywords[:8]:
@@ -253,6 +253,12 @@ class Sentence:
             yield from self.items(at, LINKS if role == "value" else LINKS | WHOSE)
             if role != "value" and self.is_article(at):
                 yield from self.items(at + 1, LINKS)
+
+    def _is_second_verb(self, at: int) -> bool:
+        """Return whether a token may be the verb, and the verb before it a name: `copy adds milk`, `copy: add milk`."""
+        is_inflected = self.keywords[at].endswith(("s", "ed")) or self.keywords[at] in IRREGULAR
+        follows = (at == 1 and is_inflected) or (at == 2 and self.keywords[1] == ":")
+        return follows and any(self.kinds[at : at + 1])
 
     def is_quoted_object(self, at: int) -> bool:
         """Return whether a token is in quotes, and directly follows a verb."""

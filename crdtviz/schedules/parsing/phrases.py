@@ -28,7 +28,6 @@ OUR_REMARK = re.compile(  # in our own output for an operation-based class, a pu
 OUR_VIEW = re.compile(r"(?:.*: )?(?:\S+ shows|.+ and \S+ show|Should be:) .+")
 OUR_VERDICT = re.compile(r".*: (?:The screens are right|Correct for this data type|Still wrong)")
 OUR_EXPLANATION = re.compile(rf"Because |The tombstone of |There is no tombstone|{OUR_VERDICT.pattern}")
-TWO_VERBS = 'either of its first two words can be the verb; put "…" around the one that is a name'
 LONGEST = 500  # most tokens in a sentence; a name such as x=1 has several
 POSITION = re.compile(r"\d{1,8}")  # a longer number is a time
 NEXT_TO_AN_ARROW = Form("merge", ("source",), ("{0}!",))
@@ -297,20 +296,11 @@ class Reader:
                 if (found := sentence.match(form)) is None:
                     continue
                 names = [found[place] for place in sorted(found)]
-                if form.parts[0].isupper() and self._has_second_verb(tokens):
-                    form = form._replace(doubt=TWO_VERBS)
                 if form.doubt == NO_DIRECTION:
                     raise ScheduleError(NO_DIRECTION.format(*(name.text for name in names)))
                 if event := self.event([form.kind, *(name.text for name in names)], its_time):
                     return [as_step(event, names, form, tokens)._replace(amount=sentence.amount)]
         return []
-
-    def _has_second_verb(self, tokens: Sequence[Token]) -> bool:
-        """Return whether a first word may be a replica, although it is a verb: `copy adds milk`, `copy: add milk`."""
-        _, second, third, *_ = [*(token.keyword for token in tokens), "", ""]
-        if second == ":":
-            return bool(self.kind(third))
-        return bool(self.kind(second)) and second not in self.verbs
 
     def arrows(self, tokens: Sequence[Token]) -> list[Step]:
         """Read replicas with arrows between them, which may follow a verb: `sync phone -> server -> tablet`."""
@@ -365,10 +355,11 @@ def as_step(event: list, names: Sequence[Name], form: Form, tokens: Sequence[Tok
     """Return an event as a step. Its names are trusted more if it has the words and order of our own format."""
     trusts = [name.trust for name in names]
     written = [token.text for token in tokens[: len(names) + 1]]
-    if written == [form.kind, *(name.text for name in names)]:
+    is_in_our_order = written == [form.kind, *(name.text for name in names)]
+    if is_in_our_order and Trust.UNLIKELY not in trusts:
         replica = Trust.CLEAR if "destination" in form.roles else Trust.ACTOR
         least = [replica if role in REPLICA_ROLES else Trust.LITERAL for role in form.roles]
-        return Step(event, [*map(max, trusts, least)], form.doubt)
+        return Step(event, [*map(max, trusts, least)])
     if "GET" in form.parts:
         event = AmbiguousMerge(event)
     return Step(event, trusts, form.doubt.format(*event[1:]))
