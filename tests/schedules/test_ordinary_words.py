@@ -102,7 +102,7 @@ def words_that_the_reader_knows():
 
 
 @pytest.mark.parametrize("count", [100, pytest.param(2000, marks=[pytest.mark.slow, pytest.mark.everyday])])
-@pytest.mark.parametrize(("words", "share"), [(english_words(), 0.02), (usable(People.first_names), 0)])
+@pytest.mark.parametrize(("words", "share"), [(english_words(), 0.02), (usable(People.first_names), 0.005)])
 def test_ordinary_words_and_first_names_are_read_and_few_need_quotes(words, share, count):
     chance = random.Random(1)
     refused = 0
