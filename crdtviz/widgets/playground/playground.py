@@ -307,7 +307,7 @@ class Playground(Form):
 
     def show(self) -> str:
         """Draw the schedule, offer on each phone the events that can happen next, and return the verdict."""
-        self.new_item.layout.display = None if self.draft.family.item_roles else "none"
+        self.new_item.layout.display = "" if self.draft.family.item_roles else "none"
         player, trouble = self.player()
         self._last_valid = player.schedule
         self.picture = player.html() if player.schedule else ""
@@ -325,7 +325,7 @@ class Playground(Form):
         """Return the verdict on the user's class, and offer its counterexample unless that is shown already."""
         case = Case(player.schedule, [*player.lanes])
         evidence.add_run(case, player, has_stopped=bool(trouble))
-        self.buttons[LOAD].layout.display = None if evidence.is_broken_by_other(case) else "none"
+        self.buttons[LOAD].layout.display = "" if evidence.is_broken_by_other(case) else "none"
         return f"✗ {trouble}." if trouble else evidence.verdict(case, player)
 
     def _items_to_offer(self) -> Sequence[str]:

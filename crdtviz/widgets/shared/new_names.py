@@ -32,7 +32,7 @@ class NewNamesButton(w.Button):
         """Show the button if an error asks about new names, and otherwise hide it."""
         self.question = error if isinstance(error, NewNames) else NewNames()
         self.description = isolate(self.question.label)
-        self.layout.display = None if self.question.names else "none"
+        self.layout.display = "" if self.question.names else "none"  # on the web site, None would not arrive
 
 
 def taking_part(
