@@ -43,13 +43,15 @@ const needsAttention = area => {
 };
 
 // Prepare the field of new controls, and enter the steps that the former one had, if any.
-const prepareField = (area, steps) => {
+// If those were drawn, their names need no click again.
+const prepareField = (area, {steps, wasDrawn} = {}) => {
   const field = stepsField(area);
   keepAsTyped(field);
   field.enterKeyHint = "go"; // a phone's keyboard would offer a new line
   if (!steps || field.value == steps) return;
   field.value = steps;
   field.dispatchEvent(new Event("change", {bubbles: true}));
+  if (wasDrawn) area.querySelector(".crdtviz-new-names")?.click();
 };
 
 // With a line for each step, the field would leave no room for the picture.

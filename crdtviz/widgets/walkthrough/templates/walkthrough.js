@@ -9,7 +9,7 @@ const area = jupyter.areaOf(stored) ?? document.body;
 // When a cell runs, its old script hands over to the new one through these two properties. The old script can be that
 // of a lesson saved with an earlier release, so keep their names and contents.
 const signal = jupyter.takeOver(area, "crdtvizListeners");
-const resume = area.crdtvizResume; // {chosen, steps}, if a button has run the cell
+const resume = area.crdtvizResume; // {chosen, steps, wasDrawn}, if a button has run the cell
 delete area.crdtvizResume;
 
 const choices = new Choices(resume?.chosen);
@@ -25,7 +25,8 @@ const runCell = () => {
   choices.remember(shownPlayer(area), {keepsStep: true});
   choices.restore(stored);
   const steps = stepsField(area)?.value ?? area.crdtvizResume?.steps; // at a second click, the field may be gone
-  area.crdtvizResume = {chosen: choices.chosen, steps};
+  const wasDrawn = stepsField(area) ? !needsAttention(area) : area.crdtvizResume?.wasDrawn;
+  area.crdtvizResume = {chosen: choices.chosen, steps, wasDrawn};
   runner.run();
 };
 
@@ -108,7 +109,7 @@ onRedraw(area, signal, prepareNewPictures);
 fitter.followWindow(signal);
 if (fullScreenIn(area)) present(area, signal, update);
 whenControlsAppear(() => {
-  prepareField(area, resume?.steps);
+  prepareField(area, resume);
   // Listen only from here on, because restoring the text is not an edit, and should keep the chosen step.
   area.addEventListener("change", afterChoiceInControls, {signal});
   if (resume && jupyter.isActive(area)) showControls(area);
