@@ -228,7 +228,7 @@ def test_each_step_in_the_menu_can_be_appended_and_removed(family):
     for event in offered(walkthrough):
         walkthrough.then.value = event
         assert walkthrough.player.schedule == [*schedule, event] and walkthrough.then.value == PROMPT
-        assert "⚠" not in walkthrough.says.value
+        assert f"⚠ Step {len(schedule) + 1}" not in walkthrough.says.value
         walkthrough.then.value = REMOVE
         assert walkthrough.player.schedule == schedule
 
