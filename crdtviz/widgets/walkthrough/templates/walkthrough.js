@@ -1,8 +1,8 @@
 // Give each picture of a walkthrough its buttons, and connect the other scripts.
 // A widget runs no scripts, so the script of the stored picture also serves the live pictures that replace it.
 /* global jupyter, handleKeysInTextFields, CellRunner, PICTURES, fullScreenIn, shownPlayer, onRedraw, Choices,
-   stepsField, mustRunCell, isOpen, setOpen, showControls, prepareField, setUpControls, Fitter, scrollToTop,
-   leadLinksToPicture, canFillScreen, present, fillScreen, shareSheets, skipRewrites */
+   stepsField, mustRunCell, isOpen, setOpen, showControls, needsAttention, prepareField, setUpControls, Fitter,
+   scrollToTop, leadLinksToPicture, canFillScreen, present, fillScreen, shareSheets, skipRewrites */
 const stored = document.currentScript?.parentElement;
 const area = jupyter.areaOf(stored) ?? document.body;
 
