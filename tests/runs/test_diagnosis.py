@@ -135,7 +135,7 @@ def test_the_graph_names_every_step_that_the_phones_blame():
 
 @pytest.mark.parametrize(
     ("schedule", "element"),
-    [(PANCAKES.replace(" ana -> ben;", ""), "milk"), ("add a x at 1; rem a y at 1; rem b x at 2; b -> a", "x")],
+    [(PANCAKES.replace(" ana -> ben;", ""), "milk"), ("add a x at 1; rem a 'y' at 1; rem b x at 2; b -> a", "x")],
 )
 def test_a_merge_that_changes_its_source_unseen_is_blamed_for_the_wrong_screen(schedule, element):
     for words in last_words(Trace(LWW, "attempt", schedule)):
@@ -217,7 +217,7 @@ def test_an_early_acknowledgement_is_not_called_a_missing_one(schedule, name):
     [
         (f"{REMOVED}; purge door; laptop -> door; rem door tom", "removed at door before … only once"),
         (f"{PURGED}; rem door tom", "removed at door before … only once"),
-        ("add door tom; rem door eva", "nobody has added"),
+        ("add door tom; rem door 'eva'", "nobody has added"),
         ("door -> laptop; add door tom; rem laptop tom", "let it arrive"),
     ],
 )
@@ -512,7 +512,7 @@ def test_a_lost_remove_is_missing_data_whatever_else_is_in_the_list(more):
     "schedule",
     [
         "add a eggs 1; add a milk 2; a -> b; rem b eggs 3; rem a eggs 4; rem a milk 5; a -> b; rem b milk 6",
-        "add b milk 1; rem a eggs 2; rem a milk 3; a -> b; add b milk 4",
+        "add b milk 1; rem a 'eggs' 2; rem a milk 3; a -> b; add b milk 4",
     ],
 )
 def test_after_a_repair_the_cause_still_names_the_element_that_was_wrong(schedule):

@@ -105,7 +105,7 @@ AbsorbsTheFirst = type("AbsorbsTheFirst", (DELTA.base,), {"absorbs": lambda self
 @pytest.mark.parametrize(
     ("family", "version", "schedule", "said"),
     [
-        (LWW, "broken", "rem b x 0\nmerge b a", ["a's merge ignores that x was removed"]),
+        (LWW, "broken", "rem b 'x' 0\nmerge b a", ["a's merge ignores that x was removed"]),
         (LWW, Overwrites, "add a x 0\nmerge b a", ["a's merge forgets that x was added"]),
         (LWW, forgets(int.__gt__), "add a x 4\nrem a x 5\nmerge a b", []),
         (LWW, forgets(int.__ge__), "add a x 5\nrem a x 5\nmerge a b", ["b's merge ignores that x was added"]),

@@ -31,7 +31,7 @@ def test_a_violated_law_is_named_with_both_results(tested, said):
 @pytest.mark.parametrize(
     ("tested", "schedule", "said"),
     [
-        (("lww_element_set", "attempt"), "rem a x 2; merge b a", "changes its source … nothing … x removed"),
+        (("lww_element_set", "attempt"), "rem a 'x' 2; merge b a", "changes its source … nothing … x removed"),
         (("or_set", "broken"), "add a x; rem a x; merge a b; add b y", "idempotent … shows y … shows nothing"),
     ],
 )

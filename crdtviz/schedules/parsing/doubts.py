@@ -33,7 +33,7 @@ VAGUE = WHOSE | {
     *"all both each either neither none not never cannot again back twice too".split(),
     *"is are was were be been being has have had got gets".split(),
     *"everyone everybody everything everywhere someone somebody something somewhere".split(),
-    *"anyone anybody anything anywhere noone nobody nothing nowhere".split(),
+    *"anyone anybody anything anywhere noone nobody nothing nowhere".split(),  # codespell:ignore
 }
 PUNCTUATED = re.compile(r"""^[?!*~`_(\[{<"']|[?!*~`_)\]}>"'.:…]$|n't$""")
 OUTCOMES = FAILURES | {*"ok done started succeeded completed finished".split()}  # as in `tablet write failed`

@@ -199,7 +199,7 @@ def test_a_replica_that_has_left_has_another_token():
 
 
 def test_a_step_that_changes_nothing_leaves_no_mark():
-    drawing = drawing_of("or_set", "fixed", "add a x; merge b a; rem b y")
+    drawing = drawing_of("or_set", "fixed", "add a x; merge b a; rem b 'y'")
     assert drawing.picture(2) == drawing.picture(3) and len(styled(drawing.picture(3), Arrow, "past", "now")) == 1
 
 

@@ -128,7 +128,7 @@ def test_the_same_holds_in_crowded_graphs_and_no_number_is_there_twice(story):
 
 
 def test_a_loop_at_the_start_keeps_clear_of_the_other_arrows():
-    schedule = "rem cleo x 1; cleo -> ben; add ana y 2"
+    schedule = "rem cleo 'x' 1; cleo -> ben; add ana y 2"
     drawing, _ = compared(Player("lww_element_set", schedule, versions=["broken", "fixed"]).traces).drawings
     assert check_labels(drawing)
     (loop,) = styled(drawing.shapes[-1], Arrow, "fault")

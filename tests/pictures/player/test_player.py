@@ -305,7 +305,7 @@ def test_what_each_one_stores_is_told_in_words():
     assert boxes("lww_element_set", SHOPPING, "ben", versions=["fixed"]) == [
         [("", "eggs", "t=1"), ("", "[milk]", "t=1", "rem t=2")]
     ]
-    assert boxes("lww_element_set", "rem ana tea 1", "ana", versions=["fixed"]) == [[("", "[tea]", "rem t=1")]]
+    assert boxes("lww_element_set", "rem ana 'tea' 1", "ana", versions=["fixed"]) == [[("", "[tea]", "rem t=1")]]
     theirs = type("Theirs", (), {"__init__": lambda self, me, members: None, "view": lambda self: []})
     theirs.add = lambda self, element: setattr(self, "items", [element])
     assert boxes("or_set", "add ana tea", "ana", versions=[theirs]) == [[("items", "tea")]]

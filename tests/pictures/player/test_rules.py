@@ -118,7 +118,7 @@ class LoggedTags(OrSet):
         ("tombstone_gc", designs.PassesAcksOn, "ack a b; purge b", [], ["purge"]),
         ("or_set", designs.OwnTombstones, "add a x; add a y; deliver a b 1", ["merge"], []),
         ("or_set", LoggedTags, "add a x", ["add", "tag"], []),
-        ("lww_element_set", designs.OrderedPair, "rem a x 1", ["rem", "_store", "_replaces"], []),
+        ("lww_element_set", designs.OrderedPair, "rem a 'x' 1", ["rem", "_store", "_replaces"], []),
         ("mv_register", designs.OneVector, "write a x; reset a", ["__init__"], []),
         (*example("right_mv_register_slots"), "write a x; a -> b", ["apply"], []),
     ],

@@ -85,7 +85,7 @@ def test_a_step_stays_on_paper_if_one_version_shows_something_new_or_is_at_fault
 
 
 def test_versions_share_their_phones_and_are_named_where_they_store_different_things():
-    story = "rem ana milk 2\nmerge ben ana\nmerge ana cem"
+    story = "rem ana 'milk' 2\nmerge ben ana\nmerge ana cem"
     versions = {"one": "fixed", "two": "broken", "three": "attempt", "four": "fixed"}
     worlds = Player("lww_element_set", story, PEOPLE, versions).step(3)["worlds"]
     assert [world["who"] for world in worlds] == ["one", "two and three", "four"]

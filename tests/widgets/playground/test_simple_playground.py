@@ -89,7 +89,7 @@ def test_arrows_stay_while_another_line_is_wrong():
 
 def test_arrows_cause_no_doubts_about_other_lines():
     ground = Playground("or_set", START)
-    ground.story.value = typed = "add ana ben\nana -> ben\nrem ben tea"
+    ground.story.value = typed = "add ana ben\nana -> ben\nrem ben ben"
     assert ground.story.value == typed and "⚠" not in ground.says.value
 
 
