@@ -19,7 +19,7 @@ from ...schedules.parsing.formats import (
 )
 from ...schedules.parsing.refusals import refuse, refuse_guesses
 from ...schedules.parsing.samples import present_names
-from ...schedules.reading import check_event, named_replicas, parse_text, read_schedule, readable
+from ...schedules.reading import check_event, check_events, named_replicas, parse_text, read_schedule, readable
 from ...schedules.writing import show_event
 from ...types import FAMILIES, Family
 from ..shared.new_names import taking_part
@@ -67,6 +67,7 @@ def misread(text: str, family: Family) -> str:
     """Say which lines of a schedule may have been misread, or return ""."""
     try:
         reading = _certain(own_or_typed(text, family), family)
+        check_events(reading.parsed, None, family.events)
     except ScheduleError:  # `read` reports it
         return ""
     return "\n".join(f"⚠ {isolate(doubt.message)}." for doubt in reading.unsettled)

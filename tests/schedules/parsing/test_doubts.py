@@ -372,6 +372,12 @@ def test_the_playground_warns_and_keeps_the_doubtful_line_as_a_comment():
     assert says(Playground("or_set", "ana adds <b>").says.value, "line 1 … &lt;b&gt; … marks")
 
 
+def test_the_playground_does_not_call_an_item_never_added_if_its_add_is_malformed():
+    playground = Playground("lww_element_set", "add ana tea 1")
+    playground.story.value = "add ana tea\nrem ana tea 2"
+    assert "✗" in playground.says.value and "⚠" not in playground.says.value
+
+
 def test_the_playground_warns_when_only_another_data_type_can_read_the_text():
     playground = Playground("mv_register", "write ana tea")
     playground.story.value = "ana removes milk"
