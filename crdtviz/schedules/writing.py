@@ -45,7 +45,11 @@ def worded(event: Event, remark: str = "") -> Worded:
 
 def show_event(event: Event) -> str:
     """Write an event as a line of text that `read_schedule` accepts: `merge a b`, with quotes where needed."""
-    return " ".join(str(part) if isinstance(part, int) else quoted(part) for part in event)
+    return " ".join(_words(event))
+
+
+def _words(event: Event) -> list[str]:
+    return [str(part) if isinstance(part, int) else quoted(part) for part in event]
 
 
 def show_step(event: Event, roles: Sequence[str]) -> str:
@@ -73,7 +77,13 @@ def show_schedule(schedule: str | Sequence[Event]) -> str:
         return schedule
     if any(str(part).splitlines() != [str(part)] for event in schedule for part in event):
         return json.dumps(schedule, ensure_ascii=False).translate(LINE_BREAKS)
-    return "\n".join(show_event(event) for event in schedule)
+    lines = [_words(event) for event in schedule]
+    with_item = [words for words in lines if len(words) > 2]
+    added = {words[2] for words in with_item if words[0] != "rem"}
+    for words in with_item:
+        if words[2] not in added and not words[2].startswith("'"):
+            words[2] = f"'{words[2]}'"  # or else the reader would warn that it is never added
+    return "\n".join(map(" ".join, lines))
 
 
 def in_sentence(name: Any) -> Any:

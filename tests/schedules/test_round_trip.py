@@ -1,5 +1,7 @@
 """What `show_schedule` writes reads back unchanged, whatever the names are. Only a likely typo gets a warning."""
 
+import json
+
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
@@ -8,7 +10,7 @@ from crdtviz import FAMILIES, Player, Playground, read_schedule, show_schedule
 from tests.cases import slow_except
 from tests.schedules.words import WORDS, single_letters
 
-pytestmark = pytest.mark.filterwarnings("ignore:.*(is never added|is not the same element):crdtviz.ScheduleWarning")
+TYPOS = pytest.mark.filterwarnings("ignore:.*(is never added|is not the same element):crdtviz.ScheduleWarning")
 
 GAPS = ["", " ", "\t", "\xa0", "\n", "\r", "\x85", "\u2028", "\u2029"]
 WORD = st.sampled_from(WORDS)
@@ -28,6 +30,7 @@ def assert_reads_back(schedule, grammar):
 
 
 @pytest.mark.parametrize("family", FAMILIES)
+@TYPOS
 def test_each_word_can_be_each_name(family):
     grammar = {**COMMON, **FAMILIES[family].events}
     for word in [*WORDS, *(f"x{gap}```" for gap in GAPS)]:
@@ -37,6 +40,7 @@ def test_each_word_can_be_each_name(family):
 
 
 @pytest.mark.parametrize("family", slow_except(FAMILIES, "lww_map"))
+@TYPOS
 def test_schedules_with_generated_names_read_back(family):
     grammar = {**COMMON, **FAMILIES[family].events}
     events = [st.tuples(st.just(kind), *(COUNTS.get(role, NAMES) for role in grammar[kind])) for kind in grammar]
@@ -46,6 +50,13 @@ def test_schedules_with_generated_names_read_back(family):
         assert_reads_back(schedule, grammar)
 
     check()
+
+
+def test_a_counterexample_that_removes_an_item_without_adding_it_reads_back_without_a_warning():
+    schedule = [("rem", "a", "x", 2), ("merge", "a", "b")]
+    stored = json.dumps({"schedule": schedule, "replicas": ["a", "b"]})
+    for text in (show_schedule(schedule), stored):
+        assert read_schedule(text, ["a", "b"], FAMILIES["lww_map"].events)[0] == schedule
 
 
 def test_the_playground_opens_a_schedule_whose_replicas_are_pronouns():

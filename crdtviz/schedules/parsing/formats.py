@@ -105,6 +105,8 @@ def _read(text: str, grammar: Grammar) -> Reading:
     if unreadable(parsed.events):
         return Reading(parsed, [])  # without these lines, names would seem to occur nowhere else
     found = doubts(reader.used, reader.skipped, reader.grammar)
+    if parsed.replicas:  # the output of `run --json` or `hunt --json` has no typos
+        found = [doubt for doubt in found if not doubt.natural]
     found += _rows_taken_for_comments(plain, lines, reader)
     return Reading(parsed, found + _wrong_clock(lines), reader.calendar.ticks)
 
