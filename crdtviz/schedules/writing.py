@@ -81,8 +81,9 @@ def show_schedule(schedule: str | Sequence[Event]) -> str:
     with_item = [words for words in lines if len(words) > 2]
     added = {words[2] for words in with_item if words[0] != "rem"}
     for words in with_item:
-        if words[2] not in added and not words[2].startswith("'"):
-            words[2] = f"'{words[2]}'"  # or else the reader would warn that it is never added
+        item = words[2]
+        if item not in added and not item.startswith("'"):
+            words[2] = f"'{item}'"  # it is only removed, and without quotes the reader would take that for a typo
     return "\n".join(map(" ".join, lines))
 
 

@@ -33,7 +33,7 @@ KNOWN_COLUMNS = {*" ".join((EVENT, *COLUMNS.values())).split()}
 UNDIRECTED = {*REPLICA.split(), *ITEM.split()}  # these do not say whether a replica sends or receives
 _NUMBERING = "# no nr step seq"
 HARMLESS = f"{COLUMNS['timestamp']} {REPLICA} {_NUMBERING} n number index line comment".split()
-_REMARKS = "notes comments description remark remarks".split()  # as columns, these have text for people
+_REMARKS = "notes comments description remark remarks".split()  # columns that hold free text
 IDENTIFIER = re.compile(r"(?i:(?:^|[^a-z])(?:uu)?id)$|[a-z]I[dD]$")  # id, request_id, requestId
 ALL_IS_WELL = {*"ok okay success successful succeeded done complete completed passed info debug".split()}
 FAILURES = {  # whole words that say that a step did not happen
@@ -73,7 +73,9 @@ def may_matter(name: str, value: Any) -> bool:
 def _reports_a_failure(remark: str) -> bool:
     """Return whether a remark is like "sync rejected" or "not sent". Later words are often about the symptom."""
     words = re.findall("[a-z]+", remark)
-    return "failed" in words or bool({*words[:2]} & {*FAILURES, "not", "never"})
+    if "failed" in words:
+        return True
+    return any(word in FAILURES or word in ("not", "never") for word in words[:2])
 
 
 def number_of(record: Mapping[str, Any]) -> str:

@@ -23,7 +23,7 @@ IN_FRONT = re.compile(  # a time before an event; a small number is one only aft
     re.IGNORECASE,
 )
 NO_ARROW = r"(?=\s)(?!\s*-+>)"  # in `1 -> 2`, the 1 is a replica, not the number of a step
-# As Python's logging names it: `INFO:root:ana adds milk`. A logger with another name may stand for a replica.
+# The logger in a line such as `INFO:root:ana adds milk`. Unless it has a default name, it may be a replica.
 LOGGER = r"(?:root|__main__|(?!error|warn)(?P<logger>[^\W\d][\w.-]*)):(?=\S)"
 MARK = re.compile(  # what can stand before an event: a bullet, a number, a word of a log
     rf"(?:[>|*•●○◦▪–—]+|[+$-]+(?!\d)|\[[ xX✓]?\]|\(?\d+[.):](?!\d)|step\s+\d+[.:)]?|\d+{NO_ARROW}"
@@ -34,7 +34,8 @@ MARK = re.compile(  # what can stand before an event: a bullet, a number, a word
 )
 _LABEL = re.compile(r"(?:step\s+|\()?0?(\d{1,9})[.):]?\s*", re.IGNORECASE)  # a MARK that numbers its line
 TICK = re.compile(r"\[?[tT](\d{1,9})\]?[,:]?\s+")  # a time such as `t1`, unless that is the replica
-_NO_NAME = re.compile(r"\W.*\s|[A-Z]{4}.*|[a-zA-Z]+:\S*")  # a MARK that is a bullet, or as in `INFO` or `info:root:`
+# A MARK that cannot be a name: a bullet, a log level in capitals, or a label such as `info:root:`
+_NO_NAME = re.compile(r"\W.*\s|[A-Z]{4}.*|[a-zA-Z]+:\S*")
 EMPHASIS = re.compile(r"""("[^"]*"|`[^`]*`|(?<!\w)'[^']*')|(?<![\w*])(\*\*?)([^\s*](?:[^*]*[^\s*])?)\2(?![\w*])""")
 WRAPPED = re.compile(r"""`+([^`]*)`+|"([^"]*)"|\(([^()]*)\)|\[([^\[\]]*)\]""")  # a whole line
 TAGGED = re.compile(r"[\[<]([^\[\]<>]+)[\]>]:?\s+")  # [phone] add milk

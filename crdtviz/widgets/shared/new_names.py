@@ -53,7 +53,8 @@ def taking_part(
         if spelling not in everyone:
             everyone.append(spelling)
     new = [name for name in first_steps if name not in known]
-    replaces = len(new) == len(first_steps) > 1
+    are_all_new = len(new) == len(first_steps)
+    replaces = are_all_new and len(new) > 1
     replicas = check_replicas(new if replaces else everyone)
     names = [name for name in new if name not in accepted]
     if not names:

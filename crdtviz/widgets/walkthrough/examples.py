@@ -33,7 +33,7 @@ class Example(NamedTuple):
     replicas: Sequence[str]
     remark: str = ""
     clocks: Mapping[str, Any] = {}
-    accepted: Sequence[str] = ()  # further names, which the reader has let take part
+    accepted: Sequence[str] = ()  # the names that need no further click to take part
 
 
 def example(schedule: Any, replicas: Sequence[str], family: Family) -> Example:
