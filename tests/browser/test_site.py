@@ -362,6 +362,19 @@ class TestInOneRunningLesson:
         page.get_by_label("the laptop has left").check()
         expect(page.locator(".minimum td:visible")).to_have_text(["2", "2", "2"])
 
+    @pytest.mark.parametrize("moves_on", [False, True])
+    def test_the_page_scrolls_to_a_result_unless_the_learner_has_moved_on(self, running, moves_on):
+        page = running.window.page
+        long_comment = "#\n" * 80  # the result is out of sight below it
+        running.run(SPARE, f"{long_comment}import time; print('Begun', {moves_on}, flush=True); time.sleep(2)")
+        running.see(f"Begun {moves_on}")
+        cell = page.locator(".jp-CodeCell", has_text=f"Begun {moves_on}")
+        place = page.locator(".jp-MarkdownCell h1") if moves_on else cell.locator(".run-cell")
+        place.evaluate("element => element.scrollIntoView({ block: 'center' })")
+        running.wait(READY)
+        page.wait_for_timeout(1000)  # the page scrolls a moment after the run
+        expect(place if moves_on else cell.locator(".jp-OutputArea")).to_be_in_viewport()
+
     def test_libraries_are_loaded_from_bytecode_and_keep_their_sources(self, running):
         running.run(SPARE, COMPILED)
         running.see("compiled: 0 pyc def class class")

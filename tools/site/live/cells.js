@@ -34,6 +34,13 @@ async function run(cell) {
   await app.commands.execute("notebook:run-cell");
   cell.outputArea.node.animate({ opacity: [0.2, 1] }, 600); // the same result again is also a result
   await pause(100);
+  scrollToResult(cell);
+}
+
+// A run can take many seconds. A learner who has moved on meanwhile is not taken back.
+function scrollToResult(cell) {
+  const box = cell.node.getBoundingClientRect();
+  if (box.bottom <= bar.offsetHeight || box.top >= innerHeight) return;
   const { top } = cell.outputArea.node.getBoundingClientRect();
   const isUnderBar = top < bar.offsetHeight - 1; // a page scrolls by whole pixels
   if (isUnderBar || top > innerHeight * 0.7) notebook.outerNode.scrollBy(0, top - innerHeight / 2);
