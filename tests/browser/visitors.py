@@ -20,6 +20,24 @@ BOX = """(element => {
   const { x, y, width, height } = element.getBoundingClientRect();
   return { ...new DOMRect(x * scale, y * scale, width * scale, height * scale).toJSON(), zoom };
 })"""
+# A function that drops the next tap if it misses an element because that has moved. A message in the site's bar, for
+# example, moves the whole lesson. An element that is covered, or that moves once it is pressed, gets no such help.
+_AIM_AT = """(element => {
+  window.aim?.abort();
+  const aim = (window.aim = new AbortController());
+  const place = () => JSON.stringify(element.getBoundingClientRect());
+  const aimedAt = place();
+  const check = event => {
+    aim.hasMissed ||= !element.contains(event.target) && place() != aimedAt;
+    if (!aim.hasMissed) return aim.abort();
+    event.preventDefault();
+    event.stopImmediatePropagation();
+  };
+  for (const type of ["mousedown", "mouseup", "click"]) {
+    addEventListener(type, check, { capture: true, signal: aim.signal });
+  }
+})"""
+_HAS_MISSED = "(window.aim?.abort(), window.aim?.hasMissed)"
 # A point in the first element with a text or a title, which is scrolled to the middle of the window.
 POINT = """(() => {
   const text = one => `${one.innerText} ${one.title}`.replace(/[\\u2066-\\u2069]/g, "");
@@ -28,6 +46,7 @@ POINT = """(() => {
   if (!found) return null;
   found.scrollIntoView({ block: "center", behavior: "instant" });
   const box = %s(found);
+  (%s)(found);
   return [box.x + box.width / 2, box.y + box.height * %s];
 })()"""
 KEYS = {  # WebDriver's codes
@@ -81,13 +100,21 @@ class Visitor:
 
     def tap(self, text: str, where: str = "a, button, label, summary", down: float = 0.5) -> None:
         """Tap the first element that has a text, or a title with it, at a part of its height."""
-        point = POINT % (json.dumps(where), json.dumps(text), BOX, down)
+        point = POINT % (json.dumps(where), json.dumps(text), BOX, _AIM_AT, down)
+        for _ in range(5):
+            self.window.tap_at(*self._when_at_rest(point))
+            if not self.window.run(_HAS_MISSED):
+                return
+        raise AssertionError(f"{text!r} moves away from each tap")
+
+    def _when_at_rest(self, point: str) -> list[float]:
+        """Wait until a point stays in its place, and return it."""
         before, now = None, self.wait(point)
         # After a run, the page still scrolls to the result. Firefox centres on half a pixel one way, then the other.
         while not before or dist(before, now) > 1:
             time.sleep(0.4)
             before, now = now, self.wait(point)
-        self.window.tap_at(*now)
+        return now
 
     def write(self, text: str) -> None:
         """Type a text of letters, digits and spaces, where the cursor is."""

@@ -1,0 +1,46 @@
+"""The visitor of the other tests hits what it aims at, and hides no fault of a page."""
+
+import pytest
+
+from tests.browser.visitors import Visitor
+from tests.cases import everyday
+
+pytestmark = [
+    pytest.mark.slow,
+    pytest.mark.parametrize("window", [everyday("chromium"), "firefox", "webkit"], indirect=True),
+]
+
+BUTTONS = """(() => {
+  window.clicked = [];
+  document.body.innerHTML = "<button>Reset</button><button>Run</button>";
+  for (const button of document.querySelectorAll("button")) {
+    button.style = "display: block; width: 100px; height: 40px";
+    button.onclick = () => clicked.push(button.innerText);
+  }
+  return true;
+})()"""
+
+
+@pytest.fixture
+def visitor(window):
+    window.goto("about:blank")
+    assert window.run(BUTTONS)
+    return Visitor(window)
+
+
+def test_a_tap_hits_its_button_although_the_page_moves_just_before(visitor, window, monkeypatch):
+    tap_at = window.tap_at
+
+    def move_and_tap(x, y):
+        window.run("document.body.style.paddingTop = '40px'")
+        tap_at(x, y)
+
+    monkeypatch.setattr(window, "tap_at", move_and_tap)
+    visitor.tap("Run")
+    assert visitor.wait("clicked.join()") == "Run"
+
+
+def test_a_tap_does_not_reach_a_button_that_is_covered(visitor, window):
+    window.run("document.querySelector('button').style.cssText += 'position: relative; top: 40px'")
+    visitor.tap("Run")
+    assert visitor.wait("clicked.join()") == "Reset"
