@@ -79,11 +79,11 @@ def show_schedule(schedule: str | Sequence[Event]) -> str:
         return json.dumps(schedule, ensure_ascii=False).translate(LINE_BREAKS)
     lines = [_words(event) for event in schedule]
     with_item = [words for words in lines if len(words) > 2]
-    added = {words[2] for words in with_item if words[0] != "rem"}
+    added = {words[2] for words in with_item if words[0] in ("add", "set")}
     for words in with_item:
-        item = words[2]
-        if item not in added and not item.startswith("'"):
-            words[2] = f"'{item}'"  # it is only removed, and without quotes the reader would take that for a typo
+        kind, _, item, *_ = words
+        if kind == "rem" and item not in added and not item.startswith("'"):
+            words[2] = f"'{item}'"  # without quotes, the reader would warn that it is never added
     return "\n".join(map(" ".join, lines))
 
 

@@ -52,8 +52,9 @@ def test_schedules_with_generated_names_read_back(family):
     check()
 
 
-def test_a_counterexample_that_removes_an_item_without_adding_it_reads_back_without_a_warning():
-    schedule = [("rem", "a", "x", 2), ("merge", "a", "b")]
+@pytest.mark.parametrize("item", ["x", "b"])  # b is also the replica that merges
+def test_a_counterexample_that_removes_an_item_without_adding_it_reads_back_without_a_warning(item):
+    schedule = [("rem", "a", item, 2), ("merge", "a", "b")]
     stored = json.dumps({"schedule": schedule, "replicas": ["a", "b"]})
     for text in (show_schedule(schedule), stored):
         assert read_schedule(text, ["a", "b"], FAMILIES["lww_map"].events)[0] == schedule
