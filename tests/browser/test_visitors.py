@@ -1,4 +1,4 @@
-"""The visitor of the other tests hits what it aims at, and hides no fault of a page."""
+"""`Visitor.tap` hits an element that has just moved, but not one that is covered."""
 
 import pytest
 

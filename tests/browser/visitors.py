@@ -20,8 +20,8 @@ BOX = """(element => {
   const { x, y, width, height } = element.getBoundingClientRect();
   return { ...new DOMRect(x * scale, y * scale, width * scale, height * scale).toJSON(), zoom };
 })"""
-# A function that drops the next tap if it misses an element because that has moved. A message in the site's bar, for
-# example, moves the whole lesson. An element that is covered, or that moves once it is pressed, gets no such help.
+# A function that cancels the next tap if it misses because the element has moved, as it does when the site's bar shows
+# a message. If the element is covered, or moves only after it was pressed, the tap is not cancelled.
 _AIM_AT = """(element => {
   window.aim?.abort();
   const aim = (window.aim = new AbortController());
@@ -37,6 +37,7 @@ _AIM_AT = """(element => {
     addEventListener(type, check, { capture: true, signal: aim.signal });
   }
 })"""
+# Stops watching, so that no later click is cancelled, and returns whether the tap has missed.
 _HAS_MISSED = "(window.aim?.abort(), window.aim?.hasMissed)"
 # A point in the first element with a text or a title, which is scrolled to the middle of the window.
 POINT = """(() => {

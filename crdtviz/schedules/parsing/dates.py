@@ -63,13 +63,14 @@ class Calendar:
         pairs = [[*map(int, pair)] for pair in re.findall(r"(?<![\d/-])(\d\d?)[/-](\d\d?)[/-]\d\d", text)]
         self.day_first = any(one > 12 for one, _ in pairs) or (None if all(two < 13 for _, two in pairs) else False)
         self.latest, self.sorts = 0, set[str]()
+        self._has_fraction = False  # whether the time of an event was a Unix time with a fraction
         self.ticks = 0  # how many of the times make a second; 0 as long as they are plain numbers
         self.previous: datetime | None = None  # the last date that was the time of an event
         self.unclear = ""  # why a date was not read as a number
 
     def scales_needlessly(self) -> bool:
         """Return whether Unix times got a finer unit only because of a number that has turned out to be a value."""
-        return self.unix_digits > 0 and bool(self.sorts) and "fraction" not in self.sorts
+        return self.unix_digits > 0 and bool(self.sorts) and not self._has_fraction
 
     def number(self, word: str) -> int | None:
         """Return a number, a date or a time of day as an integer, or None if a word is none of these.
@@ -166,7 +167,7 @@ class Calendar:
         """Note that a word is the time of an event. Raises ScheduleError if it cannot be compared with those before."""
         number = self.number(word) or 0
         if UNIX_FRACTION.fullmatch(word):
-            self.sorts.add("fraction")
+            self._has_fraction = True
         sort = "date"
         if DECIMAL.fullmatch(word) or SCIENTIFIC.fullmatch(word):
             size = float(word.replace(",", "."))

@@ -150,6 +150,10 @@ def stems(word: str) -> list[str]:
     return [IRREGULAR.get(word, word), *(word.removesuffix(end) for end in ("s", "es", "d", "ed"))]
 
 
+def _is_past(verb: str) -> bool:
+    return verb in IRREGULAR or verb.endswith("ed")
+
+
 def forms_of(kind: str, roles: Sequence[str]) -> Iterator[Form]:
     """Yield the forms of one kind of event. The last is the sentence that we write for it ourselves."""
     roles = roles[:-1] if roles[-1:] == ("timestamp",) else roles
@@ -256,9 +260,12 @@ class Sentence:
 
     def _is_second_verb(self, at: int) -> bool:
         """Return whether a token may be the verb, and the verb before it a name: `copy adds milk`, `copy: add milk`."""
-        is_inflected = self.keywords[at].endswith(("s", "ed")) or self.keywords[at] in IRREGULAR
-        follows = (at == 1 and is_inflected) or (at == 2 and self.keywords[1] == ":")
-        return follows and any(self.kinds[at : at + 1])
+        if at >= len(self.kinds) or not self.kinds[at]:  # next to an arrow, `kinds` is empty
+            return False
+        if at == 1:
+            word = self.keywords[at]
+            return _is_past(word) or word.endswith("s")
+        return at == 2 and self.keywords[1] == ":"
 
     def is_quoted_object(self, at: int) -> bool:
         """Return whether a token is in quotes, and directly follows a verb."""
@@ -331,8 +338,7 @@ class Sentence:
             return "fail" not in stems(self.keywords[at])  # as in `update failed to save`
         if at < 2 or not self.kinds[at - 1]:
             return False
-        is_past = before in IRREGULAR or before.endswith("ed")
-        return is_past or (before.endswith("s") and after == "at")
+        return _is_past(before) or (before.endswith("s") and after == "at")
 
     def continues_a_name(self, at: int) -> bool:
         """Return whether a token is part of the name before it."""

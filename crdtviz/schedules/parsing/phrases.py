@@ -85,7 +85,8 @@ class Reader:
                 event[place] = self.count(event[place])
         if len(event) != len(roles) + 1 or None in event:
             return None
-        if is_timed and (isinstance(last, str) or self.calendar.unix_digits):  # otherwise, an integer has no unit
+        # An integer from JSON has a unit only if the text also has a Unix time with a fraction.
+        if is_timed and (isinstance(last, str) or self.calendar.unix_digits):
             self.calendar.use(str(last))
         return event
 

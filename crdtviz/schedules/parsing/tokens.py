@@ -24,6 +24,7 @@ IN_FRONT = re.compile(  # a time before an event; a small number is one only aft
 )
 NO_ARROW = r"(?=\s)(?!\s*-+>)"  # in `1 -> 2`, the 1 is a replica, not the number of a step
 # The logger in a line such as `INFO:root:ana adds milk`. Unless it has a default name, it may be a replica.
+# In `INFO:error:`, the second word is not a logger, but a MARK of its own.
 LOGGER = r"(?:root|__main__|(?!error|warn)(?P<logger>[^\W\d][\w.-]*)):(?=\S)"
 MARK = re.compile(  # what can stand before an event: a bullet, a number, a word of a log
     rf"(?:[>|*•●○◦▪–—]+|[+$-]+(?!\d)|\[[ xX✓]?\]|\(?\d+[.):](?!\d)|step\s+\d+[.:)]?|\d+{NO_ARROW}"

@@ -32,7 +32,8 @@ class NewNamesButton(w.Button):
         """Show the button if an error asks about new names, and otherwise hide it."""
         self.question = error if isinstance(error, NewNames) else NewNames()
         self.description = isolate(self.question.label)
-        self.layout.display = "" if self.question.names else "none"  # on the web site, None would not arrive
+        # On the web site, a display of None would leave the button hidden.
+        self.layout.display = "" if self.question.names else "none"
 
 
 def taking_part(

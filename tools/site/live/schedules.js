@@ -19,12 +19,12 @@ const newNamesButtonOf = field => field.closest(".crdtviz-panel")?.querySelector
 
 // Only a change is saved. Otherwise, two tabs that differ would overwrite each other forever.
 function markIfUnconfirmed(field) {
-  const isOpen = typedInto.has(field) || newNamesButtonOf(field)?.style.display == "";
+  const isUnconfirmed = typedInto.has(field) || newNamesButtonOf(field)?.style.display == "";
   const cell = cellOf(field);
-  if (isOpen == unconfirmed.has(cell)) return;
-  if (isOpen) unconfirmed.add(cell);
+  if (isUnconfirmed == unconfirmed.has(cell)) return;
+  if (isUnconfirmed) unconfirmed.add(cell);
   else unconfirmed.delete(cell);
-  cell.setMetadata("unconfirmed", isOpen || undefined);
+  cell.setMetadata("unconfirmed", isUnconfirmed || undefined);
 }
 
 function keep(field) {
