@@ -13,12 +13,12 @@ from typing import Any
 from ..base.words import amount
 from ..user_code.limits import MARKING_SECONDS
 from .downloads import REPLACED, Submission
-from .exam import Test, not_marked, total
 from .files import CODE, Files
 from .process import mark_file
 from .programs import Rank, has_stray_methods, ranked
 from .results import some
 from .sandbox import Sandbox
+from .scale import Test, not_marked, total
 
 TRIED = 5  # files of one submission, and as many further classes in them
 

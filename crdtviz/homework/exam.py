@@ -1,44 +1,49 @@
-"""The schedules that homework is marked with, and what each part of them is worth."""
+"""Choose the schedules that homework is marked with, by the classes that they tell apart.
 
-from collections.abc import Iterator, Mapping, Sequence
-from itertools import islice
+Most random schedules are so easy that a plain set passes them, and few expose the bug of a lesson. So a schedule with
+merges counts only if it needs metadata, and those that expose the same wrong versions share their weight.
+"""
+
+from collections import Counter
+from collections.abc import Iterable, Iterator, Sequence
+from itertools import cycle, islice
 from random import Random
-from typing import Any, NamedTuple
 
 from ..records.cases import RECORDS, SOLVES, fixtures
+from ..runs.run import Run
 from ..runs.trace import Trace
 from ..schedules.events import Event
-from ..search.random_runs import random_schedules, until_wrong
-from ..search.user_classes import calls
+from ..search.swarm import Names, PurgeRun, RandomRun
+from ..search.trial import Subject, failure
 from ..types import Family, find, without_network
-from ..types.roles import refusal
+from .scale import Test
 
-# What a class has to do, and its weight. Most of it needs merges, because these are what the homework is about. The
-# short schedules show whether the usual cases work, and the published and long ones whether unusual ones do as well.
-# Random schedules seldom test what a rule says about concurrent changes, and a hunt always does.
-PARTS = {
-    "alone": (8, "One replica, without merges"),
-    "together": (24, "Two replicas: a few steps, then both merge"),
-    "published": (20, "Published test cases"),
-    "long": (24, "Three replicas: many steps, then all merge"),
-    "hunt": (24, "`crdtviz hunt` finds no steps that go wrong"),
-}
 NAMES, ELEMENTS = ("ana", "ben", "eva"), ("milk", "eggs")
-RANDOM = (  # part, number of schedules, replicas, and how many steps they have before all merge
-    ("alone", 50, NAMES[:1], range(1, 5)),
-    ("together", 200, NAMES[:2], range(1, 8)),
-    ("long", 100, NAMES, range(11, 21)),
+RANDOM = (  # part, number of schedules, replicas, and about how many random steps they have
+    ("alone", 40, NAMES[:1], range(4)),
+    ("together", 120, NAMES[:2], range(2, 10)),
+    ("long", 100, NAMES, range(8, 14)),
 )
-CHANGED = 0.75  # of a point, if all is right except that a merge changes its source: on a network, that is only a copy
+DRAWN = 1000  # schedules for one part, at most
+FEW = 8  # schedules; a smaller group has less weight, so that no single test is worth many points
 
 
-class Test(NamedTuple):
-    """A schedule to run. It is passed if every replica shows the right state after every step."""
+class _ExamRun(RandomRun):
+    """A run in which the replicas share one update, make some more apart, go on at random, and then all merge."""
 
-    part: str
-    replicas: Sequence[str]
-    schedule: Sequence[Event]
-    title: str = ""
+    def events(self, length: int) -> Iterator[Event]:
+        self.clock = 1, 1
+        self.kinds = list(self.family.events)  # without late states
+        yield from self.draw(self.kinds[0], self.replicas)
+        yield from self.exchange()
+        busy = [*self.replicas, *self.replicas[:1] * 2]
+        for kind in self.chance.choices(self.family.updates, k=length // 2 + 1):
+            yield from self.draw(kind, busy)
+        if self.family.has_deltas:  # to leave a gap
+            yield from self.draw("delta", busy)
+            yield from self.draw("delta", busy)
+        yield from self.phase(length // 2)
+        yield from self.exchange()
 
 
 def exam(family: str) -> list[Test]:
@@ -47,68 +52,71 @@ def exam(family: str) -> list[Test]:
     An empty class passes none of them.
     """
     data_type = find(family)
-    empty = type("Empty", (), {name: lambda *_: None for name in ("__init__", *calls(data_type))})
-    empty.view = lambda self: []  # type: ignore[attr-defined]
-    tests = [
-        test for test in candidates(family) if until_wrong(data_type, empty, test.schedule, test.replicas) is not None
-    ]
+    tests = []
+    for part, number, replicas, lengths in RANDOM:
+        runs = filter(_is_telling, _random_runs(data_type, replicas, lengths))
+        tests += _weighted(part, [(run, "") for run in islice(runs, number)])
+    name = without_network(family)
+    if name in RECORDS and name not in SOLVES:
+        cases = [(Trace(data_type, "fixed", *case.args), case.case) for case in fixtures(name)]
+        tests += _weighted("published", [(run, title) for run, title in cases if not _only_unites(run)])
     Random(0).shuffle(tests)
     return tests
 
 
-def candidates(family: str) -> Iterator[Test]:
-    """Yield the tests for a data type, and some that an empty class would pass."""
-    data_type = find(family)
-    for part, number, replicas, lengths in RANDOM:
-        for k, schedule in enumerate(islice(random_schedules(data_type, replicas, ELEMENTS), number)):
-            yield Test(part, replicas, exchanged(data_type, schedule[: lengths[k % len(lengths)]], replicas))
-    name = without_network(family)
-    if name in RECORDS and name not in SOLVES:
-        for case in fixtures(name):
-            yield Test("published", case.args[1], case.args[0], case.case)
+def _random_runs(family: Family, replicas: Sequence[str], lengths: Sequence[int]) -> Iterator[Run]:
+    """Yield runs of the fixed version."""
+    subject = Subject(family, family.fixed, "shows")
+    names = Names([replicas], [(*ELEMENTS, "tea")])
+    kinds: list[type[RandomRun]] = [_ExamRun]
+    if family.purging and len(replicas) > 1:
+        kinds.append(PurgeRun)
+    for seed, kind, length in zip(range(DRAWN), cycle(kinds), cycle(lengths)):
+        yield kind(subject, names, seed).run(length)
 
 
-def exchanged(family: Family, schedule: Sequence[Event], replicas: Sequence[str]) -> list[Event]:
-    """Return a schedule after which every replica merges all others."""
-    model = Trace(family, "fixed", schedule, replicas).model
-    merges = [("merge", source, to) for source in replicas for to in replicas]
-    return [*schedule, *(merge for merge in merges if not refusal(merge, model, family))]
+def _is_telling(run: Run) -> bool:
+    """Return whether an empty class fails a run and, if it has merges, a class that stores only what it shows."""
+    if len(run.replicas) == 1:
+        return any(run.view(k, *run.replicas) for k in range(len(run) + 1))
+    return not _only_unites(run) and not _only_chooses(run)
 
 
-def shares(tests: Sequence[Test]) -> dict[str, int]:
-    """Return the most points that each part can earn: 100 in all, also for a data type without published cases."""
-    tested = {"hunt", *(test.part for test in tests)}
-    weights = {part: weight for part, (weight, _) in PARTS.items() if part in tested}
-    most = {part: 100 * weight // sum(weights.values()) for part, weight in weights.items()}
-    return most | {"hunt": most["hunt"] + 100 - sum(most.values())}
+def _merges(run: Run) -> Iterator[tuple[list, list, list]]:
+    """Yield three views for each merge: that of its source, and those of its destination before and after it."""
+    for k, (kind, *names) in enumerate(run.schedule):
+        if kind == "merge":
+            source, destination = names
+            yield run.view(k, source), run.view(k, destination), run.view(k + 1, destination)
 
 
-def points(tests: Sequence[Test], results: Mapping[int, float], right: bool = False) -> dict[str, int]:
-    """Return the points that each part earns.
-
-    results: what each test earned, from 0 to 1.
-    right: whether a hunt has found nothing.
-    """
-    earned = {}
-    for part, most in shares(tests).items():
-        if part == "hunt":
-            earned[part] = most if right else 0
-            continue
-        own = [result for number, result in results.items() if tests[number].part == part]
-        earned[part] = int(most * sum(own) / len(own)) if own else 0
-    return earned
+def _only_unites(run: Run) -> bool:
+    """Return whether each merge gives the union of the two views. In a map, the values of the source win."""
+    for source, before, after in _merges(run):
+        union = {run.family.element(item): item for item in before + source}
+        if after != sorted(union.values()):
+            return False
+    return True
 
 
-def total(result: dict[str, Any]) -> int:
-    """Return the points of all parts of a result together."""
-    return int(sum(result["parts"].values()))
+def _only_chooses(run: Run) -> bool:
+    """Return whether each merge gives the view of its source or, for a single value, either view, as `max` does."""
+    for source, before, after in _merges(run):
+        choices = [source] if run.family.removal else [source, before]
+        if after not in choices:
+            return False
+    return True
 
 
-def not_marked(tests: Sequence[Test], reason: str) -> dict[str, Any]:
-    """Return the result for a submission that could not be tested. Its points are never shown."""
-    return {"parts": points(tests, {}), "remarks": [f"Not marked: {reason}"], "unmarked": reason}
+def _weighted(part: str, runs: Iterable[tuple[Run, str]]) -> Iterator[Test]:
+    """Yield a test for each run and its title. The runs that expose the same wrong versions are a group."""
+    grouped = [(run, title, _exposed(run)) for run, title in runs]
+    sizes = Counter(group for *_, group in grouped)
+    for run, title, group in grouped:
+        yield Test(part, run.replicas, run.schedule, 1 / max(sizes[group], FEW), title)
 
 
-def too_slow(tests: Sequence[Test], what: str) -> dict[str, Any]:
-    """Return the result for a submission whose tests, or search, did not end in time."""
-    return not_marked(tests, f"{what} took too long; the option --seconds raises the limit") | {"slow": True}
+def _exposed(run: Run) -> frozenset[type]:
+    """Return the wrong versions that fail the schedule of a run."""
+    wrong = set(run.family.versions.values()) - {run.family.fixed}
+    return frozenset(version for version in wrong if failure(Subject(run.family, version, "shows"), run.case))

@@ -24,7 +24,8 @@ from ..types.playlist import task
 from ..user_code.guard import Case, Outcome, guarded
 from ..user_code.limits import MARKING_SECONDS
 from ..user_code.tracebacks import describe
-from .exam import ELEMENTS, NAMES, PARTS, Test, total
+from .exam import ELEMENTS, NAMES
+from .scale import PARTS, Test, total
 
 TEMPLATES = PAGES.overlay(loader=FileSystemLoader(Path(__file__).parent))
 FOR_ENGINEERS = "intended", "package", "other-type", "fewer-events", "reliance"  # students do not get this advice

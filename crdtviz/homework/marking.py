@@ -14,11 +14,12 @@ from . import sandbox
 from .archives import is_archive
 from .choices import mark
 from .downloads import NO_STUDENT, Download, Submission
-from .exam import exam, shares, total
+from .exam import exam
 from .feedback import write_page
 from .files import CODE_ENDING
 from .namesakes import with_namesakes
 from .results import EarlierRun, Row, make_folder, page_names, some, write_table, write_unused
+from .scale import shares, total
 
 
 def mark_folder(

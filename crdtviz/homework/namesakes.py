@@ -4,9 +4,9 @@ import re
 from collections.abc import Sequence
 from pathlib import PurePosixPath
 
-from .exam import total
 from .files import CODE_ENDING
 from .results import Row, some
+from .scale import total
 
 WORD = re.compile(r"[^\W_]+")
 VERSION = re.compile(r"v\d+|old|new|final|copy|late")  # a word that is not part of a student's name

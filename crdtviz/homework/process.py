@@ -15,7 +15,7 @@ from typing import Any
 from ..base.errors import ScheduleError
 from ..base.words import series
 from ..user_code.limits import MARKING_SECONDS
-from . import exam
+from . import scale
 from .sandbox import PACKAGE, REMEDY, Sandbox
 
 SECONDS = 600  # for one process, also on a busy machine; usually it takes a few
@@ -51,12 +51,12 @@ def mark_file(
         with suppress(FileNotFoundError, ValueError):  # the process ended before it had written all of its result
             return dict(json.loads(result.read_bytes()))
         if monotonic() >= deadline:  # what was running at that moment is not to blame
-            return exam.too_slow(job["tests"], "testing")
+            return scale.too_slow(job["tests"], "testing")
         what, why = ending(folder)
         if what in ended:
             break
         ended[what] = why
-    return exam.not_marked(job["tests"], series([*ended.values()] or ["the run was stopped"]))
+    return scale.not_marked(job["tests"], series([*ended.values()] or ["the run was stopped"]))
 
 
 def _environment(folder: Path, sandbox: Sandbox | None) -> dict[str, str]:

@@ -8,8 +8,8 @@ from pathlib import Path
 from typing import Any
 
 from ..base.words import printable, series
-from .exam import Test, shares, total
 from .feedback import MADE
+from .scale import Test, shares, total
 from .systems import MOODLE
 
 NAMED = 10  # students or files in a sentence; the tables have all

@@ -167,22 +167,22 @@ def _growth_in(sizes: list[int]) -> str | None:
     return f"it grows from {first:,} to {sizes[-1]:,} bytes in {len(later) * len(TURN)} steps"
 
 
-def ever_purges(family: Family, version: type) -> bool:
-    """Return whether a purge changes the size of a replica, in any schedule in which all acknowledge a removal."""
+def freeing_share(family: Family, version: type) -> float:
+    """Return the share of some schedules in which the last purge frees something. In each, all members acknowledge."""
     assert family.purging
     replicas = "a", "b"
 
-    def purges_in(schedule: list[Event]) -> bool:
+    def frees(schedule: list[Event]) -> bool:
+        *earlier, purge = schedule
         network = Network(family, new_world(family.version(version), replicas), copies=True)
-        for event in schedule:
-            before = list(map(stored_size, network.world.values()))
+        for event in earlier:
             network.play(event)
-            if event[0] == "purge" and list(map(stored_size, network.world.values())) != before:
-                return True
-        return False
+        before = stored_size(network.world[purge[1]])
+        network.play(purge)
+        return stored_size(network.world[purge[1]]) != before
 
-    schedules = family.purging.rounds(replicas, "x")
-    return any(guarded(users_call, purges_in, schedule).value for schedule in schedules)
+    results = [guarded(users_call, frees, schedule) for schedule in family.purging.rounds(replicas, "x")]
+    return sum(result.value is True for result in results) / len(results)
 
 
 def table() -> tuple[str, int]:

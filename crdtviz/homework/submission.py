@@ -24,11 +24,12 @@ from ..user_code.output import captured
 from ..user_code.tracebacks import describe
 from . import sandbox
 from .classes import Definitions, is_empty
-from .exam import CHANGED, ELEMENTS, NAMES, Test, not_marked, points, too_slow, total
+from .exam import ELEMENTS, NAMES
 from .feedback import UnfinishedSearch, explain
 from .line_limit import Guard
 from .programs import is_outline
-from .score import ever_purges, growth
+from .scale import CHANGED, Test, not_marked, points, too_slow, total
+from .score import freeing_share, growth
 from .statements import run
 
 
@@ -145,15 +146,17 @@ def _mark_class(
         if reason := _why_untested(family, version):
             return not_marked(tests, f"{version.__name__} could not be tested: {reason}")
     guard.within(60)
-    why = ""
+    why, percent = "", 50
     if family.bounded:
         why = no_solution(tests, family, version)
-    elif family.purging and not right and not ever_purges(family, version):
-        why = "its purge frees nothing, even after all members have acknowledged a removal"
+    elif family.purging and not right and (share := freeing_share(family, version)) < 1:
+        cases = "in some cases, " if share else ""
+        why = f"{cases}its purge frees nothing, even after all members have acknowledged a removal"
+        percent += round(50 * share)
     if why:
-        half = " So it earns half of the points." if any(parts.values()) else ""
-        parts = {part: earned // 2 for part, earned in parts.items()}
-        remarks.append(f"{capitalized(why)}.{half}")
+        result = f" So it earns {percent} % of the points." if any(parts.values()) else ""
+        parts = {part: earned * percent // 100 for part, earned in parts.items()}
+        remarks.append(f"{capitalized(why)}.{result}")
     remarks += [example["remark"] for example in examples[:1]]
     if hint and not any(example["error"] for example in examples[:1]):
         remarks.append(capitalized(hint))

@@ -14,10 +14,10 @@ except ScheduleError:
     SANDBOX = None
 
 
-def marks_of(place, files, exam, **limit):
+def marks_of(place, files, exam, family="or_set", **limit):
     """The folder with the marks of some submissions, and the rows of its table by submission."""
     folder, out = lay_out(place / "submissions", files), place / "marks"
     with patch("crdtviz.homework.marking.exam", exam):
-        mark_folder("or_set", folder, out, "MySet", 2, lambda *_: None, **limit)
+        mark_folder(family, folder, out, "MySet", 2, lambda *_: None, **limit)
     with (out / "marks.csv").open(encoding="utf-8-sig", newline="") as file:
         return out, {row["submission"]: row for row in csv.DictReader(file)}

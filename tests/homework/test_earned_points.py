@@ -1,14 +1,12 @@
 """No points that were not earned, and no error that did not happen."""
 
-import csv
 
 import pytest
 
-from crdtviz.cli.entry import main
 from tests import says
 from tests.cases import slow_except
 from tests.homework.marks import marks_of
-from tests.homework.mocks import WRONG, lay_out, notebook
+from tests.homework.mocks import WRONG, notebook
 
 WRAPPER = b"""
 from crdtviz.models import OrBroken
@@ -37,13 +35,6 @@ BORROWED = {
     "a subclass": (b"from crdtviz.models import OrBroken\nclass MySet(OrBroken):\n    pass\n", True),
     "only helpers": (b"from crdtviz.models.common import Printable, joined\n" + USES_HELPERS, False),
 }
-IDLE = b"""
-    def ack(self, source): pass
-    def observe(self, outsider): pass
-    def depart(self, leaver): pass
-    def purge(self): pass
-"""
-PURGES = "from crdtviz.models import {0}\nclass MySet({0}):\n    {1}\n"
 AFTER_THE_CLASS = {  # the cells, and whether the student gets an error from them too
     "a long search": ([b"import threading", b"w = threading.Event().wait(6)", b"solved = w.real"], False),
     "a call that is left out": ([b"a = MySet('a', ['a'])\na.add('x')\nfirst = list(a.view())[0]"], False),
@@ -57,20 +48,6 @@ def test_the_teacher_is_asked_to_check_a_class_whose_work_is_done_by_ours(tmp_pa
     _, rows = marks_of(tmp_path, {"ana.py": program}, samples)
     assert int(rows["ana.py"]["total"]) > 0
     assert says(rows["ana.py"]["remark"], "Please check … crdtviz") == is_ours
-
-
-@pytest.mark.slow
-def test_a_set_that_never_purges_earns_clearly_less_than_any_that_does(tmp_path, shared_exams):
-    files = {
-        "never.py": WRONG + IDLE,
-        "too_early.py": PURGES.format("GcBroken", "pass").encode(),
-        "too_late.py": PURGES.format("GcAttempt", "pass").encode(),
-        "at_once.py": PURGES.format("GcFixed", "def purge(self): self.tombstones = set()").encode(),
-    }
-    main(["marks", "tombstone_gc", str(lay_out(tmp_path / "work", files)), "--out", str(tmp_path / "marks")])
-    with (tmp_path / "marks" / "marks.csv").open(encoding="utf-8-sig", newline="") as table:
-        totals = {row["name"]: int(row["total"]) for row in csv.DictReader(table)}
-    assert 0 < totals.pop("never") < min(totals.values()) - 20
 
 
 @pytest.mark.parametrize("name", slow_except(AFTER_THE_CLASS, "a call that is left out", "a real error"))

@@ -10,8 +10,8 @@ import pytest
 
 from crdtviz import FAMILIES, ScheduleError
 from crdtviz.cli.entry import main
-from crdtviz.homework.exam import points, shares
 from crdtviz.homework.marking import mark_folder
+from crdtviz.homework.scale import points, shares
 from tests import says
 from tests.cases import slow, slow_except
 from tests.homework.marks import marks_of

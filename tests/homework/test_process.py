@@ -7,7 +7,7 @@ import pytest
 
 from crdtviz.homework.choices import mark
 from crdtviz.homework.downloads import single
-from crdtviz.homework.exam import total
+from crdtviz.homework.scale import total
 from tests.homework.marks import SANDBOX
 from tests.homework.mocks import HERE
 

@@ -4,8 +4,8 @@ import csv
 
 import pytest
 
-from crdtviz.homework.exam import points
 from crdtviz.homework.results import write_table, write_unused
+from crdtviz.homework.scale import points
 
 FORMULAS = ["=1+1", "+1+1", "-1+1", "@SUM(1)", " =1+1", '"=1+1"', "＝1+1"]
 BEFORE = ["", "a;", "a;;", "a,b;", "a,", "a\t", "a\n", "a\r", "a\r\n", "a\u2028", "\t", 'a";']

@@ -9,7 +9,7 @@ from itertools import islice, permutations
 import pytest
 
 from crdtviz import ScheduleError, Trace, hunt
-from crdtviz.homework.exam import PARTS, shares
+from crdtviz.homework.scale import PARTS, shares
 from crdtviz.homework.score import growth, marks
 from crdtviz.models import OrFixed
 from crdtviz.search.adapters import adapter
