@@ -2,6 +2,7 @@
 
 import re
 import sys
+import tomllib
 from collections.abc import Iterator
 from keyword import iskeyword
 from pathlib import Path
@@ -12,7 +13,7 @@ from ..base.errors import ScheduleError
 from ..base.words import capitalized, printable, short
 from ..runs.possible import first_schedule
 from ..runs.trace import Trace
-from ..types import Family, find
+from ..types import Family, find, without_network
 from ..types.operations import Logged
 from ..types.playlist import task
 from .regression import in_triple_quotes
@@ -20,6 +21,9 @@ from .user_classes import signatures
 
 HEAD = """\
 # A test of your own class, or of a package, as {family}. One {name} object is one replica.
+#
+{task}
+#
 # Replace each line that raises NotImplementedError, then run:
 #
 #     {hunt}
@@ -113,10 +117,17 @@ def adapter(
         if operations:
             raise ScheduleError("the starter file of a project is state-based; leave out --operations")
         return project(family, Path(file).name, name), hunt
-    head = HEAD.format(family=family, name=name, hunt=printable(hunt), todo=todo("__init__"))
+    head = HEAD.format(family=family, name=name, task=_task(family), hunt=printable(hunt), todo=todo("__init__"))
     operations = operations or bool(find(family).network)  # it affects no other class
     body = methods(find(family), name, operations=operations)
     return "\n".join([head, *body]) + TAIL, hunt
+
+
+def _task(family: str) -> str:
+    """Return a comment that says what a class for a data type has to do."""
+    tasks = tomllib.loads(Path(__file__).with_name("tasks.toml").read_text(encoding="utf-8"))
+    text = tasks.get(without_network(family), "Each replica must show what the fixed version of this data type shows.")
+    return fill(f"The task: {text}", 120, initial_indent="# ", subsequent_indent="# ")
 
 
 def project(family: str, file: str, name: str) -> str:

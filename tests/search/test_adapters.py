@@ -11,7 +11,7 @@ import pytest
 from crdtviz import ScheduleError, Trace, hunt, load
 from crdtviz.cli.entry import main
 from crdtviz.schedules.events import grammar
-from crdtviz.search.adapters import write_adapter
+from crdtviz.search.adapters import adapter, write_adapter
 from crdtviz.search.user_classes import lacking
 from crdtviz.types import FAMILIES, find
 from tests import says
@@ -186,3 +186,15 @@ def test_a_file_that_cannot_be_written_gets_one_sentence(arguments, said, capsys
     err = capsys.readouterr().err
     assert err.count("\n") == 1 and says(err, said)
     assert Path("mine.py").read_text(encoding="utf-8") == "precious" and len([*Path().iterdir()]) == 1
+
+
+def test_the_outline_states_a_task_of_its_own_for_each_data_type_and_semantics():
+    def task(family):
+        text, _ = adapter(family, "mine.py")
+        return re.search("The task: (.*?)\n#\n", text, flags=re.DOTALL)[1]
+
+    names = "lww_element_set or_set mv_register causal_context tombstone_gc lww_map counter text".split()
+    names += [f"{name}:{semantics}" for name in names for semantics in FAMILIES[name].promises]
+    assert len(set(map(task, names))) == len(names)
+    assert not [name for name in names if "fixed version" in task(name)]
+    assert task("counter:repeated") == task("counter")
