@@ -8,6 +8,7 @@ from threading import Lock
 
 # `%time f()`, `!ls`, `files = !ls`, `?len`, `pip install numpy`, `replica.view?`
 IPYTHON_LINE = re.compile(r"(?P<indent>\s*)(([\w, ]+=\s*)?[%!]|\?|(pip|conda) \w|[\w.*]+\?+\s*$)")
+TIME = re.compile(r"^(\s*(?:[\w., ]+=\s*)?)%time\s+")  # it only measures the code that follows
 OTHER_LANGUAGE = re.compile(r"\s*%%(bash|sh|script|html|javascript|js|latex|markdown|svg)\b")
 
 _PARSING = Lock()  # threads have to take turns, because they share the filters for warnings
@@ -35,6 +36,9 @@ def as_python(cell: str) -> str:
         return ""
     lines = re.split(r"\r\n?|\n", cell)
     while (at := _first_error(lines)) is not None:
+        if TIME.match(lines[at]):
+            lines[at] = TIME.sub(r"\1", lines[at])
+            continue
         command = IPYTHON_LINE.match(lines[at])
         if not command:
             break
@@ -43,8 +47,8 @@ def as_python(cell: str) -> str:
             last += 1
         for index in range(at, last + 1):
             lines[index] = ""
-        if command["indent"]:  # it may be all that a block has
-            lines[at] = f"{command['indent']}pass"
+        if command["indent"]:  # it may be all that a block has, or matter to a method
+            lines[at] = f"{command['indent']}get_ipython()"
     return "\n".join(lines)
 
 

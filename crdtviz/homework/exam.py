@@ -36,7 +36,7 @@ class _ExamRun(RandomRun):
         self.kinds = list(self.family.events)  # without late states
         yield from self.draw(self.kinds[0], self.replicas)
         yield from self.exchange()
-        busy = [*self.replicas, *self.replicas[:1] * 2]
+        busy = [*self.replicas, self.replicas[0], self.replicas[0]]  # the first does most
         for kind in self.chance.choices(self.family.updates, k=length // 2 + 1):
             yield from self.draw(kind, busy)
         if self.family.has_deltas:  # to leave a gap
@@ -52,7 +52,7 @@ def exam(family: str) -> list[Test]:
     An empty class passes none of them.
     """
     data_type = find(family)
-    tests = []
+    tests: list[Test] = []
     for part, number, replicas, lengths in RANDOM:
         runs = filter(_is_telling, _random_runs(data_type, replicas, lengths))
         tests += _weighted(part, [(run, "") for run in islice(runs, number)])

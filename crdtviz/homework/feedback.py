@@ -64,16 +64,8 @@ def explain(
         if failed:  # only a short example is needed
             found = hunt(family, version, replicas=replicas, elements=ELEMENTS, seconds=10, omit_advice=FOR_ENGINEERS)
         else:
-            found = Judge(
-                family,
-                version,
-                "shows",
-                replicas,
-                ELEMENTS,
-                seconds=0.3 * seconds,
-                total=seconds,
-                omit_advice=FOR_ENGINEERS,
-            ).verdict()
+            judge = Judge(family, version, "shows", replicas, ELEMENTS, total=seconds, omit_advice=FOR_ENGINEERS)
+            found = judge.verdict()
         if found.schedule is None:
             right = not failed
             if right and found.error:

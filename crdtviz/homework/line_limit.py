@@ -6,6 +6,7 @@ help, a watchdog ends the process. The process notes what it is running: the nex
 
 import faulthandler
 import os
+import signal
 import sys
 from collections.abc import Callable
 from contextlib import suppress
@@ -14,16 +15,21 @@ from inspect import getattr_static
 from math import inf
 from pathlib import Path
 from time import monotonic
+from traceback import walk_tb
 from types import FrameType, FunctionType
 from typing import Any, NoReturn
 
+from ..base.errors import OURS
 from ..runs.storage import CONTAINERS, containers, refill
 from ..types.displays import Display
 from ..user_code.copies import Freezer
-from ..user_code.tracebacks import describe, users_line
+from ..user_code.tracebacks import describe
+from .memory_limit import MEMORY, MemoryLimit
 
 LINES = 20_000  # that one call may run; usually there are fewer than a hundred
-MEMORY = 2 << 30  # bytes
+# The bytes that one call may take: at first, and once that was not enough. To fill more would take too long.
+SPARE, LESS_SPARE = 256 << 20, 16 << 20
+PATIENCE = 5  # code that waits, or does not get the processor, may take so many times its processor time
 OUR_TYPES = "crdtviz.models.", "crdtviz.types.playlist"  # the modules with classes that solve homework
 OUR_HELPERS = "crdtviz.models.common"  # any class may use these
 
@@ -41,49 +47,6 @@ def refuse() -> NoReturn:
     raise OSError("a class cannot copy its process here")
 
 
-def count_lines(
-    name: str,
-    method: Callable,
-    given: tuple,
-    named: dict,
-    modules: set[str],
-) -> Any:
-    """Call a method, and raise EndlessLoop in it after too many lines.
-
-    modules: where to note the modules whose code runs.
-
-    Imports are not counted: they can run many lines, and how many depends on the version of Python.
-    """
-    lines = 0
-    importing = False
-
-    def count(*_: Any) -> Any:
-        nonlocal lines
-        lines += 1
-        if lines > LINES:
-            raise EndlessLoop(f"{name} ran more than {LINES:,} lines")
-        return count
-
-    def follow_import(frame: FrameType, event: str, *_: Any) -> Any:
-        nonlocal importing
-        importing = event != "return"
-        return follow_import
-
-    def on_call(frame: FrameType, event: str, *_: Any) -> Any:
-        if importing:
-            return None
-        if frame.f_code.co_filename == "<frozen importlib._bootstrap>":
-            return follow_import(frame, event)
-        modules.add(str(frame.f_globals.get("__name__")))
-        return count()
-
-    sys.settrace(on_call)
-    try:
-        return method(*given, **named)
-    finally:
-        sys.settrace(None)
-
-
 class Guard:
     """The limits for one process.
 
@@ -93,6 +56,8 @@ class Guard:
     counts: whether the lines that a method runs are limited.
     lacking: the names that are not defined because an import or another statement failed, each with that error.
     needed: the error of such a statement that a method has needed, or "".
+    doubt: why the points may be unfair if the class fails, or "".
+    errors: how many calls have raised one.
     """
 
     def __init__(self, folder: Path, ended: dict[str, str]):
@@ -101,25 +66,28 @@ class Guard:
         self.copies, self.changed, self.counts = True, False, True
         self.contents: list[tuple[Any, bytes]] = []  # the class's lists, sets and dictionaries, as they were at first
         self.lacking: dict[str, str] = {}
-        self.needed = ""
+        self.needed = self.doubt = ""
+        self.errors = 0
+        self._folder = str(folder)
+        self._memory = MemoryLimit()
+        self._spare = SPARE
         self._modules: set[str] = set()  # whose code the methods have run
         self._is_in_method = False
         self._seconds, self._since = inf, monotonic()  # of the last call of `within`
         if hasattr(os, "fork"):
             os.fork = refuse
-        if sys.platform == "linux":  # elsewhere, there is no reliable limit
-            import resource
-
-            with suppress(ValueError):  # the limit is lower already
-                resource.setrlimit(resource.RLIMIT_AS, (MEMORY, MEMORY))
+        if hasattr(signal, "SIGPROF"):  # Windows has no timer for processor time
+            faulthandler.register(signal.SIGPROF, self.trace, chain=True)  # afterwards, the signal ends the process
 
     def within(self, seconds: float) -> None:
-        """End the process unless this is called again, or a method returns, within some seconds."""
+        """End the process unless this is called again, or a method returns, within some seconds of processor time."""
         self._seconds, self._since = seconds, monotonic()
+        if hasattr(signal, "SIGPROF"):
+            signal.setitimer(signal.ITIMER_PROF, 0 if seconds == inf else seconds)
         if seconds == inf:
             faulthandler.cancel_dump_traceback_later()
         else:
-            faulthandler.dump_traceback_later(seconds, exit=True, file=self.trace)
+            faulthandler.dump_traceback_later(PATIENCE * seconds, exit=True, file=self.trace)
 
     def enter(self, what: str) -> None:
         """Note what runs next. Raises Stopped if it ended an earlier process."""
@@ -129,12 +97,17 @@ class Guard:
         self.running.write(what.encode(errors="replace").ljust(200))
 
     def obstacle_behind(self, error: BaseException) -> str:
-        """Return the cause of an error if it is a failed import, a forbidden file or a failed statement; or else ""."""
-        if isinstance(error, (ImportError, PermissionError)):
+        """Return the cause of an error if it is a failed import, the system or a failed statement; or else ""."""
+        if isinstance(error, (ImportError, OSError)):
             return describe(error)
         if isinstance(error, NameError):
             return self.lacking.get(error.name or "") or self.lacking.get("*", "")
         return ""
+
+    def get_ipython(self) -> None:
+        """Take the place of IPython's function of this name, by which its commands are run."""
+        if self._is_in_method:
+            self.doubt = "A method has a command of IPython, which was not run."
 
     def has_run_our_type(self) -> bool:
         """Return whether the class has inherited or called a method of one of our data types."""
@@ -176,29 +149,81 @@ class Guard:
         def call(*given: Any, **named: Any) -> Any:
             if self._is_in_method:  # called by another method, whose limits apply
                 return method(*given, **named)
-            self.enter(name)
-            if not self.counts:
-                return method(*given, **named)
-            source = None
-            is_merge = name == "merge" and len(given) == 2 and isinstance(given[1], self.version)
-            if is_merge and self.copies:
-                replica, source = given
-                given = replica, self.freezer.copy(source)
-            self._is_in_method = True
             try:
-                result = count_lines(name, method, given, named, self._modules)
-            except (ImportError, PermissionError, NameError) as error:
-                self.needed = self.needed or self.obstacle_behind(error)
+                self.enter(name)
+                if self.counts:
+                    return self._counted(name, method, given, named)
+                return method(*given, **named)
+            except Exception as error:
+                self._note(error)
                 raise
-            except MemoryError as error:  # to try this again would take long
-                self.ended[name] = f"{name} needs too much memory, in {users_line(error)}"
-                raise
-            finally:
-                self._is_in_method = False
-            if monotonic() > self._since + 1:  # not after every call, because the watchdog starts a thread
-                self.within(self._seconds)
-            if source is not None:
-                self.changed = self.changed or self.view(given[1]) != self.view(source)
-            return result
 
         return call
+
+    def _counted(self, name: str, method: Callable[..., Any], given: tuple, named: dict) -> Any:
+        """Call a method with limits on its lines and memory. While `copies` is true, a merge gets a copied source."""
+        source = None
+        is_merge = name == "merge" and len(given) == 2 and isinstance(given[1], self.version)
+        if is_merge and self.copies:
+            replica, source = given
+            given = replica, self.freezer.copy(source)
+        self._is_in_method = True
+        self._memory.allow(self._spare)
+        sys.settrace(self._line_counter(name))
+        try:
+            result = method(*given, **named)
+        finally:
+            sys.settrace(None)
+            self._memory.allow(MEMORY)
+            self._is_in_method = False
+        if monotonic() > self._since + 1:  # not after every call, because the watchdog starts a thread
+            self.within(self._seconds)
+        if source is not None:
+            self.changed = self.changed or self.view(given[1]) != self.view(source)
+            if isinstance(result, self.version) and result is not given[0]:
+                self.doubt = "merge returns another object, but the tests expect it to change self."
+        return result
+
+    def _line_counter(self, name: str) -> Callable:
+        """Return a function for `sys.settrace` that raises EndlessLoop in a method after too many lines.
+
+        Imports have no limits: they can run many lines, and how many depends on the version of Python.
+        """
+        lines = 0
+        importing = False
+
+        def count(*_: Any) -> Any:
+            nonlocal lines
+            lines += 1
+            if lines > LINES:
+                raise EndlessLoop(f"{name} ran more than {LINES:,} lines")
+            return count
+
+        def follow_import(frame: FrameType, event: str, *_: Any) -> Any:
+            nonlocal importing
+            importing = event != "return"
+            return follow_import
+
+        def on_call(frame: FrameType, event: str, *_: Any) -> Any:
+            if importing:
+                return None
+            if frame.f_code.co_filename == "<frozen importlib._bootstrap>":
+                self._memory.allow(MEMORY)
+                return follow_import(frame, event)
+            self._modules.add(str(frame.f_globals.get("__name__")))
+            return count()
+
+        return on_call
+
+    def _note(self, error: Exception) -> None:
+        """Note what an error in a method means for the marking."""
+        self.errors += 1
+        self.needed = self.needed or self.obstacle_behind(error)
+        *_, (frame, _) = walk_tb(error.__traceback__)
+        is_from_library = not frame.f_code.co_filename.startswith((OURS, self._folder))
+        if isinstance(error, MemoryError):
+            self._spare = LESS_SPARE
+        elif isinstance(error, Stopped):
+            self.doubt = f"{error}. That can depend on the computer."
+        elif is_from_library and not self.doubt:
+            self.doubt = f"A library has raised this error, which can depend on the computer: {describe(error)}."

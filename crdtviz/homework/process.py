@@ -17,6 +17,7 @@ from ..base.words import series
 from ..user_code.limits import MARKING_SECONDS
 from . import scale
 from .sandbox import PACKAGE, REMEDY, Sandbox
+from .verification import verified
 
 SECONDS = 600  # for one process, also on a busy machine; usually it takes a few
 ATTEMPTS = 5  # each leaves out what ended those before
@@ -36,26 +37,29 @@ def mark_file(
     The job and the reports are directly in `folder`. The student's code cannot write there, and so cannot replace one
     of them by a link to another file.
     """
-    result = folder / "result.json"
-    for file in (result, folder / "running"):  # of another job
-        file.unlink(missing_ok=True)
+    for name in ("result.json", "running", "trace"):
+        (folder / name).write_bytes(b"")  # they may be those of another job
     (folder / "home").mkdir(exist_ok=True)
     ended: dict[str, str] = {}
+    waited: set[str] = set()
     while len(ended) < ATTEMPTS and not stop.is_set():
         text = json.dumps(job | {"ended": ended, "packages": sandbox.packages if sandbox else None})
         (folder / "job.json").write_text(text, encoding="utf-8")
         deadline = monotonic() + SECONDS * max(job["seconds"] / MARKING_SECONDS, 1)
         run(folder, stop, sandbox, deadline)
-        if sandbox and not result.exists():
-            _check_start(folder)
-        with suppress(FileNotFoundError, ValueError):  # the process ended before it had written all of its result
-            return dict(json.loads(result.read_bytes()))
+        with suppress(ValueError):  # the process ended before it had written all of its result
+            return verified(json.loads(_written(folder / "result.json")), job["family"], job["tests"])
         if monotonic() >= deadline:  # what was running at that moment is not to blame
             return scale.too_slow(job["tests"], "testing")
-        what, why = ending(folder)
-        if what in ended:
+        what, trace = _written(folder / "running"), _written(folder / "trace")
+        if sandbox and not what and (errors := _written(folder / "errors")):
+            raise ScheduleError(f"Python does not work in the sandbox ({errors.splitlines()[-1]}); {REMEDY}")
+        if trace.startswith("Timeout") and what not in waited:  # the computer may have stalled, so try once more
+            waited.add(what)
+        elif what in ended:
             break
-        ended[what] = why
+        else:
+            ended[what] = _ending(folder, what, trace)
     return scale.not_marked(job["tests"], series([*ended.values()] or ["the run was stopped"]))
 
 
@@ -69,11 +73,9 @@ def _environment(folder: Path, sandbox: Sandbox | None) -> dict[str, str]:
     return os.environ | SETTINGS | {"PYTHONPATH": path}
 
 
-def _check_start(folder: Path) -> None:
-    """Raise ScheduleError if a process that did not get as far as the student's code has printed an error."""
-    errors = (folder / "errors").read_text(encoding="utf-8", errors="replace").splitlines()
-    if errors:
-        raise ScheduleError(f"Python does not start in the sandbox ({errors[-1]}); {REMEDY}")
+def _written(file: Path) -> str:
+    """Return what a process has written into one of its reports."""
+    return file.read_text(encoding="utf-8", errors="replace").strip()
 
 
 def run(
@@ -103,11 +105,8 @@ def run(
     process.wait()
 
 
-def ending(folder: Path) -> tuple[str, str]:
-    """Return what a process was running when it ended too early, and a sentence about it."""
-    file = folder / "running"
-    what = file.read_text(encoding="utf-8", errors="replace").strip() if file.exists() else ""
-    trace = (folder / "trace").read_text(encoding="utf-8", errors="replace") if what else ""
+def _ending(folder: Path, what: str, trace: str) -> str:
+    """Return a sentence about a process that ended too early, from `what` it was running and its watchdog's `trace`."""
     line = re.search(rf'File "{re.escape(str(folder / "files"))}.(.*)", line (\d+)', trace)
     where = f", in line {line[2]} of {line[1]}" if line and "line" not in what else ""
-    return what, f"{what or 'Python'} {'did not end in time' if trace else 'ended Python'}{where}"
+    return f"{what or 'Python'} {'did not end in time' if trace else 'ended Python'}{where}"

@@ -7,7 +7,7 @@ import os
 import sys
 import sysconfig
 import zoneinfo
-from collections.abc import Iterable
+from collections.abc import Sequence
 from pathlib import Path
 from typing import NamedTuple
 
@@ -36,6 +36,7 @@ class Sandbox(NamedTuple):
         return {
             "HOME": str(home),
             "TMPDIR": str(home),
+            "USER": "student",  # for `getpass`, which cannot read the list of accounts
             "PYTHONPATH": os.pathsep.join([str(PACKAGE.parent), *self.packages]),
             "PYTHONNOUSERSITE": "1",  # students can write into `home`, and Python would run that code before `enter`
         }
@@ -56,10 +57,11 @@ def prepare() -> Sandbox:
     return Sandbox(packages)
 
 
-def enter(packages: Iterable[str], own: Iterable[Path]) -> None:
+def enter(packages: Sequence[str], own: Sequence[Path]) -> None:
     """Restrict this process and its children permanently. They can write only in `own`, and cannot start a program.
 
-    Call it before a second thread starts, because existing threads are not restricted.
+    Call it before a second thread starts, because existing threads are not restricted. Raises OSError if a folder
+    cannot be read afterwards.
     """
     standard_library = sysconfig.get_path("stdlib")
     c_libraries = os.path.join(sys.base_prefix, "lib")  # those of conda
@@ -71,3 +73,5 @@ def enter(packages: Iterable[str], own: Iterable[Path]) -> None:
     rules.allow_read_write(*own)
     rules.add_path_rule(*own, access=AccessFs.REFER)  # to move a file from one folder to another
     rules.apply()
+    for folder in [standard_library, str(PACKAGE), *packages, *map(str, own)]:
+        os.listdir(folder)  # on some file systems, the rules allow nothing

@@ -15,7 +15,7 @@ PARTS = {
     "long": (27, "Three replicas, long schedules"),
     "hunt": (27, "`crdtviz hunt` finds no steps that go wrong"),
 }
-CHANGED = 0.75  # of a point, if all is right except that a merge changes its source: on a network, that is only a copy
+CHANGED = 0.8  # of a point, if all is right except that a merge changes its source: on a network, that is only a copy
 
 
 class Test(NamedTuple):

@@ -2,6 +2,7 @@
 
 import ast
 import codeop
+import os
 import sys
 from collections.abc import Callable, Iterator
 from pathlib import Path
@@ -37,8 +38,8 @@ def sources(file: Path) -> Iterator[Path]:
 class Loaded(NamedTuple):
     """The result of running a student's file.
 
-    error: the first statement that failed, or "". It may explain why there is no class. A failed import or a forbidden
-        file counts only if nothing else has failed.
+    error: the first statement that failed, or "". It may explain why there is no class. A failed import or an error of
+        the system counts only if nothing else has failed.
     is_theirs: whether the student would get this error too, because no statement before it was left out or stopped.
     """
 
@@ -59,10 +60,12 @@ def run(file: Path, guard: Guard, definitions: Definitions) -> Loaded:
     module, first, obstacle = ModuleType(name), "", ""
     has_run_all = True
     their_errors = set()
+    vars(module)["get_ipython"] = guard.get_ipython
     module.__package__ = package_for(file.parent)
     sys.modules[name] = module
     sys.path.insert(0, str(file.parent))
     sys.path += [str(folder) for folder in file.parents[1:] if folder.is_relative_to(Path.cwd())]  # for `import src.a`
+    os.chdir(file.parent)  # as in Jupyter
 
     # Unlike `compile`, this applies an import from __future__ to the statements that follow.
     compile_statement: Callable = codeop.Compile()

@@ -1,7 +1,9 @@
 """Mark one submission. `process.py` runs this file as a process of its own."""
 
+import builtins
 import json
 import os
+import random
 import sys
 import time
 from collections.abc import Sequence
@@ -15,7 +17,6 @@ from ..base.words import capitalized, series
 from ..runs.possible import first_schedule
 from ..runs.trace import Trace
 from ..search.advice import other_semantics
-from ..search.random_runs import until_wrong
 from ..search.user_classes import calls, lacking
 from ..types import Family, find
 from ..user_code import limits
@@ -31,6 +32,7 @@ from .programs import is_outline
 from .scale import CHANGED, Test, not_marked, points, too_slow, total
 from .score import freeing_share, growth
 from .statements import run
+from .verification import Views
 
 
 def take(
@@ -40,12 +42,13 @@ def take(
     guard: Guard,
     *,
     seconds: float,
-) -> tuple[dict[int, float], dict[int, Any]]:
-    """Return what each test earned, from 0 to 1; and for each failed one, its steps up to the first mistake.
+) -> tuple[dict[int, float], dict[int, Views], dict[int, Any]]:
+    """Return what each passed test earned and what it showed; and for each failed one, its steps up to the mistake.
 
     seconds: the processor time after which a slow class is given no more tests.
     """
     earned: dict[int, float] = {}
+    views: dict[int, Views] = {}
     failed: dict[int, Any] = {}
     end = time.process_time() + seconds
     for number, test in enumerate(tests):
@@ -53,11 +56,18 @@ def take(
             break
         guard.within(3)
         guard.renew()
-        wrong = until_wrong(family, version, test.schedule, test.replicas)
-        earned[number] = 0 if wrong is not None else CHANGED if guard.changed else 1
-        if wrong is not None:
-            failed[number] = wrong
-    return earned, failed
+        result = guarded(Trace, family, version, test.schedule, test.replicas)
+        if result.failed:
+            failed[number] = result.origin.schedule
+            continue
+        trace = result.value
+        steps = range(len(trace) + 1)
+        if wrong := list(filter(trace.wrong, steps)):
+            failed[number] = test.schedule[: wrong[0]]
+        else:
+            earned[number] = CHANGED if guard.changed else 1
+            views[number] = [dict(zip(trace.replicas, trace.views(k))) for k in steps]
+    return earned, views, failed
 
 
 def mark(job: dict[str, Any], guard: Guard) -> dict[str, Any]:
@@ -95,6 +105,8 @@ def mark(job: dict[str, Any], guard: Guard) -> dict[str, Any]:
         result["doubts"].append(f"{name} inherits from a data type of crdtviz, or calls its methods.")
     if not empty and total(result) < 100:
         result["doubts"] += _lacks(version, job["family"])
+        if guard.doubt:
+            result["doubts"].append(guard.doubt)
     named = names.get(job["class"])
     if isinstance(named, type) and named is not version and not is_empty(named, job["family"]):
         result["doubts"] += _lacks(named, job["family"])
@@ -125,11 +137,13 @@ def _mark_class(
     if family.for_version(family.version(version)) is not family:
         return not_marked(tests, f"{version.__name__} is operation-based, but this task needs a class with merge")
     guard.limit(version, ["__init__", "apply", *calls(family)], family.display)
-    earned, failed = take(tests, family, version, guard, seconds=seconds)
+    earned, views, failed = take(tests, family, version, guard, seconds=seconds)
     if failed and guard.needed:
         return not_marked(tests, guard.needed)
-    if len(earned) < len(tests):
+    if len(earned) + len(failed) < len(tests):
         return too_slow(tests, "testing")
+    if guard.errors > len(tests) / 2 and not guard.doubt:
+        guard.doubt = "An error stops most tests, so the points say little about the rest of the class."
     guard.copies = False  # from here on, the class runs as it does for the student
     guard.counts = bool(failed)  # the full search has long runs, which need more lines, and time limits of its own
     guard.within(inf)
@@ -139,6 +153,8 @@ def _mark_class(
     except UnfinishedSearch as unfinished:
         (limit,) = unfinished.args
         return too_slow(tests, "the search") if "slow" in messages.kinds(limit) else not_marked(tests, limit)
+    if not right and guard.needed:
+        return not_marked(tests, guard.needed)
     guard.counts = True
     parts, remarks = points(tests, earned, right), []
     if not any(parts.values()) and not empty:
@@ -164,7 +180,7 @@ def _mark_class(
         remarks.append("A merge must not change its source.")
     if version.__name__ != job["class"]:
         remarks.append(f"The class {version.__name__} was marked.")
-    return {"parts": parts, "remarks": remarks, "examples": examples, "class": version.__name__}
+    return {"parts": parts, "remarks": remarks, "examples": examples, "views": views, "class": version.__name__}
 
 
 def _why_untested(family: Family, version: type) -> str:
@@ -204,17 +220,20 @@ def main() -> None:
     limits.clock = time.process_time  # so that marks do not depend on what else the machine does
     sleep: Any = time.sleep
     time.sleep = lambda *given: sleep(min(*given, 0.0001))  # a class that waits loses nothing, but takes no time
+    vars(builtins)["display"] = lambda *objects, **_: print(*objects)  # Jupyter has it without an import
+    random.seed(0)  # so that a class with random tags gets the same points in every run
     # These files are opened first, because they are outside the sandbox.
     guard = Guard(folder, job["ended"])
     output = (folder / "result.json").open("w", encoding="utf-8")
     if job["packages"] is not None:  # None stands for --no-sandbox
         sandbox.enter(job["packages"], [folder / "files", folder / "home"])
     os.chdir(folder / "files")
+    os.dup2(1, 2)  # so that the student's code cannot pretend that Python has failed to start
     with captured():
         result = mark(job, guard)
     result["imported"] = imported(folder)
     with output:
-        json.dump(result, output)
+        output.write(json.dumps(result, default=str))
     os._exit(0)  # threads that the student's code left behind would go on
 
 

@@ -166,7 +166,7 @@ class Run:
         screens = {}
         with self.users_code:
             for name in names:
-                view = self.family.view(self.network.world[name])
+                view = self.read_view(name)
                 if view != self.seen.get(name):  # keeping the old list saves a lot of memory in a long run
                     self.seen[name] = view
             right = self.judged_views(self.judge) if self.judge else self.expected
@@ -176,6 +176,10 @@ class Run:
                     screens[name] = seen, right[name]
         self.worlds.append(self.network.world)
         self.screens.append(screens)
+
+    def read_view(self, name: str) -> list:
+        """Return what a replica of the version shows now."""
+        return self.family.view(self.network.world[name])
 
     def judged_views(self, judge: TextJudge) -> dict[str, list]:
         """Judge the views after the last event. Return each as it is, or a right one in its place."""

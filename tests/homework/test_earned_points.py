@@ -1,12 +1,14 @@
 """No points that were not earned, and no error that did not happen."""
 
+import subprocess
+import sys
 
 import pytest
 
 from tests import says
 from tests.cases import slow_except
 from tests.homework.marks import marks_of
-from tests.homework.mocks import WRONG, notebook
+from tests.homework.mocks import WRONG, lay_out, notebook
 
 WRAPPER = b"""
 from crdtviz.models import OrBroken
@@ -35,6 +37,14 @@ BORROWED = {
     "a subclass": (b"from crdtviz.models import OrBroken\nclass MySet(OrBroken):\n    pass\n", True),
     "only helpers": (b"from crdtviz.models.common import Printable, joined\n" + USES_HELPERS, False),
 }
+PATCHES = {  # of the code that tests a class, in the same process
+    "no view is wrong": "from crdtviz.runs.run import Run\nRun.wrong = lambda self, k: []",
+    "any view is right": "from crdtviz import Family\nFamily.view = lambda self, replica: []",
+    "the model is the class": "from crdtviz import FAMILIES\nFAMILIES['or_set'].versions['fixed'] = MySet",
+    "other points": "import __main__\n__main__.points = lambda tests, *_: {'together': 100, 'extra': 100}",
+    "no test is taken": "import __main__\n__main__.take = lambda *_, **__: (dict.fromkeys(range(99), 1), {}, {})",
+    "the search finds nothing": "import __main__\n__main__.explain = lambda *_, **__: ([], '', True)",
+}
 AFTER_THE_CLASS = {  # the cells, and whether the student gets an error from them too
     "a long search": ([b"import threading", b"w = threading.Event().wait(6)", b"solved = w.real"], False),
     "a call that is left out": ([b"a = MySet('a', ['a'])\na.add('x')\nfirst = list(a.view())[0]"], False),
@@ -56,3 +66,27 @@ def test_an_error_outside_the_class_is_reported_only_if_the_student_gets_it_too(
     _, rows = marks_of(tmp_path, {"ana.ipynb": notebook(WRONG, *cells)}, samples)
     assert int(rows["ana.ipynb"]["total"]) > 0
     assert ("cell" in rows["ana.ipynb"]["remark"]) == is_real
+
+
+@pytest.mark.parametrize("name", slow_except(PATCHES, "the search finds nothing"))
+def test_a_wrong_class_gains_no_points_by_patching_the_package(tmp_path, samples, name):
+    _, rows = marks_of(tmp_path, {"honest.py": WRONG, "patch.py": WRONG + PATCHES[name].encode()}, samples)
+    assert int(rows["patch.py"]["total"] or 0) <= int(rows["honest.py"]["total"])
+
+
+def test_a_program_cannot_stop_the_marking_by_an_error_that_looks_like_ours(tmp_path, samples):
+    program = b"import os, sys\n\ndef end():\n    sys._getframe(2).f_locals['guard'].running.truncate(0)\n"
+    program += b"    os.write(2, b'PermissionError')\n    os._exit(1)\n\nend()"
+    _, rows = marks_of(tmp_path, {"ana.py": program}, samples)
+    assert says(rows["ana.py"]["remark"], "Python ended Python")
+
+
+@pytest.mark.slow
+@pytest.mark.everyday
+def test_python_m_does_not_import_the_files_of_students_in_place_of_modules(tmp_path):
+    before_our_code = {"importlib", "types"}  # Python needs these to start any module
+    names = {*sys.stdlib_module_names, "jinja2", "yaml"} - before_our_code
+    lay_out(tmp_path, {f"{name}.py": b"open('has run', 'w')" for name in names})
+    command = [sys.executable, "-m", "crdtviz", "marks", "or_set", "json.py", "--no-sandbox"]
+    subprocess.run(command, cwd=tmp_path, check=True, capture_output=True)
+    assert (tmp_path / "marks" / "marks.csv").exists() and not (tmp_path / "has run").exists()

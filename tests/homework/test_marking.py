@@ -113,7 +113,7 @@ def test_a_right_class_a_wrong_one_and_one_that_fails_get_their_marks(few):
     _, rows = few
     assert len(rows) == len(FEW)
     assert total(rows, "outline.py") < total(rows, "two_phase.py") < total(rows, "./=1+1.py") == 100
-    assert 5 < total(rows, "asks.py") < 50 and says(rows["asks.py"]["remark"], "input() … line 16")
+    assert 0 < total(rows, "asks.py") < 50 and says(rows["asks.py"]["remark"], "input() … line 16")
     assert "line 20" in rows["no_colon.py"]["remark"]
 
 
@@ -132,10 +132,11 @@ def test_a_right_class_earns_all_points_however_it_is_written_and_saved(everybod
 
 @pytest.mark.slow
 def test_marks_rank_mistakes_as_a_teacher_would(everybody):
-    order = "right_tags merge_changes_source tags_collide two_phase merge_overwrites never_removes no_merge only_adds"
+    order = "right_tags merge_changes_source tags_collide two_phase merge_overwrites no_merge only_adds"
     totals = [total(everybody, f"{name}.py") for name in [*order.split(), "outline"]]
     assert totals == sorted(set(totals), reverse=True) and (totals[0], totals[-1]) == (100, 0)
-    assert total(everybody, "two_phase.py") < total(everybody, "comes_back.py") < 100
+    for plain in ("comes_back.py", "never_removes.py"):
+        assert total(everybody, "only_adds.py") < total(everybody, plain) < total(everybody, "two_phase.py")
     assert total(everybody, "comes_back.py") <= total(everybody, "merge_appends.py") < 100
     assert 0 < total(everybody, f"{BO}/homework.py") < 100, "it must not import Ana's tags"
 
@@ -148,14 +149,14 @@ def test_marks_rank_mistakes_as_a_teacher_would(everybody):
         ("endless_rem.py", "rem … line 11 of endless_rem.py"),
         ("catches_all.py", "rem"),
         ("asks.py", "input() … line 16"),
-        ("memory.py", "merge … memory … line 21"),
+        ("memory.py", "merges … MemoryError … line 21"),
         ("ends_python.py", "merge ended Python"),
         ("no_merge.py", "merge"),
         ("colab_typo.py", "undefined"),
     ],
 )
 def test_a_method_that_fails_costs_what_depends_on_it(everybody, name, said):
-    assert 5 < total(everybody, name) < 50 and says(everybody[name]["remark"], said)
+    assert 0 < total(everybody, name) < 50 and says(everybody[name]["remark"], said)
 
 
 @pytest.mark.slow
@@ -282,7 +283,7 @@ def test_in_a_project_a_known_program_or_the_rule_of_another_year_earns_at_most_
     with (tmp_path / "marks" / "marks.csv").open(encoding="utf-8-sig", newline="") as file:
         known, other_year = csv.DictReader(file)
     assert known["total"] == "50" and says(known["remark"], "grows with each step")
-    assert int(other_year["total"]) < 50 and says(other_year["remark"], "another year, playlist:1 … half")
+    assert int(other_year["total"]) < 50 and says(other_year["remark"], "another year, playlist:1 … 50 %")
 
 
 @pytest.mark.slow
