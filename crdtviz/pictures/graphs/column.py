@@ -29,25 +29,24 @@ class Link(NamedTuple):
     move: Move
 
 
-class Fault(NamedTuple):
-    """A step at fault or, if no cause is known, one in which a screen turns wrong.
+class Miss(NamedTuple):
+    """A move of a step at fault that does not end where it does in the fixed version.
 
-    move: its `marked_move`.
-    missed: a move that does not end where it does in the fixed version, if there is one.
-    right: the state of the fixed version in which that move should end.
+    right: the state of the fixed version in which it should end.
     wrong_fields: the wrong fields of the state in which it does end. A state of the fixed run has none.
     missing_fields: the fields of the right state that it lacks. If there are any, no field counts as wrong.
     """
 
     move: Move
-    missed: Move | None = None
-    right: Node | None = None
-    wrong_fields: Sequence[Position] = ()
-    missing_fields: Sequence[Position] = ()
+    right: Node
+    wrong_fields: Sequence[Position]
+    missing_fields: Sequence[Position]
 
 
 class Column:
-    """The graph of one version, with its `captions` after each step, and its `faults` by step.
+    """The graph of one version, with its `captions` after each step, and its `faults` and `misses` by step.
+
+    A fault is the `marked_move` of a step at fault or, if no cause is known, of one in which a screen turns wrong.
 
     fixed: the graph of the fixed version.
     explain: whether to mark the step at fault, and to show what is stored.
@@ -73,10 +72,12 @@ class Column:
         self.lasting = lasting_moves(graph)
         if not graph.exact:  # a stored state of the fixed version can stand for several sets of updates
             fixed = StateGraph(fixed.trace, exact=False)
-        self.faults: dict[int, Fault] = {}
-        for caption in self.captions:
-            if caption.step and caption.step not in self.faults:
-                self.faults[caption.step] = find_fault(graph, fixed, caption.step)
+        marked = [caption.step for caption in self.captions if caption.step]
+        self.faults = {step: marked_move(graph, step) for step in marked}
+        self.misses: dict[int, Miss] = {}
+        for step in self.faults:
+            if miss := find_miss(graph, fixed, step):
+                self.misses[step] = miss
 
     def visible(self, k: int) -> list[int]:
         """Return the states that are drawn after k steps."""
@@ -84,9 +85,13 @@ class Column:
             return []
         return [state for state in self.states if self.graph.states[state].step <= k]
 
-    def fault(self, k: int) -> Fault | None:
+    def fault(self, k: int) -> Move | None:
         """Return the one fault that is marked after k steps."""
         return self.faults.get(self.captions[k].step)
+
+    def miss(self, k: int) -> Miss | None:
+        """Return what that fault has missed, if anything."""
+        return self.misses.get(self.captions[k].step)
 
     def sign(self, step: int) -> str:
         """Return the sign of a marked step: "!" if it is at fault, or "✗" if a screen only turns wrong in it."""
@@ -97,26 +102,24 @@ class Column:
         rows = stored_rows if self.explain else plain_rows
         return tuple(map(tuple, rows(self.graph, state)))
 
-    def missed_rows(self, fault: Fault) -> FrozenRows:
+    def missed_rows(self, miss: Miss) -> FrozenRows:
         """Return the rows of a state that a replica missed, without data that this version could not have stored."""
-        assert fault.right
-        right = fault.right
         if comparable(self.graph) or not self.graph.exact:
-            return tuple(map(tuple, stored_rows(*right)))
-        (items,) = shown_rows(*right)
+            return tuple(map(tuple, stored_rows(*miss.right)))
+        (items,) = shown_rows(*miss.right)
         notation = self.graph.notation
-        is_rule_at_fault = any(self.graph.trace.violations[: fault.move.step + 1])
+        is_rule_at_fault = any(self.graph.trace.violations[: miss.move.step + 1])
         if notation and notation.withheld and is_rule_at_fault:
             items.append(detail(notation.withheld))
         return (tuple(items),)
 
-    def directions(self, fault: Fault, k: int) -> str:
+    def directions(self, k: int) -> str:
         """Return the words at a missed state after k steps. By then, the replica may be there, or belong elsewhere."""
-        assert fault.missed and fault.right
-        name, step = fault.missed.replica, fault.move.step
-        belongs_there = fault.right.graph.places[k][name] == fault.right.state
+        miss = self.misses[self.captions[k].step]
+        step, name, _, _ = miss.move
+        belongs_there = miss.right.graph.places[k][name] == miss.right.state
         now = Node(self.graph, self.graph.places[k][name])
-        arrived = k > step and alike(now, fault.right)
+        arrived = k > step and alike(now, miss.right)
         if belongs_there and not arrived:
             return f"{shortened(name, 15)} should be here"
         return f"step {step} should end here"
@@ -127,7 +130,7 @@ class Column:
         moves = [move for move in self.lasting if move.step < k]
         moves += self.graph.changes_in(k)
         if fault:
-            moves.append(fault.move)
+            moves.append(fault)
         for move in self.blamed_moves:  # each needs an arrow for its number, but can share one
             if move.step <= k and not any(map(move.is_parallel_to, moves)):
                 moves.append(move)
@@ -135,7 +138,7 @@ class Column:
         moves = within(moves, visible)
         solid: dict[Track, Link] = {}  # the arrow of the current step replaces an earlier one on its track
         for move in moves:
-            if not fault or move != fault.move:
+            if move != fault:
                 track = self.track(move, grid)
                 solid[track] = Link(track, "now" if move.step == k else "past", move)
         marked = [*self.fault_links(fault, grid)] if fault else []
@@ -149,19 +152,19 @@ class Column:
                     dotted[track] = Link(track, "dotted", move)
         return [*dotted.values(), *solid.values(), *marked]
 
-    def fault_links(self, fault: Fault, grid: Grid) -> Iterator[Link]:
+    def fault_links(self, fault: Move, grid: Grid) -> Iterator[Link]:
         """Yield the arrow that a replica should have taken, and that of the fault."""
-        faulty = self.track(fault.move, grid)
+        faulty = self.track(fault, grid)
         moves = within(self.graph.moves, self.states)
-        others = {self.track(move, grid) for move in moves if move != fault.move}
-        if fault.missed and fault.right:
-            start, end, _ = self.track(fault.missed, grid)
-            right = Track(start, grid.places[fault.right])
+        others = {self.track(move, grid) for move in moves if move != fault}
+        if miss := self.misses.get(fault.step):
+            start, end, _ = self.track(miss.move, grid)
+            right = Track(start, grid.places[miss.right])
             if right.end not in (start, end):
                 lane = 2 if right in others or right == faulty else 0
-                yield Link(right._replace(lane=lane), "missed", fault.missed)
+                yield Link(right._replace(lane=lane), "missed", miss.move)
         lane = 1 if faulty in others and faulty.start != faulty.end else 0
-        yield Link(faulty._replace(lane=lane), "fault", fault.move)
+        yield Link(faulty._replace(lane=lane), "fault", fault)
 
     def track(self, move: Move, grid: Grid) -> Track:
         """Return the track of a move."""
@@ -185,25 +188,23 @@ def _moves_in_order(graph: StateGraph, step: int) -> list[Move]:
     return sorted(graph.moves_in(step), key=lambda move: move.replica != at)
 
 
-def find_fault(graph: StateGraph, fixed: StateGraph, step: int) -> Fault:
+def find_miss(graph: StateGraph, fixed: StateGraph, step: int) -> Miss | None:
     """Compare a step at fault with the same step of the fixed version."""
     trace = graph.trace
-    marked = marked_move(graph, step)
     if trace.judge and not trace.has_fixed_order(step):
-        return Fault(marked)  # this version has already chosen a different order, which is right as well
+        return None  # this version has already chosen a different order, which is right as well
     # such a step can leave a replica with the right screen, and yet in the wrong state
     wrong_tag = not comparable(graph) and trace.violations[step]
     for move in _moves_in_order(graph, step):
         right = Node(fixed, fixed.places[step][move.replica])
         if wrong_tag or not alike(Node(graph, move.end), right):
-            if missing := missing_fields(graph, move, right):
-                return Fault(marked, move, right, missing_fields=missing)
+            missing = missing_fields(graph, move, right)
             in_fixed_run = graph.exact and graph.contents[move.end] in fixed.contents
-            if in_fixed_run:
-                return Fault(marked, move, right)
+            if missing or in_fixed_run:
+                return Miss(move, right, [], missing)
             rows = stored_rows(graph, move.end)
-            return Fault(marked, move, right, wrong_fields(graph, move, right, rows))
-    return Fault(marked)
+            return Miss(move, right, wrong_fields(graph, move, right, rows), [])
+    return None
 
 
 def wrong_fields(graph: StateGraph, move: Move, right: Node, rows: Rows) -> list[Position]:

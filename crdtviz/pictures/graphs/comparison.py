@@ -44,7 +44,7 @@ class Comparison:
         for column in sorted(columns, key=lambda column: column.graph is not fixed):
             graph = column.graph
             drawn[graph] = column.states
-            missed[graph] = [fault.right for fault in column.faults.values() if fault.right]
+            missed[graph] = [miss.right for miss in column.misses.values()]
         self.grid = Grid(drawn, missed)
         self._spare = [0] * len(self.grid.rows)  # by place
         for _ in range(_MOST_LAYOUTS):

@@ -75,12 +75,11 @@ class Drawing:
         self.contents = dict(zip(self.places.values(), map(content_of, rows)))
         self.missed: dict[int, Content] = {}  # by place
         self.marked: set[int] = set()  # those with a dashed frame inside their own, which needs more room
-        for fault in column.faults.values():
-            if fault.right:
-                place = grid.places[fault.right]
-                self.missed[place] = content_of(column.missed_rows(fault))
-                if fault.missing_fields:
-                    self.marked.add(place)
+        for miss in column.misses.values():
+            place = grid.places[miss.right]
+            self.missed[place] = content_of(column.missed_rows(miss))
+            if miss.missing_fields:
+                self.marked.add(place)
         self.dot = next(filter(grid.is_empty_start, self.contents), None)
         self.inside: dict[int, list[Shape]] = {}  # the contents where they are drawn
         self.shapes: list[list[Shape]] = []
@@ -229,11 +228,11 @@ class Drawing:
 
     def right_place(self, k: int) -> int | None:
         """Return the place in which the fault that is marked after k steps should have ended, if it ended elsewhere."""
-        fault = self.column.fault(k)
-        if not fault or not fault.missed or not fault.right:
+        miss = self.column.miss(k)
+        if not miss:
             return None
-        place = self.grid.places[fault.right]
-        return None if place == self.places[fault.missed.end] else place
+        place = self.grid.places[miss.right]
+        return None if place == self.places[miss.move.end] else place
 
     def dashed_place(self, k: int) -> int | None:
         """Return the same place, unless a replica has reached it after k steps."""
@@ -259,17 +258,17 @@ class Drawing:
         for place in self.reached(k):
             if place != self.dot:
                 yield from self.inside[place]
-        fault = self.column.fault(k)
-        if not fault or not fault.missed:
+        miss = self.column.miss(k)
+        if not miss:
             return
-        landing = self.places[fault.missed.end]
+        landing = self.places[miss.move.end]
         if landing != self.dot:
             frame, content = self.positions.frames[landing], self.contents[landing]
-            yield from centred(frame, content, content.outlines(fault.wrong_fields, "wrong"))
+            yield from centred(frame, content, content.outlines(miss.wrong_fields, "wrong"))
         if (dashed := self.dashed_place(k)) is not None:
             frame, content = self.positions.frames[dashed], self.missed[dashed]
             yield from centred(frame, content, content.shapes)
-            yield from centred(frame, content, content.outlines(fault.missing_fields, "lacking"))
+            yield from centred(frame, content, content.outlines(miss.missing_fields, "lacking"))
 
 
 def _step_label(step: int, frame: Rect) -> Text:

@@ -5,7 +5,7 @@ from itertools import chain, product
 
 from ..primitives.shapes import LEADING, Rect, Shape, Text, extent, moved, shortened, text_width, wrap
 from .captions import NO_CHANGE, action, remark
-from .column import Fault, Link, Track
+from .column import Link, Track
 from .drawing import Drawing
 from .model import Move
 from .space import NEXT_TO_BOX, Space, along, beside, digits, is_nearest_box
@@ -36,17 +36,17 @@ def add_labels(drawings: Sequence[Drawing]) -> None:
             drawing.shapes[k] += labels[look]
 
 
-def add_fault(drawing: Drawing, fault: Fault) -> None:
+def add_fault(drawing: Drawing, move: Move) -> None:
     """Add the labels of a fault to the steps in which it is marked. They have one spot that is free in all of them."""
-    steps = [k for k in drawing.steps if drawing.column.fault(k) is fault]
-    space, move = free_space(drawing, steps), fault.move
+    steps = [k for k in drawing.steps if drawing.column.fault(k) == move]
+    space = free_space(drawing, steps)
     link = drawing.links[steps[0]][-1]
     line = drawing.positions.lines[link.track]
     says = remark(drawing.graph, move) or action(drawing.graph.trace, move)
     number = badge(f"{move.step}{drawing.column.sign(move.step)}")
     label = space.place_near(forms(drawing, move, says, "wrong", number), line)
     spot = None if label else space.number_spot(extent(number), line)
-    directions = directions_by_step(drawing, fault, steps, space)
+    directions = directions_by_step(drawing, steps, space)
     if spot:
         ends = [line[0], line[-1]]
         anchors = beside(spot) + along(line) + ends  # the words need not be next to the number
@@ -60,18 +60,18 @@ def add_fault(drawing: Drawing, fault: Fault) -> None:
         drawing.shapes[k] += label + directions.get(k, [])
 
 
-def directions_by_step(drawing: Drawing, fault: Fault, steps: list[int], space: Space) -> FormByStep:
+def directions_by_step(drawing: Drawing, steps: list[int], space: Space) -> FormByStep:
     """Return the words at the state that a fault missed, for some steps. They change, but stay in one spot.
 
     If there is no room next to its box, they are left out, because they would seem to mean another one.
     """
     place = drawing.right_place(steps[0])
-    if place is None or not fault.missed:
+    if place is None:
         return {}
     box = drawing.positions.frames[place]
     frames = map(drawing.frame, drawing.column.visible(steps[-1]))
     others = [frame for frame in frames if frame != box]
-    texts = {k: drawing.column.directions(fault, k) for k in steps}
+    texts = {k: drawing.column.directions(k) for k in steps}
     choices = []
     for width in WIDTHS:
         choices.append({text: centred_lines(text, width) for text in texts.values()})

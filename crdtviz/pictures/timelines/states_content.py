@@ -20,7 +20,7 @@ from ...types.subclasses import kind_of
 from ..fields.rows import Table, in_words
 from ..graphs.boxes import FrozenRows, replica_rows, stored_rows, view_rows
 from ..graphs.captions import step_action
-from ..graphs.column import find_fault, wrong_fields
+from ..graphs.column import find_miss, wrong_fields
 from ..graphs.drawing import MOST_STEPS
 from ..graphs.model import StateGraph
 from ..primitives.shapes import shortened
@@ -198,14 +198,12 @@ class VersionStates:
         """Return what a replica stores, and what it lacks. Fields are outlined only in a step at fault."""
         rows = replica_rows(graph, k, name)
         frozen = tuple(map(tuple, rows))
-        if k not in self._causes:
+        miss = find_miss(graph, self._fixed, k) if k in self._causes else None
+        if not miss or miss.move.replica != name:
             return Data(frozen), Data()
-        fault = find_fault(graph, self._fixed, k)
-        if not fault.missed or not fault.right or fault.missed.replica != name:
-            return Data(frozen), Data()
-        if fault.missing_fields:
-            return Data(frozen), _rows_with(fault.missing_fields, stored_rows(*fault.right))
-        wrong = wrong_fields(graph, fault.missed, fault.right, rows)
+        if miss.missing_fields:
+            return Data(frozen), _rows_with(miss.missing_fields, stored_rows(*miss.right))
+        wrong = wrong_fields(graph, miss.move, miss.right, rows)
         return Data(frozen, tuple(wrong)), Data()
 
 
