@@ -52,7 +52,7 @@ class Comparison:
             if not positions.bounds.too_short:
                 break
             self._lengthen_arrows(positions)
-        whole = extent({shape for drawing in self.drawings for shape in drawing.everything()})
+        whole = extent(shape for drawing in self.drawings for shape in drawing.taken(drawing.steps))
         self.x, self.y = floor(whole.x) - MARGIN, floor(whole.y) - MARGIN
         self.width = ceil(whole.right) + MARGIN - self.x
         self.height = ceil(whole.bottom) + MARGIN - self.y

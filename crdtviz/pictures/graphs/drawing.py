@@ -162,15 +162,13 @@ class Drawing:
         """Return the frame of a state."""
         return self.positions.frames[self.places[state]]
 
-    def token_rects(self, k: int) -> list[Rect]:
-        """Return the room that the tokens take after k steps."""
-        return [token.rect for token in self.tokens[k].values()]
-
-    def everything(self) -> Iterator[Shape]:
-        """Yield the shapes and the tokens of all steps."""
-        for k in self.steps:
-            yield from self.shapes[k]
-            yield from self.token_rects(k)
+    def taken(self, steps: Iterable[int]) -> list[Shape]:
+        """Return what takes room after any of some steps: the shapes and the tokens, each only once."""
+        shapes: list[Shape] = []
+        for k in steps:
+            shapes += self.shapes[k]
+            shapes += [token.rect for token in self.tokens[k].values()]
+        return list(dict.fromkeys(shapes))
 
     def tokens_after(self, k: int) -> dict[str, Token]:
         """Return the token of each replica after k steps: on top of its box, or on both sides of the dot."""

@@ -27,7 +27,7 @@ def add_labels(drawings: Sequence[Drawing]) -> None:
     for k in drawings[0].steps[1:]:
         labels: dict[tuple, list[Shape]] = {}
         for drawing in drawings:
-            shapes = drawing.shapes[k] + drawing.token_rects(k)
+            shapes = drawing.taken([k])
             covered = _covered_moves(drawing, k).values()
             numbers = [drawing.number(move) for move in (*covered, *drawing.graph.moves_in(k))]
             look = *shapes, *evidence_of(drawing, k), *covered, *numbers
@@ -179,10 +179,7 @@ def _covered_moves(drawing: Drawing, k: int) -> dict[Link, Move]:
 
 def free_space(drawing: Drawing, steps: list[int]) -> Space:
     """Return the room that is free in each of some steps."""
-    taken: dict[Shape, None] = {}
-    for k in steps:
-        taken |= dict.fromkeys(drawing.shapes[k] + drawing.token_rects(k))
-    return Space(taken, drawing.positions.bounds)
+    return Space(drawing.taken(steps), drawing.positions.bounds)
 
 
 def evidence_of(drawing: Drawing, k: int) -> list[str]:

@@ -51,7 +51,7 @@ def check_step(comparison, drawing, k):
     whole = Bbox.from_bounds(comparison.x, comparison.y, comparison.width, comparison.height)
     boxes = [*map(area, styled(drawing.shapes[k], Rect, "state", "state held", "state goal", "missed"))]
     labels = [area(shape) for shape in drawing.shapes[k] if isinstance(shape, Text)]
-    tokens = [*map(area, drawing.token_rects(k))]
+    tokens = [area(token.rect) for token in drawing.tokens[k].values()]
     inside = [area(shape) for shape in drawing.box_contents(k) if isinstance(shape, Text)]
     assert apart(boxes + labels) and apart(tokens + labels + inside)
     assert all(any(box.count_contains(text.corners()) == 4 for box in boxes) for text in inside)
