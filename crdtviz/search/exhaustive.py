@@ -9,9 +9,9 @@ from collections.abc import Callable, Sequence
 
 from ..runs.run import UsersCode, blame
 from ..schedules.events import Event
-from ..types import Family
 from .spaces import Path, space_for
 from .stopping import Tally, TooLarge
+from .trial import Subject
 
 MEMORY = 10**9  # a search stops when it stores more than about so many bytes
 SITUATION, OBJECT = 1000, 5  # bytes that it takes to remember a situation, and an object for each of its pickled bytes
@@ -19,14 +19,12 @@ Progress = Callable[..., object]
 
 
 def deepest(
-    family: Family,
-    version: type,
-    law: str,
+    subject: Subject,
     replicas: Sequence[str],
     elements: Sequence[str],
     progress: Progress,
     known: Tally,
-) -> tuple[tuple[Event, ...] | None, int, int]:
+) -> tuple[Path | None, int]:
     """Call `shortest` with a growing limit. Return its result and this limit, once nothing new can happen.
 
     Starting again costs little, because there are many more schedules of the greatest length, and `shortest` only looks
@@ -39,37 +37,34 @@ def deepest(
 
     while True:
         limit, before = known.done + 1, known.tried
-        path, tried = shortest(family, version, law, replicas, elements, limit, report, tally=known)
-        if path is not None or tried == before:
-            return path, tried, limit
+        path = shortest(subject, replicas, elements, limit, report, known)
+        if path is not None or known.tried == before:
+            return path, limit
 
 
 def shortest(
-    family: Family,
-    version: type,
-    law: str,
+    subject: Subject,
     replicas: Sequence[str],
     elements: Sequence[str],
     max_events: int,
     progress: Progress,
+    tally: Tally,
     *,
-    tally: Tally | None = None,
     start: Sequence[Event] = (),
     allows: Callable[[Path], bool] | None = None,
-) -> tuple[tuple[Event, ...] | None, int]:
-    """Return the first schedule, shortest first, that violates a law, or None; and how many were tried.
+) -> Path | None:
+    """Return the first schedule, shortest first, that violates a law, or None.
 
     Every schedule begins with the events `start`, which do not count towards `max_events`. Each of them must change
     a replica. `allows` can narrow the search further: it says whether to try a schedule.
 
     `tally` records how far the search has come, also if an exception ends it.
     """
-    space = space_for(family, law)(family, version, replicas, elements)
-    tally = tally or Tally()
+    space = space_for(subject)(subject, replicas, elements)
     with UsersCode((), replicas):
         first = space.first()
     if first.wrong:
-        return (), 0
+        return ()
     seen = {space.key(first)}
     layer = [first]
     tried = 0
@@ -90,7 +85,7 @@ def shortest(
                     tried += 1
                     then = space.after(here, path, calls, last)
                     if then.wrong:
-                        return path, tried
+                        return path
                     if not last and (key := space.key(then)) not in seen:
                         seen.add(key)
                         layer.append(then)
@@ -102,4 +97,4 @@ def shortest(
             if len(seen) * SITUATION + space.twins.stored * OBJECT > MEMORY:
                 raise TooLarge("The search stopped there because it would need too much memory.")
         tally.reach(length, tried)
-    return None, tried
+    return None

@@ -113,16 +113,15 @@ def try_all(
     family, version, law, _ = subject
     if not family.knows(version):
         check_class(family, version, replicas, elements, law)
-    scope = family, version, law, replicas, elements
     found = nothing_found(subject, replicas)
     if most is None:
-        path, tried, most = deepest(*scope, progress, tally)
+        path, most = deepest(subject, replicas, elements, progress, tally)
         found = found._replace(note="Longer ones lead to no new state.")
     else:
-        path, tried = shortest(*scope, most, progress, tally=tally)
+        path = shortest(subject, replicas, elements, most, progress, tally)
     if path is not None:
         found = found._replace(schedule=path, how=SHORTEST, note="")
-    return found._replace(most=most, tried=tried)
+    return found._replace(most=most, tried=tally.tried)
 
 
 def check_law(family: Family, version: type, law: str) -> None:

@@ -184,9 +184,10 @@ class Judge:
             yield hidden._replace(tries="the same for mistakes that no screen shows")
         if purging:
             start = purging.opening(self.three, one[0])
-            yield self.continued(start, self.three, "a removal")
+            yield self.continued(self.subject, start, self.three, CONTINUED, "a removal")
         if self.family.edits and "reordered" in self.faults:
-            yield self.continued(first_schedule(self.family, two), two, "a shared letter")
+            start = first_schedule(self.family, two)
+            yield self.continued(self.subject, start, two, CONTINUED, "a shared letter")
         if self._is_add_wins_set() and self._kind.needs_full_search and len(self.three) == 3:
             for adds, steps in AFTER_CONFLICT.items():
                 yield self._after_conflict(adds, steps)
@@ -232,22 +233,19 @@ class Judge:
 
     def continued(
         self,
+        subject: Subject,
         start: Sequence[Event],
         replicas: tuple[str, ...],
+        most: int,
         after: str,
-        *,
-        steps: int | None = None,
-        family: Family | None = None,
         allows: Callable[[Path], bool] | None = None,
-        progress: Progress | None = None,
     ) -> Stage:
         """Return a stage that tries every sequence of a few more steps after some events. `after` says what these are.
 
-        family, allows, progress: as for `shortest`; they can narrow the search.
+        allows: as for `shortest`. A search that it narrows goes far, so it also ends at the limit of SITUATIONS.
         """
-        most = steps or CONTINUED
-        scope = family or self.family, self.version, self.law, replicas, self.elements[:1]
-        report_progress = progress or self.progress
+        progress = self._limited_progress if allows else self.progress
+        elements = self.elements[:1]
         tally = Tally()
 
         def tries(length: int) -> str:
@@ -255,7 +253,7 @@ class Judge:
 
         def search() -> Found:
             try:
-                path, _ = shortest(*scope, most, report_progress, tally=tally, start=start, allows=allows)
+                path = shortest(subject, replicas, elements, most, progress, tally, start=start, allows=allows)
             except FarEnough:
                 return self.nothing._replace(note=tries(tally.done - len(start)))
             finally:
@@ -300,16 +298,8 @@ class Judge:
         after = "two concurrent adds, with merges and removes"
         if adds:
             after = f"two concurrent adds, with merges, removes and {amount(adds, 'more add')} in the first half"
-        family = replace(self.family, events=events)
-        return self.continued(
-            start,
-            self.three,
-            after,
-            steps=steps,
-            family=family,
-            allows=allows,
-            progress=self._limited_progress,
-        )
+        subject = self.subject._replace(family=replace(self.family, events=events))
+        return self.continued(subject, start, self.three, steps, after, allows)
 
     def _limited_progress(self, length: int, done: int, total: int, tried: int) -> None:
         if total > SITUATIONS:

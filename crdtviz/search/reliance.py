@@ -15,6 +15,7 @@ from ..user_code.surroundings import uses
 from .advice import shared_state
 from .exhaustive import shortest
 from .random_runs import random_schedules
+from .stopping import Tally
 from .trial import Subject, Trial
 
 SHORT = 4  # on another network, every schedule of up to so many steps is tried
@@ -95,11 +96,11 @@ def on_network(
     family = subject.family.on(network)
     version = family.version(original(subject.version))
     name = network_name(family, network)
-    scope = family, version, subject.law, replicas, elements
-    hunted = guarded(shortest, *scope, most, lambda *_: None, seconds=ADVICE_SECONDS)
+    scope = Subject(family, version, subject.law), replicas, elements
+    hunted = guarded(shortest, *scope, most, lambda *_: None, Tally(), seconds=ADVICE_SECONDS)
     if hunted.timed_out:
         return f"On {name}, a short search did not finish."
-    path = hunted.origin.schedule if hunted.failed else hunted.value[0]
+    path = hunted.origin.schedule if hunted.failed else hunted.value
     if not path:
         return f"On {name}, nothing found in up to {amount(most, 'step')}."
     traced = guarded(Trace, family, version, path, replicas, seconds=ADVICE_SECONDS)  # for the sentences of its steps

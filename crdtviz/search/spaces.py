@@ -11,8 +11,8 @@ from ..runs.clocks import stamped
 from ..runs.possible import clock, latest, ticks
 from ..runs.properties import Knowledge, disagree
 from ..schedules.events import Event
-from ..types import Family
 from ..types.text_judge import TextJudge
+from .trial import Subject
 from .twins import Twins, key_of, shows_wrong_view
 
 Path = tuple[Event, ...]
@@ -37,13 +37,12 @@ class Space:
 
     def __init__(
         self,
-        family: Family,
-        version: type,
+        subject: Subject,
         replicas: Sequence[str],
         elements: Sequence[str],
     ) -> None:
-        self.family = family
-        self.version = version
+        self.family = family = subject.family
+        self.version = subject.version
         self.replicas = replicas
         self.twins = Twins(family, elements, self.blind)
         # where there are many other arguments to combine, times can be equal, but do not go back
@@ -157,10 +156,10 @@ class Agrees(Space):
         return not self.family.shows(self.family.view(replica), event[2])
 
 
-def space_for(family: Family, law: str) -> type[Space]:
+def space_for(subject: Subject) -> type[Space]:
     """Return the class for one of the LAWS."""
-    if law == "own":
+    if subject.law == "own":
         return Own
-    if law == "agrees":
+    if subject.law == "agrees":
         return Agrees
-    return ShowsText if family.display.judge else Shows
+    return ShowsText if subject.family.display.judge else Shows

@@ -6,6 +6,8 @@ import pytest
 
 from crdtviz import FAMILIES, hunt, seek
 from crdtviz.search.exhaustive import shortest
+from crdtviz.search.stopping import Tally
+from crdtviz.search.trial import Subject
 from tests import says
 
 OR_SET = FAMILIES["or_set"]
@@ -13,6 +15,10 @@ OR_SET = FAMILIES["or_set"]
 
 def silent(*_):
     pass
+
+
+def disagreement(version, replicas, most, tally=None):
+    return shortest(Subject(OR_SET, version, "agrees"), replicas, ["x"], most, silent, tally or Tally())
 
 
 class KnowsItsName(FAMILIES["lww_element_set"].fixed):
@@ -102,15 +108,16 @@ def test_under_the_law_agrees_replicas_with_the_same_updates_must_show_the_same(
         def merge(self, source):
             pass
 
-    path, _ = shortest(OR_SET, IgnoresMerges, "agrees", ["a", "b"], ["x"], 2, silent)
-    assert path == (("add", "a", "x"), ("merge", "a", "b"))
-    assert shortest(OR_SET, ShowsNothing, "agrees", ["a", "b"], ["x"], 2, silent)[0] is None
-    assert shortest(OR_SET, ShowsItsName, "agrees", ["a", "b"], ["x"], 1, silent)[0] == ()
+    assert disagreement(IgnoresMerges, ["a", "b"], 2) == (("add", "a", "x"), ("merge", "a", "b"))
+    assert disagreement(ShowsNothing, ["a", "b"], 2) is None
+    assert disagreement(ShowsItsName, ["a", "b"], 1) == ()
 
 
 def test_under_the_law_agrees_people_remove_what_the_class_shows_and_not_what_the_fixed_version_does():
     def tried(version):
-        return shortest(OR_SET, version, "agrees", ["a"], ["x"], 1, silent)[1]
+        tally = Tally()
+        disagreement(version, ["a"], 1, tally)
+        return tally.tried
 
     assert (tried(ShowsNothing), tried(ShowsAll)) == (1, 2), "an add, and perhaps a remove"
 
