@@ -82,7 +82,7 @@ def hunt(
     unbounded = max_events is None
     tally = tally or Tally()
     search = partial(try_all, subject, replicas, elements, max_events, as_callback(progress), tally)
-    found = within_limits(family, version, search, nothing_found(subject, replicas), seconds, unbounded, tally=tally)
+    found = within_limits(subject, search, nothing_found(subject, replicas), seconds, unbounded, tally=tally)
     if found.schedule is not None:
         names_used = Names([replicas], [elements])
         return for_users(report(subject, found, names_used, seconds, omit_advice, True))

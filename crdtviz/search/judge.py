@@ -141,8 +141,8 @@ class Judge:
             if unfinished and now() > self.end:
                 unfinished.append(stage.tries)
                 continue
-            limits = self.nothing, self.time_limit()
-            found = within_limits(self.family, self.version, stage.search, *limits, copied=stage.is_hunt)
+            seconds = self.time_limit()
+            found = within_limits(self.subject, stage.search, self.nothing, seconds, copied=stage.is_hunt)
             if found.schedule is not None:
                 return self.explain(found._replace(tried=self.tally.tried), stage.is_hunt)
             if found.outcome is Outcome.UNFINISHED:

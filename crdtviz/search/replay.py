@@ -47,20 +47,21 @@ def report(
     family, version, _, _ = subject
     if sends_operations(version):  # also if it cannot be run again
         found = found._replace(schedule=tuple(map(worded, found.case.schedule)))
-    schedule, replicas = case = found.case
+    case = found.case
     elements = names.elements[0]
 
     def replay() -> Found:
         law = found.law
         if law == subject.law and never_fails(subject.fails, case) and failure(subject, case):
             law = "isolated"  # a trial differs from a Trace only in that it makes no copies
-        check_repeatable(subject._replace(law=law), case, elements, passed_first=exhaustive, error=found.error)
+        tested = subject._replace(law=law)
+        check_repeatable(tested, case, elements, passed_first=exhaustive, error=found.error)
         if law == subject.law:
             check_copies(subject, case, found.error)
-        clearest = schedule
-        if len(schedule) <= READABLE and not found.error:
-            clearest = with_distinct_values(family, version, *case, elements, law)
-        trace = subject.trace(Case(clearest, replicas))
+        clearest = case
+        if len(case.schedule) <= READABLE and not found.error:
+            clearest = with_distinct_values(tested, case, elements)
+        trace = subject.trace(clearest)
         if trace.judge and law == "shows" and not found.error:
             trace = with_fault_last(subject, trace)
         confirmed = found.at(trace.case)._replace(law=law, error="", line="")
@@ -73,7 +74,7 @@ def report(
     if found.outcome is Outcome.ENDLESS_LOOP:
         check_copies(subject, case, found.error, seconds=LOOP_SECONDS)
     else:
-        found = within_limits(family, version, replay, found, seconds)
+        found = within_limits(subject, replay, found, seconds)
     return with_advice(found, subject._replace(law=found.law), names, seconds, omit_advice)
 
 

@@ -12,35 +12,27 @@ from ..schedules.events import Event
 from ..schedules.reading import read_schedule, replicas_or_named
 from ..types import Family, find
 from ..types.family import Version, version_list
-from ..user_code.guard import goes_wrong
+from ..user_code.guard import Case, goes_wrong
+from .trial import Subject
 
 
-def with_distinct_values(
-    family: Family,
-    version: Version,
-    schedule: Sequence[Event],
-    replicas: Sequence[str],
-    elements: Sequence[str],
-    law: str,
-) -> tuple[Event, ...]:
+def with_distinct_values(subject: Subject, case: Case, elements: Sequence[str]) -> Case:
     """Give each write that repeats a value a new one, which is easier to follow, if the schedule still fails then."""
-    writes = family.writes
-    events = tuple(schedule)
-    for place, event in enumerate(schedule):
-        earlier = [other[2] for other in events[:place] if other[0] in writes]
-        if event[0] not in writes or event[2] not in earlier:
+    family, version, law, _ = subject
+    events, replicas = case
+    for place, event in enumerate(case.schedule):
+        earlier = [other[2] for other in events[:place] if other[0] in family.writes]
+        if event[0] not in family.writes or event[2] not in earlier:
             continue
-        used = {other[2] for other in events if other[0] in writes}
+        used = {other[2] for other in events if other[0] in family.writes}
         value = next(value for value in endless(elements) if value not in used)
         write = *event[:2], value
         changed = *events[:place], write, *events[place + 1 :]
-        if _fails_at_the_end(Trace(family, version, changed, replicas), law):
+        trace = Trace(family, version, changed, replicas)
+        fails_at_the_end = trace.fails(law) if law in STORAGE_LAWS else trace.violates(law, -1)
+        if fails_at_the_end:
             events = changed
-    return events
-
-
-def _fails_at_the_end(trace: Trace, law: str) -> bool:
-    return trace.fails(law) if law in STORAGE_LAWS else trace.violates(law, len(trace))
+    return Case(events, replicas)
 
 
 def endless(names: Sequence[str]) -> Iterator[str]:

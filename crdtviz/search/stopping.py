@@ -9,11 +9,11 @@ from ..base.words import amount
 from ..runs.run import Run
 from ..runs.storage import growth_before
 from ..schedules.events import Event
-from ..types import Family
-from ..user_code.guard import guarded
+from ..user_code.guard import Case, guarded
 from ..user_code.limits import now
 from ..user_code.tracebacks import describe, loop_line, users_line
 from .found import EndlessLoop, Found
+from .trial import Subject
 
 LOOP = "If it always stops there, look for an infinite loop."
 SLOW = "The search reached its time limit because it was slow: give it more seconds."
@@ -47,8 +47,7 @@ class Tally:
 
 
 def within_limits(
-    family: Family,
-    version: type,
+    subject: Subject,
     search: Callable[[], Found],
     nothing: Found,
     seconds: float,
@@ -82,9 +81,9 @@ def within_limits(
     line = loop_line(result.error)
     stuck = EndlessLoop(*known(error=STUCK, line=line)).at(case)
     if case.replicas:  # otherwise, the time was up in our own code
-        if not ends(family, version, *case):
+        if not ends(subject, case, copies=True):
             return stuck
-        if not copied and not ends(family, version, *case, copies=False):
+        if not copied and not ends(subject, case, copies=False):
             note = "It does end if the replicas are copied between steps: the objects share data."
             return stuck._replace(law="isolated", note=note)
     if unbounded and tally.done:
@@ -96,18 +95,12 @@ def within_limits(
     return known(error=Message(SLOW, "slow"))
 
 
-def ends(
-    family: Family,
-    version: type,
-    schedule: Sequence[Event],
-    replicas: Sequence[str],
-    *,
-    copies: bool = True,
-) -> bool:
+def ends(subject: Subject, case: Case, *, copies: bool) -> bool:
     """Return False if the last event of a schedule takes longer than ALONE seconds, and those before it do not."""
+    schedule, replicas = case
 
     def times_out(events: Sequence[Event], seconds: float) -> bool:
-        run = Run(family, version, replicas, events, copies)
+        run = Run(subject.family, subject.version, replicas, events, copies)
         return guarded(run.run_schedule, seconds=seconds).timed_out
 
     began = now()

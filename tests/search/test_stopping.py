@@ -9,6 +9,8 @@ import pytest
 from crdtviz import FAMILIES, Outcome, hunt, seek
 from crdtviz.cli.entry import main
 from crdtviz.search.stopping import ends
+from crdtviz.search.trial import Subject
+from crdtviz.user_code.guard import Case
 from tests import says
 from tests.search.endless import Loops, LoopsIfShared
 
@@ -263,7 +265,8 @@ class TestTimeLimitInRepeatedMerges:
     ids=["the last step loops", "an earlier step is slow", "the last step has its own time"],
 )
 def test_only_the_last_step_of_a_schedule_is_taken_for_a_loop(seconds, end):
-    assert ends(FAMILY, Waits, [("add", "a", wait) for wait in seconds.split()], ["a"]) is end
+    case = Case([("add", "a", wait) for wait in seconds.split()], ["a"])
+    assert ends(Subject(FAMILY, Waits, "shows"), case, copies=True) is end
 
 
 def test_a_loop_before_the_first_step_is_a_loop_too():
@@ -271,7 +274,7 @@ def test_a_loop_before_the_first_step_is_a_loop_too():
         def __init__(self, me, members):
             time.sleep(99)
 
-    assert not ends(FAMILY, NeverStarts, [], ["a"])
+    assert not ends(Subject(FAMILY, NeverStarts, "shows"), Case([], ["a"]), copies=True)
 
 
 def test_a_hunt_without_a_limit_on_steps_does_not_pass_if_it_has_tried_nothing():
