@@ -5,7 +5,6 @@ from collections.abc import Callable, Sequence
 
 from ..schedules.events import Event
 from ..types import Family
-from ..types.displays import Display
 
 LAWS = {
     "shows": "every replica shows the right state",
@@ -50,8 +49,3 @@ def diverged(view: Callable[[str], list], known: dict) -> list[str]:
         if first.setdefault(updates, shown) != shown:
             return [other for other in known if known[other] == updates]
     return []
-
-
-def disagree(world: dict, known: dict, *, display: Display) -> bool:
-    """Return whether two replicas of a world that received the same updates show different states."""
-    return bool(diverged(lambda name: display.read(world[name].view()), known))

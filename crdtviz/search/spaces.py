@@ -9,11 +9,11 @@ from dataclasses import dataclass, replace
 
 from ..runs.clocks import stamped
 from ..runs.possible import clock, latest, ticks
-from ..runs.properties import Knowledge, disagree
+from ..runs.properties import Knowledge, diverged
 from ..schedules.events import Event
 from ..types.text_judge import TextJudge
 from .trial import Subject
-from .twins import Twins, key_of, shows_wrong_view
+from .twins import Twins, shows_wrong_view
 
 Path = tuple[Event, ...]
 
@@ -30,7 +30,7 @@ class Situation:
 
 
 class Space:
-    """What all laws have in common. A subclass says in `after` whether an event violates its law."""
+    """What all laws have in common. A subclass says in `_judged` whether an event violates its law."""
 
     blind = False  # as for `Twins`
     interchangeable = False  # whether it makes no difference which replica has which state
@@ -63,12 +63,19 @@ class Space:
 
     def after(self, here: Situation, path: Path, calls: list, last: bool) -> Situation:
         """Run the calls of the event with which `path` ends. With `last`, it only matters whether that is wrong."""
+        parts, _ = self.twins.after(here.parts, calls, last=False)
+        return self._judged(here, path, parts)
+
+    def _judged(self, here: Situation, path: Path, parts: dict) -> Situation:
+        """Return the situation that follows `here`, given the parts after the last event of `path`."""
         raise NotImplementedError
 
     def key(self, here: Situation) -> Hashable:
         """Return a key that is equal for situations with the same future."""
         time = latest(here.path, self.family) if self.steady else 0
-        return key_of(here.parts, self.interchangeable), time, here.history
+        if self.interchangeable:
+            return tuple(sorted(here.parts.values())), time, here.history
+        return frozenset(here.parts.items()), time, here.history
 
     def _times(self, path: Path) -> tuple[int, ...]:
         if not self.family.timed:
@@ -84,7 +91,7 @@ class Space:
 
 
 class Shows(Space):
-    """The law "shows": each replica shows the same as its fixed twin."""
+    """The law "shows": each replica shows the same as its fixed twin. `Twins` judges that by itself."""
 
     def first(self) -> Situation:
         first = super().first()
@@ -105,8 +112,7 @@ class ShowsText(Space):
         judge = TextJudge()
         return replace(super().first(), history=judge.key(), judge=judge)
 
-    def after(self, here: Situation, path: Path, calls: list, last: bool) -> Situation:
-        parts, _ = self.twins.after(here.parts, calls, last=False)
+    def _judged(self, here: Situation, path: Path, parts: dict) -> Situation:
         world = self.twins.world(parts, 0)
         views = {name: self.family.view(world[name]) for name in self.replicas}
         assert here.judge
@@ -119,8 +125,7 @@ class ShowsText(Space):
 class Own(Space):
     """The law "own": no event violates the invariant of the data type."""
 
-    def after(self, here: Situation, path: Path, calls: list, last: bool) -> Situation:
-        parts, _ = self.twins.after(here.parts, calls, last=False)
+    def _judged(self, here: Situation, path: Path, parts: dict) -> Situation:
         event = stamped(path[-1], self.family)
         before = self.twins.world(here.parts, 0)
         after = self.twins.world(parts, 0)
@@ -134,20 +139,19 @@ class Agrees(Space):
     blind = True  # by its own rules, a class may show what the fixed version does not, and the other way round
 
     def first(self) -> Situation:
-        return self._judged((), super().first().parts)
+        first = super().first()
+        return self._judged(first, (), first.parts)
 
     def moves(self, here: Situation) -> list[tuple[Event, list]]:
         moves = super().moves(here)
         return [move for move in moves if not self._removes_unseen(here, move[0])]
 
-    def after(self, here: Situation, path: Path, calls: list, last: bool) -> Situation:
-        parts, _ = self.twins.after(here.parts, calls, last=False)
-        return self._judged(path, parts)
-
-    def _judged(self, path: Path, parts: dict) -> Situation:
+    def _judged(self, here: Situation, path: Path, parts: dict) -> Situation:
         received = self._received(path)
-        wrong = disagree(self.twins.world(parts, 0), received, display=self.family.display)
-        return Situation(path, parts, wrong, tuple(received.values()))
+        world = self.twins.world(parts, 0)
+        read = self.family.display.read
+        wrong = diverged(lambda name: read(world[name].view()), received)
+        return Situation(path, parts, bool(wrong), tuple(received.values()))
 
     def _removes_unseen(self, here: Situation, event: Event) -> bool:
         if event[0] != self.family.removal:

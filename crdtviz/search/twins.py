@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Sequence
 from functools import cache, lru_cache
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from ..runs.clocks import stamped
 from ..runs.possible import following
@@ -120,8 +120,3 @@ def shows_wrong_view(pairs: Iterable[tuple], display: Display) -> bool:
         if shown != right:
             return True
     return False
-
-
-def key_of(here: dict, alike: bool) -> Any:
-    """Return a key that is equal for situations with the same future. Replicas that are `alike` are interchangeable."""
-    return tuple(sorted(here.values())) if alike else frozenset(here.items())
