@@ -6,8 +6,8 @@ from typing import Any, NamedTuple
 
 from ..base.errors import pick
 from ..runs.trace import Trace
-from ..runs.world import views
 from ..types import Family, find, name_of_type, without_network
+from ..types.displays import ITEMS
 from ..types.family import Version
 from ..types.subclasses import kind_of, overridden
 from ..user_code.guard import Result, guarded, users_call
@@ -69,7 +69,10 @@ def union(version: Any, *states: dict) -> Any:
     ours, theirs = (version("a", (), map(tuple, s["dots"]), s["vv"], map(tuple, s["cloud"])) for s in states)
     ours.merge(theirs)
     parts = {"dots": ours.dots, "vv": ours.vector.items(), "cloud": ours.cloud}
-    return {"elements": views(ours, ours)[0], **{name: sorted(map(list, part)) for name, part in parts.items()}}
+    answer = {"elements": ITEMS.read(ours.view())}
+    for name, part in parts.items():
+        answer[name] = sorted(map(list, part))
+    return answer
 
 
 def purged(version: Any, tombstones: Any, acks: dict, members: Any, departed: Any) -> Any:

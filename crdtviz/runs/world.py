@@ -1,4 +1,4 @@
-"""A world holds all replicas. Create and copy one, find who takes part in an event, and ask a replica what it shows."""
+"""A world holds all replicas. Create and copy one, and find who takes part in an event."""
 
 from collections.abc import Collection, Sequence
 from typing import Any
@@ -6,9 +6,7 @@ from typing import Any
 from ..models.common import fields_of
 from ..schedules.events import Event
 from ..types import Family
-from ..types.displays import ITEMS, Display
-from ..types.replica import Replica, World
-from ..types.roles import gone
+from ..types.replica import World
 from ..user_code.copies import Freezer
 
 PRIME = "\u2032"
@@ -67,17 +65,3 @@ def as_version(replica: object, version: type) -> Any:
     for name, value in fields_of(replica).items():
         object.__setattr__(other, name, value)
     return other
-
-
-def views(
-    replica: Replica,
-    model: Replica,
-    *,
-    display: Display = ITEMS,
-) -> tuple[list, list]:
-    """Return what a replica shows and what it should show. Once it has left the group, anything it shows is right."""
-    seen = display.read(replica.view())
-    right = model.view()
-    if right == seen or gone(model):
-        return seen, seen
-    return seen, display.read(right)

@@ -6,12 +6,12 @@ from typing import NamedTuple
 
 from ..runs.clocks import stamped
 from ..runs.possible import following
-from ..runs.world import call_parts, next_delta, views
+from ..runs.world import call_parts, next_delta
 from ..schedules.events import Event
 from ..types import Family
 from ..types.displays import Display
 from ..types.replica import World
-from ..types.roles import call_method, outside
+from ..types.roles import call_method, gone, outside
 from ..user_code.copies import Freezer
 
 FIXED_RESULTS = 2000  # so many calls of fixed twins are remembered
@@ -114,9 +114,12 @@ class Twins:
 
 
 def shows_wrong_view(pairs: Iterable[tuple], display: Display) -> bool:
-    """Return whether a replica shows another state than its fixed twin."""
+    """Return whether a replica shows another state than its fixed twin. One that has left may show anything."""
     for replica, model in pairs:
-        shown, right = views(replica, model, display=display)
-        if shown != right:
+        seen = display.read(replica.view())
+        right = model.view()
+        if seen == right or gone(model):
+            continue
+        if seen != display.read(right):
             return True
     return False

@@ -8,8 +8,8 @@ from crdtviz import Trace, shrink
 from crdtviz.base.errors import ScheduleError
 from crdtviz.models.variants import PlainSet
 from crdtviz.runs.possible import first_schedule, following, ticks
-from crdtviz.runs.world import views
 from crdtviz.types import FAMILIES
+from crdtviz.types.displays import ITEMS
 from crdtviz.types.roles import outside
 from tests import says
 from tests.cases import slow_except
@@ -377,7 +377,7 @@ def test_only_a_list_is_asked_to_hold_what_can_be_sorted():
     for shown, remark in ((7, False), ([[], {}], True)):
         replica = type("Theirs", (), {"view": lambda self, shown=shown: shown})()
         with pytest.raises(TypeError, match="return a list") as caught:
-            views(replica, replica)
+            ITEMS.read(replica.view())
         assert ("sorted" in str(caught.value)) == remark
 
 
