@@ -2,7 +2,6 @@
 
 import inspect
 from collections.abc import Sequence
-from functools import partial
 from typing import Any
 
 from ..base.errors import ScheduleError
@@ -10,6 +9,7 @@ from ..base.messages import Message, combined
 from ..base.words import capitalized
 from ..runs.possible import first_schedule
 from ..runs.run import Run
+from ..runs.storage import containers, refill
 from ..runs.trace import Trace
 from ..runs.wording import contrast
 from ..schedules.writing import plot, sentence
@@ -18,11 +18,10 @@ from ..types.displays import plain
 from ..types.operations import Logged, original
 from ..types.roles import IMPLICIT
 from ..user_code.copies import Freezer
-from ..user_code.guard import Case, guarded, users_call
+from ..user_code.guard import Case, guarded, never_fails, users_call
 from ..user_code.signatures import signature
 from ..user_code.tracebacks import describe
 from .advice import IDS, IGNORED, RANDOM, SHARED, STORE, changes, clock_use, without_event
-from .class_data import shared_container
 from .trial import Subject
 
 OPERATIONS = "An update must change self and return its operation, and `apply` must make the same change elsewhere"
@@ -152,8 +151,8 @@ def first_wrong_view(trace: Trace) -> str:
 
 def likely_cause(trace: Trace, k: int, name: str) -> str:
     """Return advice on a replica that is wrong after k events of the simplest schedule, or ""."""
-    fails = partial(Subject(trace.family, trace.version, "shows").fails, trace.case)
-    if shared := shared_container(trace.version, fails):
+    subject = Subject(trace.family, trace.version, "shows")
+    if shared := _shared_container(subject, trace.case):
         return shared
     second = _second_argument(trace.version)
     if second and not k and set(trace.replicas) <= set(trace.view(k, name)):
@@ -173,6 +172,30 @@ def likely_cause(trace: Trace, k: int, name: str) -> str:
     seen, right = trace.screens[k][name]
     if len({type(item) for item in plain(seen + right)}) > 1:
         return "Let view return the items as the methods got them"
+    return ""
+
+
+def _shared_container(subject: Subject, case: Case) -> str:
+    """Name the container outside a class's objects whose content makes a case fail, with the remedy; or return "".
+
+    Each one is emptied for some runs of the case, and then restored. An error counts as a failure, because the class
+    may need that content.
+    """
+
+    def fails_without_content(held: Any) -> bool:
+        held.clear()
+        return subject.fails(case)
+
+    for place, held in [*containers(subject.version)]:
+        if not held or not subject.fails(case):
+            continue
+        content = held.copy()
+        try:
+            if never_fails(fails_without_content, held):
+                remedy = "create it in __init__, and store it in self"
+                return Message(f"All replicas share {place}: {remedy}", "shared-data")
+        finally:
+            refill(held, content)
     return ""
 
 
@@ -222,7 +245,7 @@ def check_repeatable(
     what = f"{version.__name__} does not give the same result every time."
     once = f"This failed once: {plot(case.schedule)}. {error}".strip()
     for tested in (simplest, case):
-        if shared := shared_container(version, partial(fails, tested)):
+        if shared := _shared_container(subject, tested):
             raise ScheduleError(combined(f"{what} ", shared, f". {once}"))
     has_passed = passed_first and law == "shows" and not family.knows(version)
     failed_first = not has_passed and fails(simplest)
