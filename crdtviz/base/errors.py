@@ -1,12 +1,10 @@
 """Check what users give: text, numbers, lists and names. Every error is a ScheduleError."""
 
 import os
-import sys
 import warnings
 from collections.abc import Iterable, Sequence, Sized
 from numbers import Integral, Real
 from pathlib import Path
-from types import FrameType
 from typing import Any
 
 from .messages import combined, message_of
@@ -56,11 +54,7 @@ class ScheduleWarning(UserWarning):
 
 def warn(message: str) -> None:
     """Issue a ScheduleWarning, for the line of the user's code that called this package."""
-    frame: FrameType | None = sys._getframe()
-    level = 1
-    while frame and frame.f_code.co_filename.startswith(OURS):
-        frame, level = frame.f_back, level + 1
-    warnings.warn(message, ScheduleWarning, stacklevel=level)
+    warnings.warn(message, ScheduleWarning, skip_file_prefixes=(OURS,))
 
 
 def check_name(value: Any, what: str, where: str) -> str:
