@@ -120,7 +120,7 @@ def wrong_steps(trace: Trace, k: int) -> list[int]:
 
 @remembered
 def _all_wrong_steps(trace: Trace) -> list[int]:
-    return [k for k in range(len(trace) + 1) if trace.wrong(k)]
+    return trace.wrong_steps()
 
 
 def contradicted_screen(trace: Trace, k: int, name: str) -> Screen | None:
@@ -163,9 +163,8 @@ def _hidden_faults(trace: Trace) -> dict[int, str]:
     faults = _unsafe_steps(trace) | new_mistakes(trace)
     if len(trace) > LONG:
         return faults
-    for k in range(len(trace) + 1):
-        if trace.wrong(k):
-            faults = diagnose(trace, k, True).faults | faults
+    for k in trace.wrong_steps():
+        faults = diagnose(trace, k, True).faults | faults
     visible = _visible_causes(trace)
     return {at: visible.get(at, cause) for at, cause in faults.items()}
 
@@ -175,7 +174,7 @@ def _visible_causes(trace: Trace) -> dict[int, str]:
     """Return the causes of all wrong screens in a short run. A step may also make mistakes that no screen shows."""
     causes: list[Cause] = []
     if len(trace) <= LONG:
-        for k in range(len(trace) + 1):
+        for k in trace.wrong_steps():
             for name in trace.wrong(k):
                 causes += trace.causes_of_screen(k, name, inf)
     return by_step(causes)

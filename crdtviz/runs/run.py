@@ -278,6 +278,10 @@ class Run:
         screens = self.screens[k].items()
         return [name for name, (seen, right) in screens if seen != right]
 
+    def wrong_steps(self) -> list[int]:
+        """Return the steps after which a screen is wrong. The run may have stopped early."""
+        return list(filter(self.wrong, range(len(self.screens))))
+
     def diverged(self, k: int) -> list[str]:
         """Return replicas that have received the same updates after k events, but show different states."""
         return diverged(partial(self.view, k), self.received[k])

@@ -79,7 +79,7 @@ def shared_memory(trace: Run) -> str:
 
 def needs_views(trace: Run) -> str:
     """Run a schedule that is right again, without calling `view` on the replicas themselves. Describe any mistake."""
-    if any(trace.wrong(k) for k in range(len(trace) + 1)):
+    if trace.wrong_steps():
         return ""
     family = trace.family.unwatched()
     run = Run(family, trace.version, trace.replicas, trace.schedule, copies=True)
@@ -111,7 +111,7 @@ def needs_different_times(trace: Run) -> str:
 
 def _first_wrong_screen(run: Run) -> str:
     """Describe the first wrong screen of a run that may have stopped early, or return ""."""
-    for k in range(len(run.screens)):
+    for k in run.wrong_steps():
         for name in run.wrong(k):
             seen, right = contrast(*run.screens[k][name])
             return f"{name} shows {seen} instead of {right} after step {k}"

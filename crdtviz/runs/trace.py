@@ -76,7 +76,7 @@ class Trace(ExplainedRun):
 
     def __repr__(self) -> str:
         run = f"{amount(len(self), 'step')} with {series(self.replicas)}"
-        wrong = [k for k in range(len(self.screens)) if self.wrong(k)]
+        wrong = self.wrong_steps()
         result = f"first wrong view after step {wrong[0]}" if wrong else "all views are right"
         return f"<Trace of {self.name} ({self.family.title}): {run}; {result}>"
 

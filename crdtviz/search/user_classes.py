@@ -140,7 +140,7 @@ def _second_argument(version: type) -> inspect.Parameter | None:
 
 def first_wrong_view(trace: Trace) -> str:
     """Describe the first wrong view in a run of the simplest schedule, with its likely cause; or return ""."""
-    for k in range(len(trace) + 1):
+    for k in trace.wrong_steps():
         for name in trace.wrong(k):
             seen, right = contrast(*trace.screens[k][name])
             when = f"after {plot(trace.schedule[:k])}" if k else "before the first event"
