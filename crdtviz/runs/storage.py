@@ -1,6 +1,6 @@
 """Mistakes in how a class stores its data or makes its ids, which the screens of a Trace do not show.
 
-Each of the STORAGE_LAWS takes a finished run with copies, such as a Trace, and describes the mistake or returns "".
+Each of the STORAGE_LAWS takes a finished Trace, and describes the mistake or returns "".
 """
 
 from collections.abc import Callable, Iterator, Sequence
@@ -16,6 +16,7 @@ from ..user_code.limits import TooLong
 from ..user_code.signatures import signature
 from ..user_code.surroundings import Use, stopped_clock, uses
 from ..user_code.tracebacks import describe
+from .causes import ExplainedRun
 from .run import Run, UsersCode
 from .wording import contrast
 
@@ -118,7 +119,7 @@ def _first_wrong_screen(run: Run) -> str:
     return ""
 
 
-def repeated_merge(trace: Run) -> str:
+def repeated_merge(trace: ExplainedRun) -> str:
     """Describe how a replica grows if the last event, a merge or a delta, is repeated."""
     last = trace.schedule[-1:]
     if not last or last[0][0] not in ("merge", "delta"):
@@ -127,7 +128,7 @@ def repeated_merge(trace: Run) -> str:
     return growth and f"Repeating step {len(trace)} brings nothing new, but {growth}."
 
 
-def nothing_freed(trace: Run) -> str:
+def nothing_freed(trace: ExplainedRun) -> str:
     """Describe how the last replica to purge grows if the steps from the last add on are repeated with new elements."""
     adds = [place for place, event in enumerate(trace.schedule) if event[0] == "add"]
     if not adds or trace.schedule[-1][0] != "purge":
@@ -144,15 +145,12 @@ def nothing_freed(trace: Run) -> str:
     return growth and f"The purge does not free what is stored for a removed element: {repeated}, {growth}."
 
 
-def unexpected_growth(trace: Run, repetition: Callable[[int], Sequence[Event]]) -> str:
+def unexpected_growth(trace: ExplainedRun, repetition: Callable[[int], Sequence[Event]]) -> str:
     """Return `endless_growth`, unless the fixed version grows as well."""
     growth = endless_growth(trace, repetition)
-    if not growth:
+    if growth and endless_growth(trace.twin, repetition):
         return ""
-    fixed = trace.family.version("fixed")
-    twin = Run(trace.family, fixed, trace.replicas, trace.schedule, copies=True)
-    twin.run_schedule()
-    return "" if endless_growth(twin, repetition) else growth
+    return growth
 
 
 def endless_growth(trace: Run, repetition: Callable[[int], Sequence[Event]]) -> str:
