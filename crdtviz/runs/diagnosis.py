@@ -244,10 +244,5 @@ def _has_converged(trace: Trace, k: int) -> bool:
         return same_updates
     if not same_updates and not trace.family.purging:  # a purge counts as an update, but need not be sent
         return False
-    return _has_equal_states(trace)[k]
-
-
-@remembered
-def _has_equal_states(trace: Trace) -> list[bool]:
-    """Return for each step whether all replicas store the same state. A state is read only when it may have changed."""
-    return [len(set(letters.values())) == 1 for letters in states(trace)]
+    letters = states(trace)[k]
+    return len(set(letters.values())) == 1

@@ -18,6 +18,7 @@ from .world import as_version
 LETTERS = "∅ABCDEFGHIJKLMNOPQRSTUVWXYZ"  # ∅ is the start; after Z come numbers
 
 
+@remembered
 def states(trace: Trace) -> list[dict[str, str]]:
     """Return the letter of each replica's state after 0, 1, … events, as {replica: letter}.
 
