@@ -60,16 +60,12 @@ def one_order(event: Event, before: World, after: World) -> Iterator[tuple]:
         if after[me].view() != old[:position] + letter + old[position:]:
             yield letter, Fact(f"{me}'s {shown(letter)} does not appear where it was typed", "misplaced", ("view",))
     elif event[0] == "merge":
-        yield from islice(reversals(event[2], before, after), 1)
-
-
-def reversals(me: str, before: World, after: World) -> Iterator[tuple]:
-    """Yield a violation for each of the `reversed_pairs`."""
-    for name, left, right in reversed_pairs(me, before, after):
-        kind = "same-neighbour" if left.after == right.after else "other-neighbour"
-        names = _names(after[me])
-        first, second = names[left.id], names[right.id]
-        yield left.letter, Fact(f"{me} puts {first} before {second}, but {name} has {second} first", kind)
+        me = event[2]
+        for name, left, right in islice(reversed_pairs(me, before, after), 1):
+            kind = "same-neighbour" if left.after == right.after else "other-neighbour"
+            names = _names(after[me])
+            first, second = names[left.id], names[right.id]
+            yield left.letter, Fact(f"{me} puts {first} before {second}, but {name} has {second} first", kind)
 
 
 def reversed_pairs(
