@@ -15,7 +15,7 @@ from ..types import Family
 from ..types.family import Version
 from ..types.subclasses import Kind, kind_of, overridden, own_methods, replaced_methods
 from ..types.text import adds_only_place, misplaced
-from ..types.text_judge import Mistake
+from ..types.text_judge import Correction
 from .clocks import stamped, wrong_clock
 from .deviations import deviation
 from .letter_order import Cause, LetterOrder
@@ -383,7 +383,7 @@ class ExplainedRun(Run):
                     causes += order.in_one_of(texts, (first.id, second.id))
         return causes or [(mistake.step, self.cause_in_text(name, mistake))]
 
-    def cause_in_text(self, name: str, mistake: Mistake) -> str:
+    def cause_in_text(self, name: str, mistake: Correction) -> str:
         """Say how `place` made the text of `name` wrong, if it did; or else which condition the text violates.
 
         `place` is compared with RGA, so it is blamed only if the text should be in RGA's order.

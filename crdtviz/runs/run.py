@@ -16,7 +16,7 @@ from ..types.replica import World
 from ..types.roles import gone, refusal
 from ..types.subclasses import kind_of
 from ..types.text import has_letter_ids, letters_with_ids
-from ..types.text_judge import Mistake, TextJudge
+from ..types.text_judge import Correction, TextJudge, spelled
 from ..user_code.guard import Case, record_origin
 from .network import Network
 from .properties import LAWS, Knowledge, diverged
@@ -103,7 +103,7 @@ class Run:
         # Ids tell equal letters apart. To test their order too would slow down long runs, and the search's random ones.
         self.has_ids = bool(self.judge) and 0 < len(planned) <= LONG and has_letter_ids(version)
         self.fixed_texts: list[dict[str, list]] = []  # with a judge: the views of the model after k events
-        self.mistakes: list[dict[str, Mistake]] = []  # that this judge has found after k events, by replica
+        self.mistakes: list[dict[str, Correction]] = []  # that this judge has found after k events, by replica
         self.worlds: list[World] = []
         self.screens: list[dict[str, tuple[list, list]]] = []  # after k events: name -> (shown state, right state)
         self.violations: list[list[tuple[Any, str]]] = [[]]  # of the invariant, by event k: (element, sentence)
@@ -194,7 +194,7 @@ class Run:
         self.fixed_texts.append(self.expected.copy())
         right = self.seen.copy()
         for name, mistake in judge.mistakes.items():
-            right[name] = self.family.display.read(mistake.right)
+            right[name] = self.family.display.read(spelled(mistake.right))
         return right
 
     @property

@@ -57,27 +57,18 @@ class Screen(NamedTuple):
         return spelled(self.letters)
 
 
-class Mistake(NamedTuple):
-    """A wrong text: one that would be right, and what went wrong in which step.
+class Correction(NamedTuple):
+    """The right letters for a screen. If it has others, `cause` says what went wrong, and `step` when.
 
     other: if only its order is wrong, the earlier screen that it contradicts.
     pair: two letters that are in the opposite order there, if they are known.
     """
 
-    right: str
-    cause: str
-    step: int
-    other: Screen | None = None
-    pair: Letters = ()
-
-
-class Correction(NamedTuple):
-    """The right letters for a screen. If they are not those that it has, the rest is as in a Mistake."""
-
     right: Letters
     cause: str = ""
     other: Screen | None = None
     pair: Letters = ()
+    step: int = 0
 
 
 def spelled(letters: Sequence[Letter]) -> str:
@@ -106,7 +97,7 @@ class TextJudge:
     """A judge that follows one run. After each step, it has the `mistakes` of the replicas whose text is wrong."""
 
     def __init__(self) -> None:
-        self.mistakes: dict[str, Mistake] = {}
+        self.mistakes: dict[str, Correction] = {}
         self.now: dict[str, tuple[frozenset, Letters]] = {}  # the updates and the text of each replica
         self.screens = {frozenset[tuple](): Screen((), "", 0)}  # the first right one for each set of updates
         self.inserts: dict[tuple, Letter] = {}  # the letter of each update
@@ -178,12 +169,11 @@ class TextJudge:
     def record(self, screen: Screen, updates: frozenset, correction: Correction) -> None:
         """Note a mistake or, for a right text, the order of its letters. Equal letters that swap places look right."""
         before = self.mistakes.pop(screen.replica, None)
-        right, cause, other, pair = correction
-        if screen.text != spelled(right):
-            since = before.step if before and before.cause == cause else screen.step
-            self.mistakes[screen.replica] = Mistake(spelled(right), cause, since, other, pair)
+        if screen.text != spelled(correction.right):
+            since = before.step if before and before.cause == correction.cause else screen.step
+            self.mistakes[screen.replica] = correction._replace(step=since)
         else:
-            self._note_order(screen._replace(letters=right), updates)
+            self._note_order(screen._replace(letters=correction.right), updates)
 
     def _note_order(self, screen: Screen, updates: frozenset) -> None:
         """Note a right text, with which later ones have to agree."""
