@@ -60,11 +60,8 @@ def kind_of(family: Any, version: type) -> Kind:
 
 def own_methods(family: Any, version: type) -> set[str]:
     """Return the methods of a `Family` that a subclass replaces, apart from the rule."""
-    replaced = overridden(version, family.base)
-    for name in overridden(family.fixed, family.base):  # with other semantics, the fixed version replaces some too
-        if _has_fixed_method(family, version, name):
-            replaced.discard(name)
-    return replaced
+    replaced = overridden(version, family.base)  # with other semantics, the fixed version replaces some too
+    return {name for name in replaced if not _has_fixed_method(family, version, name)}
 
 
 def replaced_methods(family: Any, version: type) -> set[str]:
