@@ -8,7 +8,7 @@ not part of a form.
 """
 
 import re
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from enum import IntEnum
 from typing import NamedTuple
 
@@ -157,7 +157,6 @@ def _is_past(verb: str) -> bool:
 def forms_of(kind: str, roles: Sequence[str]) -> Iterator[Form]:
     """Yield the forms of one kind of event. The last is the sentence that we write for it ourselves."""
     roles = roles[:-1] if roles[-1:] == ("timestamp",) else roles
-    table: Mapping[str, str]
     if "step sent" in roles:
         table = LATE
     elif "text position" in roles:
@@ -172,16 +171,17 @@ def forms_of(kind: str, roles: Sequence[str]) -> Iterator[Form]:
         table = ONE_VALUE
     else:
         table = NO_ITEM if len(roles) == 1 else ONE_REPLICA
+    table = table.copy()
     if kind in COUNTING:
-        table = {**table, **SEVERAL_COUNTS}
+        table |= SEVERAL_COUNTS
     if kind == "purge":
-        table = {**table, **PURGE}
+        table |= PURGE
     if kind in WITH_ARTICLE:
-        table = {**table, WITH_ARTICLE[kind]: WHICH_ITEM}
+        table[WITH_ARTICLE[kind]] = WHICH_ITEM
     if kind in SAYS:
-        table = {**table, SAYS[kind].replace("'s", " 's").replace(",", ""): ""}
+        table[SAYS[kind].replace("'s", " 's").replace(",", "")] = ""
     if kind == "reset":
-        table = {**table, "{0} loses its data and starts again": ""}  # as earlier releases print it
+        table["{0} loses its data and starts again"] = ""  # as earlier releases print it
     places = [f"{{{place}}}" for place in range(len(roles))]
     is_numbered = roles[1:] == ("destination", "number")  # no remark matches `delta a b 1` by accident
     for form, doubt in table.items():
