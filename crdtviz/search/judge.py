@@ -362,14 +362,16 @@ class Judge:
         """List the kind and the length of each random run."""
         times = 2 if self._kind.needs_full_search else 1
         runs: list = [(CountingRun, COUNT)] * len(self.names.replicas)
-        for kind, numbers in ((RandomRun, RUNS), (PurgeRun, PURGES if self.family.purging else {}), (BurstRun, BURSTS)):
+        kinds = {RandomRun: RUNS, PurgeRun: PURGES, BurstRun: BURSTS, EarlyPurgeRun: EARLY_PURGES}
+        if not self.family.purging:
+            del kinds[PurgeRun], kinds[EarlyPurgeRun]
+        elif len(self.three) < 3:
+            del kinds[EarlyPurgeRun]
+        for kind, numbers in kinds.items():
             for length, number in numbers.items():
                 # the fixed version of a project goes through the whole history for each view
                 if not self.family.bounded or length < 50:
                     runs += [(kind, length)] * number * times
-        if self.family.purging and len(self.three) == 3:
-            for length, number in EARLY_PURGES.items():
-                runs += [(EarlyPurgeRun, length)] * number * times
         if "reordered" in self.faults:
             runs += [(OfflineRun, 80)] * OFFLINE
         if self.family.edits and self._kind.needs_full_search:
