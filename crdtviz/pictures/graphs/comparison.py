@@ -17,6 +17,7 @@ from .space import Bounds, Space, digits, length
 
 MARGIN = 1  # for the width of lines
 _MOST_LAYOUTS = 4  # nearly all graphs need only one
+_TracksByTrack = dict[Track, set[Track]]
 
 
 class Comparison:
@@ -100,8 +101,7 @@ class Comparison:
     ) -> dict[Track, Rect]:
         """Find a spot for the number of each track, among the arrows and numbers that are ever drawn with it."""
         spots: dict[Track, Rect] = {}
-        widest = self.numbered()
-        drawn_with = self._drawn_with()
+        widest, drawn_with = self._numbered_tracks()
         shortest_first = sorted(widest, key=lambda track: length(arrows[track].points))  # they have the least choice
         for track in shortest_first:
             shapes = boxes.copy()
@@ -113,16 +113,19 @@ class Comparison:
             spots[track] = Space(shapes, bounds).number_spot(area, arrows[track].points)
         return spots
 
-    def _drawn_with(self) -> dict[Track, set[Track]]:
-        """Return for each track all tracks that are drawn while it has the number of an earlier step."""
-        drawn_with: dict[Track, set[Track]] = defaultdict(set)
+    def _numbered_tracks(self) -> tuple[dict[Track, str], _TracksByTrack]:
+        """For each track on which a step number stays, return its widest one, and the tracks drawn meanwhile."""
+        widest: dict[Track, str] = defaultdict(str)
+        drawn_with: _TracksByTrack = defaultdict(set)
         for drawing in self.drawings:
             for links in drawing.links:
                 tracks = {link.track for link in links}
-                for link in links:
-                    if link.style == "past":
-                        drawn_with[link.track] |= tracks
-        return drawn_with
+                for track, style, move in links:
+                    if style == "past":
+                        number = drawing.number(move).text
+                        widest[track] = max(number, widest[track], key=text_width)
+                        drawn_with[track] |= tracks
+        return widest, drawn_with
 
     def edges(self) -> dict[Track, Edge]:
         """Return an edge for each track that has an arrow at any time. One that never stays has little weight."""
@@ -138,16 +141,6 @@ class Comparison:
             weight = 1 if track in lasting else 0.01
             edges[track] = Edge(track.start, track.end, weight, frozenset(drawn_by))
         return edges
-
-    def numbered(self) -> dict[Track, str]:
-        """Return the tracks on which a step number stays, each with its widest one."""
-        widest: dict[Track, str] = {}
-        for drawing in self.drawings:
-            for track, style, move in drawing.all_links:
-                if style == "past":
-                    number = drawing.number(move).text
-                    widest[track] = max(number, widest.get(track, ""), key=text_width)
-        return widest
 
     def box(self, place: int) -> Slot:
         """Return the room that a place needs in the version that needs most."""
