@@ -105,11 +105,10 @@ class Layout:
         self.routes = [self.route(edge) for edge in edges]
         self.order()
         self.flatten()
-        self.ends: dict[tuple[Slot, bool], list[End]] = {}  # by box, and whether they are on top
+        self.ends: list[End] = []  # on the top and bottom edges of boxes
         for route in self.routes:
             if not route.is_horizontal:
-                for end in (route.first, route.last):
-                    self.ends.setdefault((end.slot, end.on_top), []).append(end)
+                self.ends += route.first, route.last
         self.widen()
         self.place_across()
         self.tops, self.bottoms = self.place_down()
@@ -235,7 +234,7 @@ class Layout:
 
     def ends_of(self, slot: Slot, on_top: bool) -> list[End]:
         """Return the ends of arrows on the top or the bottom edge of a box, from left to right."""
-        ends = self.ends.get((slot, on_top), [])
+        ends = [end for end in self.ends if end.slot is slot and end.on_top == on_top]
         return sorted(ends, key=lambda end: end.toward.x)
 
     def place_top_ends(self, slot: Slot) -> None:
