@@ -78,23 +78,21 @@ def _lacks_an_arrow(drawing: Drawing, steps: Sequence[int]) -> bool:
     return not drawing.column.focus and len(with_arrow) < last
 
 
-def _marked_steps(drawing: Drawing, steps: Sequence[int]) -> set[int]:
-    return {drawing.captions[k].step for k in steps} - {0}
-
-
-def _has_hidden_fault(drawing: Drawing, steps: Sequence[int]) -> bool:
-    has_sign = any(drawing.captions[k].status == "soon" for k in steps)
-    return has_sign and bool(blamed_steps(drawing.graph.trace))
+def _has_step_at_fault(drawing: Drawing, steps: Sequence[int]) -> bool:
+    """Return whether a step at fault has its sign in the graph, or on the timeline while no screen shows it."""
+    blamed = blamed_steps(drawing.graph.trace)
+    for k in steps:
+        caption = drawing.captions[k]
+        if caption.step in blamed or (blamed and caption.status == "soon"):
+            return True
+    return bool(drawing.column.blamed)
 
 
 def _marks(drawings: Sequence[Drawing], steps: Sequence[int]) -> Iterator[Symbol]:
     captions = [drawing.captions[k] for drawing in drawings for k in steps]
     shapes = [shape for drawing in drawings for k in steps if drawing.column.fault(k) for shape in drawing.picture(k)]
     frames = {shape.style for shape in shapes if isinstance(shape, Rect)}
-    signs = {drawing.column.sign(step) for drawing in drawings for step in _marked_steps(drawing, steps)}
-    has_blamed_step = "!" in signs or any(drawing.column.blamed for drawing in drawings)
-    has_hidden_fault = any(_has_hidden_fault(drawing, steps) for drawing in drawings)
-    if has_blamed_step or has_hidden_fault:
+    if any(_has_step_at_fault(drawing, steps) for drawing in drawings):
         yield Symbol(badge("!"), "a step at fault", on_timeline=True)
     if any(caption.status == "bad" for caption in captions):
         yield Symbol(badge("✗"), "a wrong screen", on_timeline=True)
@@ -113,20 +111,20 @@ def _marks(drawings: Sequence[Drawing], steps: Sequence[int]) -> Iterator[Symbol
 
 def _notation(drawings: Sequence[Drawing]) -> Iterator[Symbol]:
     columns = [drawing.column for drawing in drawings]
-    notations = [column.graph.notation for column in columns if column.explain and column.graph.notation]
-    if notations:  # take samples only from boxes that use a notation
-        columns = [column for column in columns if column.graph.notation]
+    with_notation = [column for column in columns if column.explain and column.graph.notation]
+    columns = with_notation or columns  # if some boxes use a notation, take samples only from those
     rows = [row for column in columns for state in column.states for row in column.rows(state)]
-    return field_symbols(rows, notations, columns[0].graph.trace)
+    graph = columns[0].graph
+    return field_symbols(rows, graph.notation if with_notation else None, graph.trace)
 
 
 def field_symbols(
     rows: Sequence[Sequence[Field]],
-    notations: Sequence[Notation],
+    notation: Notation | None,
     trace: Trace,
 ) -> Iterator[Symbol]:
     """Yield what is in the rows of some boxes. Each sample is taken from the first row that has one."""
-    meanings = notations[0].legend if notations else {}
+    meanings = notation.legend if notation else {}
     name = trace.replicas[0]
     names = {"name": name, "initial": initials(trace.worlds[0])[name]}
     if isinstance(meanings, str):

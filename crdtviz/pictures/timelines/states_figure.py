@@ -476,7 +476,7 @@ def _full_legend(story: StateTimeline, boxes: Sequence[Box]) -> Iterator[Symbol]
     rows = [row for box in boxes if box.stored_text for row in box.stored.rows]
     graph = story.versions[0].graph
     if rows and graph and graph.notation:
-        yield from field_symbols(rows, [graph.notation], trace)
+        yield from field_symbols(rows, graph.notation, trace)
     has_headings = any(heading(cell) for row in rows for cell in row)
     if has_headings and (meanings := list(_abbreviations(trace))):
         yield Symbol([], ", ".join(meanings))
