@@ -1,8 +1,10 @@
 """Write the shapes of a merge graph as SVG inside a page. Their styles are classes of templates/plot.css."""
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from functools import cache
 from html import escape
+
+from markupsafe import Markup
 
 from ...base.words import isolate
 from ..primitives.shapes import Arrow, Point, Shape, Text
@@ -24,6 +26,11 @@ def element(shape: Shape) -> str:
     return f"<rect x={shape.x:.0f} y={shape.y:.0f} {size}{look} />"
 
 
+def elements(shapes: Iterable[Shape]) -> Markup:
+    """Return some shapes as SVG."""
+    return Markup("".join(map(element, shapes)))
+
+
 def listed(points: list[Point]) -> str:
     """Return points as the value of an attribute."""
     return " ".join(f"{x:.0f},{y:.0f}" for x, y in points)
@@ -36,7 +43,7 @@ def frames(drawing: Drawing) -> Iterator[str]:
     for k, tokens in enumerate(drawing.tokens):
         parts = [*map(written, drawing.picture(k))]
         if k == 0:
-            outline = "".join(map(element, drawing.outline()))
+            outline = elements(drawing.outline())
             parts.insert(0, f"<g class=outline>{outline}</g>")
         _, at = drawing.graph.trace.parties(k)
         for name, (rect, text) in tokens.items():

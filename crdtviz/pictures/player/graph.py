@@ -12,10 +12,10 @@ from ..graphs.captions import description, limitation
 from ..graphs.comparison import Comparison
 from ..graphs.drawing import why_not_drawn
 from ..graphs.focus import figure_graphs
-from ..graphs.legend import Symbol, legend
+from ..graphs.legend import legend
 from ..graphs.model import StateGraph
 from ..graphs.sheet import Sheet
-from ..graphs.svg import element, frames
+from ..graphs.svg import elements, frames
 from ..timelines.states_figure import TimelineSheet
 from .pages import PAGES, render
 
@@ -47,13 +47,8 @@ def graph_view(
     room = HEIGHT - LANE * len(traces[0].replicas) - LINE * lines_above
     zoom = min(max(room / comparison.height, 1), MOST_ZOOM)
     symbols = legend(comparison.drawings, comparison.drawings[0].steps)
-    return {"versions": versions, "legend": [*map(_in_page, symbols)], "size": comparison, "zoom": round(zoom, 2)}
-
-
-def _in_page(symbol: Symbol) -> dict[str, Any]:
-    """Return an entry of the legend, with its shapes as SVG."""
-    svg = Markup("".join(map(element, symbol.shapes)))
-    return {"svg": svg, "width": symbol.width, "meaning": symbol.meaning, "on_timeline": symbol.on_timeline}
+    entries = [(symbol, elements(symbol.shapes)) for symbol in symbols]
+    return {"versions": versions, "legend": entries, "size": comparison, "zoom": round(zoom, 2)}
 
 
 class GraphFigure:
@@ -77,9 +72,8 @@ class GraphFigure:
 
 def svg_output(sheet: Sheet | TimelineSheet) -> dict[str, str]:
     """Return a sheet as the output of a cell."""
-    svg = Markup("".join(map(element, sheet.shapes)))
     template = PAGES.get_template("figure.html")
-    page = render(template, ["page", "plot"], sheet=sheet, svg=svg)
+    page = render(template, ["page", "plot"], sheet=sheet, svg=elements(sheet.shapes))
     return {"text/html": page, "text/plain": sheet.alt}
 
 
