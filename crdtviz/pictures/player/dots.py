@@ -10,7 +10,7 @@ from ...base.errors import pick
 from ...base.words import series
 from ...types.causal_context import FAMILY, dot_field
 from ...types.notation import Field
-from .pages import PAGES, CellOutput, render
+from .pages import CellOutput, render
 from .rules import as_text
 
 SENDER, RECEIVER = "ana", "ben"
@@ -83,8 +83,7 @@ class Dots(CellOutput):
 
     def html(self) -> str:
         """Return the picture as HTML, with its style, for use in any page."""
-        template = PAGES.get_template("dots.html")
-        return render(template, ["page", "choices", "dots"], dots=self, notes=NOTES)
+        return render("dots.html", ["page", "choices", "dots"], dots=self, notes=NOTES)
 
 
 def what_happened(number: int, before: Any, after: Any) -> str:

@@ -17,7 +17,7 @@ from ..graphs.model import StateGraph
 from ..graphs.sheet import Sheet
 from ..graphs.svg import elements, frames
 from ..timelines.states_figure import TimelineSheet
-from .pages import PAGES, render
+from .pages import render
 
 # In pixels: the height that graphs, lanes and calls share on a laptop's screen; that of a lane, and of a line.
 HEIGHT, LANE, LINE = 435, 31, 15
@@ -72,8 +72,7 @@ class GraphFigure:
 
 def svg_output(sheet: Sheet | TimelineSheet) -> dict[str, str]:
     """Return a sheet as the output of a cell."""
-    template = PAGES.get_template("figure.html")
-    page = render(template, ["page", "plot"], sheet=sheet, svg=elements(sheet.shapes))
+    page = render("figure.html", ["page", "plot"], sheet=sheet, svg=elements(sheet.shapes))
     return {"text/html": page, "text/plain": sheet.alt}
 
 

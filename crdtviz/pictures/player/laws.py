@@ -7,7 +7,7 @@ from collections.abc import Callable
 from typing import NamedTuple
 
 from ...types.notation import Field, item
-from .pages import PAGES, CellOutput, render
+from .pages import CellOutput, render
 
 State = list[Field]  # the items of a list, in alphabetical order; a removed one may stay, struck through
 MILK, EGGS, TEA = [item("milk")], [item("eggs")], [item("tea")]
@@ -139,5 +139,4 @@ class Laws(CellOutput):
 
     def html(self) -> str:
         """Return the picture as HTML, with its style, for use in any page."""
-        template = PAGES.get_template("laws.html")
-        return render(template, ["page", "choices", "laws"], designs=self.designs)
+        return render("laws.html", ["page", "choices", "laws"], designs=self.designs)

@@ -140,7 +140,7 @@ def css(*names: str, scope: str = SCOPE) -> Markup:
 
 
 def render(
-    template: Template,
+    template: str | Template,
     sheets: Sequence[str],
     *,
     later_sheets: Sequence[str] = (),
@@ -148,12 +148,14 @@ def render(
 ) -> str:
     """Return an output as HTML, in a scope that depends only on its own style sheets.
 
-    The template gets the `values`, the `scope`, the `sheets` as `style`, and the `later_sheets` as `later_style`.
+    The template, which can be given by its name, gets the `values`, the `scope`, the `sheets` as `style`, and the
+    `later_sheets` as `later_style`.
     """
     scope = _scope(*sheets, *later_sheets)
     style = css(*sheets, scope=scope)
     later_style = css(*later_sheets, scope=scope)
-    return template.render(values, scope=scope, style=style, later_style=later_style)
+    page = PAGES.get_template(template)
+    return page.render(values, scope=scope, style=style, later_style=later_style)
 
 
 class CellOutput:

@@ -164,7 +164,7 @@ class Player(CellOutput):
             view |= graph_view(self.traces, self.faults, lines_above=lines)
         steps = [self.step(k) for k in range(len(self.schedule) + 1)]
         return render(
-            PAGES.get_template("page.html"),
+            "page.html",
             sheets=STYLE + GRAPH_STYLE if rules or self.graph else STYLE,
             later_sheets=["window"] if len(steps) > 9 else [],
             player=self,

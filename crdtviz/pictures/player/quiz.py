@@ -13,7 +13,7 @@ from markupsafe import soft_str
 
 from ...base.errors import ScheduleError, pick
 from ...base.words import short
-from .pages import PAGES, CellOutput, render, says_correct
+from .pages import CellOutput, render, says_correct
 
 
 @cache
@@ -67,6 +67,5 @@ class Quiz(CellOutput):
 
     def html(self) -> str:
         """Return the questions as HTML, with their style, for use in any page."""
-        template = PAGES.get_template("quiz.html")
         with_boxes = [{"boxes": None} | asked for asked in self.questions]
-        return render(template, ["page", "choices", "quiz"], questions=with_boxes)
+        return render("quiz.html", ["page", "choices", "quiz"], questions=with_boxes)
