@@ -9,7 +9,7 @@ from ...runs.trace import Trace
 from ...types.notation import Tombstone
 from ..in_transit import received, removals
 
-_Transfer = dict[str, list[str]]  # short texts under "came", "odd", "lost" and "back"
+_Transfer = dict[str, list]  # changes or short texts under "came", "odd", "lost" and "back"
 
 
 class Change(NamedTuple):
@@ -32,16 +32,6 @@ def differences(old: Sequence, new: Sequence) -> list[Change]:
     return added + [Change(item, False) for item in was - now]
 
 
-def changes(old: Sequence, new: Sequence) -> list[str]:
-    """Return the same as text: "+ milk", "\u2212 eggs" or, for a tombstone, "milk was removed"."""
-    return as_text(differences(old, new))
-
-
-def as_text(found: Iterable[Change]) -> list[str]:
-    """Return some changes as text."""
-    return [*map(str, found)]
-
-
 def transfer(trace: Trace, k: int, source: str, at: str) -> _Transfer:
     """Return the changes that event k sent from `source` to `at`, as four lists of short texts, such as "+ milk".
 
@@ -57,7 +47,11 @@ def transfer(trace: Trace, k: int, source: str, at: str) -> _Transfer:
         found = _whole_view(trace, k, at)
     else:
         found = _changed_items(trace, k, source, at)
-    return {how: found.get(how, []) for how in ("came", "odd", "lost", "back")}
+    return {how: _as_text(found.get(how, [])) for how in ("came", "odd", "lost", "back")}
+
+
+def _as_text(changes: Iterable) -> list[str]:
+    return [*map(str, changes)]
 
 
 def _has_computed_view(trace: Trace, k: int, at: str) -> bool:
@@ -92,18 +86,18 @@ def _changed_items(trace: Trace, k: int, source: str, at: str) -> _Transfer:
     outstanding = differences(now, right)  # an item that was already missing need not be removed
     due = [change for change in differences(was_right, right) if change in outstanding]
 
-    came = as_text(change for change in made if change not in wrong)
+    came: list = [change for change in made if change not in wrong]
     if not made:
-        came = changes(trace.beside(k - 1, at), trace.beside(k, at))  # for example, a tombstone
+        came = differences(trace.beside(k - 1, at), trace.beside(k, at))  # for example, a tombstone
     odd = [change for change in made if change in wrong]
     lost = [change for change in due if change not in made and _could_send(trace, k, source, change)]
-    back = changes(trace.view(k - 1, source), trace.view(k, source))
+    back = differences(trace.view(k - 1, source), trace.view(k, source))
 
     if not (came or lost or odd or back):
         came = ["no visible change"]
     if not any(_knew_element(trace, k, source, change) for change in odd):
         odd = []
-    return {"came": came, "odd": as_text(odd), "lost": as_text(lost), "back": back}
+    return {"came": came, "odd": odd, "lost": lost, "back": back}
 
 
 def _could_send(trace: Trace, k: int, source: str, change: Change) -> bool:
