@@ -7,7 +7,6 @@ text, because they run only in the gaps between columns, and on tracks between l
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, field
 from math import ceil, inf
-from typing import NamedTuple
 
 from ...base.words import series
 from ...runs.trace import Trace
@@ -38,25 +37,18 @@ DOTTED = {"ack": "an acknowledgement (ack)", "delta": "a delta, which has only o
 MARKS = {"new": "added or changed in this step", "removed": "no longer stored after this step"}
 
 
-class DrawnCard(NamedTuple):
-    """The shapes of a card, which begin at (0, 0)."""
-
-    replica: str
-    shapes: list[Shape]
-
-
 @dataclass
 class Column:
     """Consecutive steps at different replicas. A message can arrive only in the first, and leave after the last."""
 
     steps: list[Step] = field(default_factory=list)
-    cards: list[DrawnCard] = field(default_factory=list)
+    cards: dict[str, list[Shape]] = field(default_factory=dict)  # by replica; each begins at (0, 0)
     departures: list[Message] = field(default_factory=list)  # that need a track
 
     @property
     def cards_end(self) -> float:
         """How far the right side of its cards is from its start."""
-        widths = [extent(card.shapes).right for card in self.cards]
+        widths = [extent(card).right for card in self.cards.values()]
         return GAP + max(widths) if widths else 0
 
     @property
@@ -72,8 +64,7 @@ class Column:
             return False
         if step.message or step.concerns_all:
             return False
-        taken = {card.replica for card in self.cards}
-        return taken.isdisjoint(card.replica for card in step.cards)
+        return all(card.replica not in self.cards for card in step.cards)
 
 
 Wrapping = list[list[Column]]  # the columns of each band
@@ -267,8 +258,7 @@ def _columns(steps: Sequence[Step], colours: dict[str, str]) -> list[Column]:
         column = columns[-1]
         column.steps.append(step)
         for card in step.cards:
-            shapes = _card_shapes(card, colours[card.replica])
-            column.cards.append(DrawnCard(card.replica, shapes))
+            column.cards[card.replica] = _card_shapes(card, colours[card.replica])
         column.departures += [message for message in late if message.sent == step.number]
     return columns
 
@@ -329,9 +319,9 @@ class Band:
             shapes += self._message_shapes(message)
         for column, x in zip(self._columns, self._starts):
             shapes += self._loss_shapes(column.steps[-1], x + column.width - LOSS)
-            for card in column.cards:
-                top = self._lanes[card.replica] - TITLE_HEIGHT / 2
-                shapes += moved(card.shapes, x + GAP, top)
+            for name, card in column.cards.items():
+                top = self._lanes[name] - TITLE_HEIGHT / 2
+                shapes += moved(card, x + GAP, top)
         return shapes
 
     def _place_columns(self) -> float:
@@ -351,7 +341,6 @@ class Band:
     def _place_lanes(self) -> None:
         """Find the y of lanes and tracks. The track of a message is just above the lower of its two lanes."""
         names = list(self._colours)
-        cards = [card for column in self._columns for card in column.cards]
         steps = [step for column in self._columns for step in column.steps]
         y = 0.0
         for name in names:
@@ -362,7 +351,8 @@ class Band:
             if any(step.replica == name and "up" in step.lost for step in steps):
                 y += LOSS
             self._lanes[name] = y + TITLE_HEIGHT / 2
-            heights = [extent(card.shapes).bottom for card in cards if card.replica == name]
+            cards = [column.cards[name] for column in self._columns if name in column.cards]
+            heights = [extent(card).bottom for card in cards]
             y += max(heights, default=TITLE_HEIGHT) + LANE_SPACE
 
     def _message_shapes(self, message: Message) -> Iterator[Shape]:
