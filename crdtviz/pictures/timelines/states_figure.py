@@ -91,35 +91,19 @@ class TimelineSheet:
         story = StateTimeline(traces, states)
         colours = replica_colours(story.replicas)
         columns = _columns(story.steps, colours)
-        captioned = story if captions else None
-        if aspect is None:
-            bands = _bands(_wrapped(columns, BAND_WIDTH), colours)
-            shapes = _one_below_the_other(bands, captioned)
-        else:
-            shapes = _largest_layout(columns, colours, captioned, aspect)
-        self.shapes = moved(shapes, MARGIN, MARGIN)
+        layouts = []
+        for wrapping in _wrappings(columns, aspect):
+            bands = [Band(part, colours).shapes() for part in wrapping]
+            layouts.append(_one_below_the_other(bands, story if captions else None))
+            if captions and aspect:
+                layouts.append(_with_captions_beside(bands, story))
+        if aspect:
+            layouts.sort(key=lambda layout: _needed_width(layout, aspect))
+        self.shapes = moved(layouts[0], MARGIN, MARGIN)
         area = extent(self.shapes)
         self.width = ceil(area.right) + MARGIN
         self.height = ceil(area.bottom) + MARGIN
         self.alt = story.alt_text()
-
-
-def _largest_layout(
-    columns: Sequence[Column],
-    colours: dict[str, str],
-    story: StateTimeline | None,
-    aspect: float,
-) -> list[Shape]:
-    """Return the layout that can be enlarged most in an area of a shape. If a story is given, it has captions."""
-    wrappings = list(_all_wrappings(columns))
-    stride = ceil(len(wrappings) / MOST_WRAPPINGS)
-    layouts = []
-    for wrapping in wrappings[::stride]:
-        bands = _bands(wrapping, colours)
-        layouts.append(_one_below_the_other(bands, story))
-        if story:
-            layouts.append(_with_captions_beside(bands, story))
-    return min(layouts, key=lambda layout: _needed_width(layout, aspect))
 
 
 def _needed_width(shapes: Sequence[Shape], aspect: float) -> float:
@@ -263,15 +247,20 @@ def _columns(steps: Sequence[Step], colours: dict[str, str]) -> list[Column]:
     return columns
 
 
-def _all_wrappings(columns: Sequence[Column]) -> Iterator[Wrapping]:
-    """Yield the different ways to wrap some columns, from a single band to the narrowest ones."""
+def _wrappings(columns: Sequence[Column], aspect: float | None) -> list[Wrapping]:
+    """Return the ways to wrap some columns. To fit an area, they range from a single band to the narrowest ones."""
+    if not aspect:
+        return [_wrapped(columns, BAND_WIDTH)]
+    wrappings = []
     room = inf
     widest_column = max(column.width for column in columns)
     while room >= widest_column:
         wrapping = _wrapped(columns, room)
-        yield wrapping
+        wrappings.append(wrapping)
         widths = [sum(column.width for column in band) for band in wrapping]
         room = max(widths) - 1
+    stride = ceil(len(wrappings) / MOST_WRAPPINGS)
+    return wrappings[::stride]
 
 
 def _wrapped(columns: Sequence[Column], room: float) -> Wrapping:
@@ -285,10 +274,6 @@ def _wrapped(columns: Sequence[Column], room: float) -> Wrapping:
         bands[-1].append(column)
         used += column.width
     return bands
-
-
-def _bands(wrapping: Wrapping, colours: dict[str, str]) -> list[list[Shape]]:
-    return [Band(columns, colours).shapes() for columns in wrapping]
 
 
 class Band:
