@@ -385,31 +385,21 @@ class StateTimeline:
 
     def _title(self, k: int) -> str:
         """Return the number of a step, and what happens in words. After a number, a sign would look like arithmetic."""
-        kind, *_ = self._events.schedule[k - 1]
-        if kind in ("ack", "observe", "purge"):  # the words of a merge graph are about the sender, or the result
+        event = self._events.schedule[k - 1]
+        if event[0] in ("ack", "observe", "purge"):  # the words of a merge graph are about the sender, or the result
             _, action = self._events.short(k)
         else:
             action = step_action(self._events.speaker, k)
-        title = f"{k}. {shortened(action, LONGEST_TITLE)}"
-        _, timestamp = self._times(k)
-        return title if timestamp is None else f"{title} t={timestamp}"
+        return f"{k}. {shortened(action, LONGEST_TITLE)}{self._events.stamp(event)}"
 
     def _remark(self, k: int, missed_by: str) -> str:
         """Return a note on a reset, a wrong clock or a lost delta, if the step needs one."""
-        kind, *_ = self._events.schedule[k - 1]
-        if kind == "reset" and self._events.family.rejoin:
+        event, family = self._events.schedule[k - 1], self._events.family
+        if event[0] == "reset" and family.rejoin:
             return "the simulator tells all replicas"
-        true_time, timestamp = self._times(k)
-        if timestamp != true_time:
-            return f"the true time is {true_time}"
+        if stamped(event, family) != event:
+            return f"the true time is {family.roles(event)['timestamp']}"
         return f"its delta to {missed_by} gets lost" if missed_by else ""
-
-    def _times(self, k: int) -> tuple[int | None, int | None]:
-        """Return the true time of a step, and the time on its replica's clock."""
-        family = self._events.family
-        event = self._events.schedule[k - 1]
-        true_time = family.roles(event).get("timestamp")
-        return true_time, family.roles(stamped(event, family)).get("timestamp")
 
 
 def _described(card: Card) -> Iterator[str]:
