@@ -2,13 +2,13 @@
 
 import re
 from collections.abc import Sequence
-from functools import partial
+from functools import cache, partial
 
 from ...base.words import series
 from ...runs.causes import remembered
 from ...runs.storage import extra_run
 from ...runs.trace import Trace
-from ..fields.rows import FieldHistory, Row, Table, fields_in_run
+from ..fields.rows import Row, Table, fields_in_run
 from ..replicas import Replay, field_history
 
 _EMPTY = [Row("empty", "none")]
@@ -25,40 +25,31 @@ class FieldComparison:
         self._labels = {label for history in self._histories for label in history.labels}
         class_names = "|".join(re.escape(trace.version.__name__) for trace in traces)
         self._class_name = re.compile(rf"\b({class_names})(?=\()")
+        self._fields_in_use = cache(self._find_fields_in_use)
 
-    def differences(self, k: int, name: str) -> list[Table]:
-        """Return for each version the fields of a replica whose entries or marks differ from the first version's."""
+    def differences(self, version: int, k: int, name: str) -> Table:
+        """Return the fields of a replica in a version whose entries or marks differ from the first version's."""
         first = self._histories[0].all_rows(k, name)
+        own = self._histories[version].all_rows(k, name)
+        drawn = dict(self.table(version, k, name))
         in_use = self._fields_in_use(k, name)
-        tables = []
-        for history in self._histories:
-            own = history.all_rows(k, name)
-            drawn = dict(history.table(k, name))
-            table = []
-            for field in own | first:
-                if field in in_use and own.get(field) != first.get(field):
-                    table.append((field, drawn.get(field, _ABSENT)))
-            tables.append(tuple(table))
-        return tables
+        table = []
+        for field in own | first:
+            if field in in_use and own.get(field) != first.get(field):
+                table.append((field, drawn.get(field, _ABSENT)))
+        return tuple(table)
 
-    def differing_values(self, k: int, name: str) -> list[set[str]]:
-        """Return for each version the fields of a replica that differ from the first version's, apart from marks."""
-        versions = [self._values(history, k, name) for history in self._histories]
-        first = versions[0]
-        differing = []
-        for own in versions:
-            unequal = own.items() ^ first.items()
-            differing.append({field for field, _ in unequal})
-        return differing
+    def differing_values(self, version: int, k: int, name: str) -> set[str]:
+        """Return the fields of a replica in a version that differ from the first version's, apart from marks."""
+        first = self._values(0, k, name)
+        unequal = self._values(version, k, name).items() ^ first.items()
+        return {field for field, _ in unequal}
 
-    def tables(self, k: int, name: str) -> list[Table]:
-        """Return for each version the fields of a replica after k steps, except those that are empty in all."""
+    def table(self, version: int, k: int, name: str) -> Table:
+        """Return the fields of a replica in a version after k steps, except those that are empty in all versions."""
         in_use = self._fields_in_use(k, name)
-        tables = []
-        for history in self._histories:
-            table = history.table(k, name)
-            tables.append(tuple((field, rows) for field, rows in table if field in in_use))
-        return tables
+        table = self._histories[version].table(k, name)
+        return tuple((field, rows) for field, rows in table if field in in_use)
 
     def leaves_out_fields(self, k: int, name: str) -> bool:
         """Return whether a replica has a field after k steps that is empty in all versions."""
@@ -71,10 +62,10 @@ class FieldComparison:
         Nothing is said about a version with random data, which differs even from itself.
         """
         first, *others = self._traces
-        first_fields = self._ever_defined(self._histories[0])
+        first_fields = self._ever_defined(0)
         sentences = {}
         for version, trace in enumerate(others, 1):
-            own_fields = self._ever_defined(self._histories[version])
+            own_fields = self._ever_defined(version)
             place = self._first_difference(version, first_fields & own_fields)
             if place and _is_repeatable(first) and _is_repeatable(trace):
                 start = "The" if own_fields == first_fields else "Among the fields that both have, the"
@@ -90,29 +81,29 @@ class FieldComparison:
         for k in range(len(trace) + 1):
             _, at = trace.parties(k)
             for name in sorted(trace.replicas, key=lambda replica: replica != at):
-                if differing := fields & self.differing_values(k, name)[version]:
-                    drawn = self.differences(k, name)[version]
+                if differing := fields & self.differing_values(version, k, name):
+                    drawn = self.differences(version, k, name)
                     named = [field for field, _ in drawn if field in differing]
                     return _place(k, name, named) if named else ""
         return ""
 
-    def _values(self, history: FieldHistory, k: int, name: str) -> dict[str, str]:
+    def _values(self, version: int, k: int, name: str) -> dict[str, str]:
         """Return the text of each field. A replica in a field, such as a delta, is written without its class name."""
         values = {}
         for label in self._labels:
-            if value := history.value(k, name, label):
+            if value := self._histories[version].value(k, name, label):
                 values[label] = self._class_name.sub("", value.text)
         return values
 
-    def _ever_defined(self, history: FieldHistory) -> set[str]:
+    def _ever_defined(self, version: int) -> set[str]:
         trace = self._traces[0]
         fields: set[str] = set()
         for k in range(len(trace) + 1):
             for name in trace.replicas:
-                fields.update(self._values(history, k, name))
+                fields.update(self._values(version, k, name))
         return fields
 
-    def _fields_in_use(self, k: int, name: str) -> set[str]:
+    def _find_fields_in_use(self, k: int, name: str) -> set[str]:
         versions = [history.all_rows(k, name) for history in self._histories]
         return {field for version in versions for field, rows in version.items() if rows != _EMPTY}
 

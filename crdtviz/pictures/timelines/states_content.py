@@ -369,19 +369,20 @@ class StateTimeline:
 
         If a field has the same value as in the first version, but other marks, the box is drawn whole.
         """
-        tables = comparison.tables(k, name)
-        first = _with_fields(self.versions[0].box(k, name), tables[0])
-        differing = comparison.differing_values(k, name)
-        for number, differences in enumerate(comparison.differences(k, name)):
-            box = self.versions[number].box(k, name)
-            has_same_verdict = _with_fields(box, tables[0]) == first
-            all_differ = differing[number].issuperset(dict(differences))
+        first_table = comparison.table(0, k, name)
+        first = _with_fields(self.versions[0].box(k, name), first_table)
+        for number, version in enumerate(self.versions):
+            box = version.box(k, name)
+            table = comparison.table(number, k, name)
+            differences = comparison.differences(number, k, name)
+            has_same_verdict = _with_fields(box, first_table) == first
+            all_differ = comparison.differing_values(number, k, name).issuperset(dict(differences))
             if has_same_verdict and not differences:
                 yield first
-            elif all_differ and len(differences) <= len(tables[number]):
+            elif all_differ and len(differences) <= len(table):
                 yield _with_fields(box, differences)._replace(only_differences=True)
             else:
-                yield _with_fields(box, tables[number])
+                yield _with_fields(box, table)
 
     def _title(self, k: int) -> str:
         """Return the number of a step, and what happens in words. After a number, a sign would look like arithmetic."""
