@@ -1,6 +1,6 @@
 """Lay out a timeline, and draw it with matplotlib. A player draws its own, with the files in templates/."""
 
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from functools import partial
 from itertools import accumulate, chain
 from textwrap import wrap
@@ -88,57 +88,60 @@ def _label(timeline: Timeline, k: int) -> str:
     return label + stamp
 
 
-def signs_of(step: dict[str, Any]) -> Iterator[tuple[str, list[tuple]]]:
-    """Yield the signs that a step puts on each lane: (replica, [(text, text colour, fill, edge, shape), …])."""
-    for mark in step["marks"]:
-        lane, flag = mark["lane"], mark["flag"]
-        signs: list[tuple] = []
-        if lane is step["at"]:
-            does = isolate(step["label"])
-            signs.append((does, "white", dark(lane["colour"]), "white", "round,pad=0.35,rounding_size=0.8"))
-        if flag:
-            sign = "✗" if flag == "wrong" else "\u2009!\u2009"
-            if hidden := [name for kind, name in step["whose"] if kind == "fault" == flag]:  # boxes say whose ✗ is
-                sign += isolate(", ".join(hidden))
-            signs.append((sign, "white", WRONG, "white", "round,pad=0.15,rounding_size=0.2"))
-        if letter := mark["letter"]:
-            signs.append((letter, "black", "white", lane["colour"], "circle,pad=0.2"))
-        yield lane["name"], signs
+def _steps(timeline: Timeline) -> Iterator[dict[str, Any]]:
+    """Yield each column with its "label", and its "heading": its number, and the time of its event if it has one."""
+    yield timeline.column(0) | {"heading": "0"}
+    for k, event in enumerate(timeline.schedule, 1):
+        time = timeline.family.roles(event).get("timestamp")
+        heading = f"{k}" if time is None else f"{k} (time {time})"
+        yield timeline.column(k) | {"heading": heading, "label": _label(timeline, k)}
+
+
+def signs_of(step: dict[str, Any], mark: dict) -> Iterator[tuple]:
+    """Yield the signs for one of the marks of a step: (text, text colour, fill, edge, shape)."""
+    lane, flag = mark["lane"], mark["flag"]
+    if lane is step["at"]:
+        yield isolate(step["label"]), "white", dark(lane["colour"]), "white", "round,pad=0.35,rounding_size=0.8"
+    if flag:
+        sign = "✗" if flag == "wrong" else "\u2009!\u2009"
+        if hidden := [name for kind, name in step["whose"] if kind == "fault" == flag]:  # boxes say whose ✗ is
+            sign += isolate(", ".join(hidden))
+        yield sign, "white", WRONG, "white", "round,pad=0.15,rounding_size=0.2"
+    if letter := mark["letter"]:
+        yield letter, "black", "white", lane["colour"], "circle,pad=0.2"
 
 
 def plan(
-    traces: list[Trace],
-    heads: list[str],
-    signs: dict,
+    timeline: Timeline,
+    steps: list[dict],
     boxes: list[Box],
-    *,
     lettering: Lettering,
-    losses: Collection[tuple[str, int, str]],
 ) -> tuple[list[float], dict]:
-    """Make room for every text. Return the x of the columns and the end and, by replica, the y of its lane and rows.
-
-    losses: the lost messages, as (sender, step, "up" or "down").
-    """
+    """Make room for every text. Return the x of the columns and the end and, by replica, the y of its lane and rows."""
     width = partial(_width, lettering)
-    room, rows = [width([head]) for head in heads], range(len(traces))
-    heights = {(name, row): LEADING + GAP for name in traces[0].replicas for row in rows}
+    room = [width([step["heading"]]) for step in steps]
+    heights = {name: [LEADING + GAP] * len(timeline.names) for name in timeline.lanes}
     for box in boxes:
         room[box.start] = max(room[box.start], width(box.lines) + 1.5 * GAP)
+        rows = heights[box.replica]
         for row in range(box.top, box.bottom):
             share = (len(box.lines) * LEADING + GAP) / (box.bottom - box.top)
-            heights[box.replica, row] = max(heights[box.replica, row], share)
-    for (_, k), here in signs.items():
-        room[k] = max(room[k], sum(width([text]) + 2 * GAP for text, *_ in here))
-    for _, k, _ in losses:
-        room[k] = max(room[k], 3 * GAP + width(["lost"]))
+            rows[row] = max(rows[row], share)
+    for k, step in enumerate(steps):
+        for mark in step["marks"]:
+            signs = signs_of(step, mark)
+            widths = [width([text]) + 2 * GAP for text, *_ in signs]
+            room[k] = max(room[k], sum(widths))
+        if step["lost"]:
+            room[k] = max(room[k], 3 * GAP + width(["lost"]))
     lanes, y = {}, 2 * LEADING + GAP
-    for name in traces[0].replicas:
-        extra = {way: LOSS for sender, _, way in losses if sender == name}
+    for name, lane in timeline.lanes.items():
+        extra = {way: LOSS for step in steps if step["at"] is lane for way in step["lost"]}
         y += extra.get("up", 0)
         top = y + 2 * GAP + extra.get("down", 0)
-        lanes[name] = [y, *accumulate((heights[name, row] for row in rows), initial=top)]
+        lanes[name] = [y, *accumulate(heights[name], initial=top)]
         y = lanes[name][-1] + 3 * GAP
-    left = 5 * GAP + width([*traces[0].replicas, *(trace.name for trace in traces)])
+    left = 5 * GAP + width([*timeline.lanes, *timeline.names])
     return [*accumulate((wide + 1.5 * GAP for wide in room), initial=left)], lanes
 
 
@@ -181,18 +184,13 @@ def draw(
 ) -> Axes:
     """Draw a timeline, with the `letters` of the states if there are any, and a note below it. See `figures`."""
     timeline = Timeline(traces, letters=letters)
-    heads = list(_headings(traces[0]))
-    steps = [timeline.column(k) for k in range(len(heads))]
-    for k in range(1, len(steps)):
-        steps[k]["label"] = _label(timeline, k)
-    signs = {(name, k): here for k, step in enumerate(steps) for name, here in signs_of(step)}
-    losses = [(step["at"]["name"], k, way) for k, step in enumerate(steps) for way in step["lost"]]
+    steps = list(_steps(timeline))
     boxes = list(boxes_of(traces))
     line_count = sum(len(box.lines) for box in boxes)
     if line_count > MOST_LINES:
         raise ScheduleError(f"the picture is too large for a figure ({line_count:,} lines of text); {MAKE_SMALLER}")
     lettering = Lettering()
-    x, y = plan(traces, heads, signs, boxes, lettering=lettering, losses=losses)
+    x, y = plan(timeline, steps, boxes, lettering)
 
     notes = _legend(steps, letters) if captions else []
     if note:
@@ -207,20 +205,14 @@ def draw(
     for name, lane in timeline.lanes.items():
         painter.lane(name, lane["colour"], row_names)
     for k, step in enumerate(steps):
-        painter.column(k, heads[k], step)
-    for name, k, way in losses:
-        draw_loss(painter.ax, painter.scale, painter.point(k, name), way)
+        painter.column(k, step)
+    for k, step in enumerate(steps):
+        for way in step["lost"]:
+            start = painter.point(k, step["at"])
+            draw_loss(painter.ax, painter.scale, start, way)
     lettering.warn_of_placeholders()
     note_own_artists(painter.ax)
     return painter.ax
-
-
-def _headings(trace: Trace) -> Iterator[str]:
-    """Yield the number of each column, with the time of its event if it has one."""
-    yield "0"
-    for k, event in enumerate(trace.schedule, 1):
-        time = trace.family.roles(event).get("timestamp")
-        yield f"{k}" if time is None else f"{k} (time {time})"
 
 
 def _legend(steps: list[dict], letters: Sequence) -> list[str]:
@@ -265,9 +257,9 @@ class _Painter:
         style.update(parse_math=False, usetex=False)
         self.ax.text(x, y, drawn, color=color, fontproperties=font, **style)
 
-    def point(self, k: int, name: str) -> Point:
+    def point(self, k: int, lane: dict) -> Point:
         """Return where a message leaves or reaches a lane in column k."""
-        return self.x[k] + 2, self.y[name][0]
+        return self.x[k] + 2, self.y[lane["name"]][0]
 
     def box(self, box: Box) -> None:
         """Draw what a replica shows."""
@@ -296,21 +288,22 @@ class _Painter:
             middle = (top + low) / 2
             self.write(start - 2 * GAP, middle, version, ha="right", va="center_baseline")
 
-    def column(self, k: int, heading: str, step: dict) -> None:
+    def column(self, k: int, step: dict) -> None:
         """Draw the heading of a step, its signs and its message."""
         left = self.x[k]
-        self.write(left, LEADING, heading, weight="bold", color="#555555")
-        for name, signs in signs_of(step):
-            x, y = left, self.y[name][0]
-            if not step["at"] or name != step["at"]["name"]:
+        self.write(left, LEADING, step["heading"], weight="bold", color="#555555")
+        for mark in step["marks"]:
+            lane = mark["lane"]
+            x, y = left, self.y[lane["name"]][0]
+            if lane is not step["at"]:
                 x += 1.5 * GAP  # next to the dot where an arrow starts
-            for text, ink, fill, edge, shape in signs:
+            for text, ink, fill, edge, shape in signs_of(step, mark):
                 frame = {"boxstyle": shape, "fc": fill, "ec": edge, "lw": 1.2 * self.scale}
                 style = {"color": ink, "weight": "bold", "bbox": frame}
                 self.write(x, y, text, va="center", zorder=4, **style)
                 x += _width(self._lettering, [text]) + 1.8 * GAP
         if step["source"]:
             sent = k if step["sent"] is None else step["sent"]
-            start = self.point(sent, step["source"]["name"])
-            end = self.point(k, step["at"]["name"])
+            start = self.point(sent, step["source"])
+            end = self.point(k, step["at"])
             draw_message(self.ax, self.scale, step, start, end)
