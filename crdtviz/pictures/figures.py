@@ -79,10 +79,10 @@ def timeline(
         sheet = TimelineSheet(checked, states, captions=captions, aspect=aspect_of(ax))
         return _draw_sheet(sheet, ax)
     axes = draw(checked, (), ax, captions=captions)
-    _set_alt_text(axes, alt_text(checked))
+    _finish(axes, alt_text(checked))
     if not ax:
         width = axes.bbox.width / axes.figure.dpi * SCREEN_DPI
-        vars(axes)["_repr_mimebundle_"] = lambda **_: _cell_output(axes, width, dpi=200)
+        _show_as_png(axes, width, dpi=200)
     return axes
 
 
@@ -125,7 +125,7 @@ def draw_merge_graph(
     if message := why_not_drawn(graphs):
         letters = states(traces[0]) if len(graphs) == 1 and graphs[0].exact else []
         ax = draw(traces, letters, ax, note=message, captions=captions)
-        _set_alt_text(ax, message)
+        _finish(ax, message)
         return ax
     return _draw_sheet(Sheet(graphs, step=step, captions=captions), ax)
 
@@ -133,29 +133,32 @@ def draw_merge_graph(
 def _draw_sheet(sheet: Sheet | TimelineSheet, ax: Axes | None) -> Axes:
     axes, scale = canvas(ax, sheet.width, sheet.height, PER_INCH)
     paint(axes, sheet.shapes, scale)
-    note_own_artists(axes)
-    _set_alt_text(axes, sheet.alt)
+    _finish(axes, sheet.alt)
     if not ax:
-        width = sheet.width * sheet.zoom
-        vars(axes)["_repr_mimebundle_"] = lambda **_: _cell_output(axes, width, dpi=144)
+        _show_as_png(axes, sheet.width * sheet.zoom, dpi=144)
     return axes
 
 
-def _set_alt_text(ax: Axes, alt: str) -> None:
-    """Make a text the label of an Axes. It replaces that of an earlier picture, but not one that the caller has set."""
+def _finish(ax: Axes, alt: str) -> None:
+    """Note what a picture consists of, and make its alt text the label of the Axes, unless the caller has set one."""
+    note_own_artists(ax)
     if ax.get_label() in ("", vars(ax).get("_alt_text")):
         ax.set_label(alt)
         vars(ax)["_alt_text"] = alt
 
 
-def _cell_output(ax: Axes, width: float, dpi: int) -> tuple[dict, dict]:
-    """Return a figure as a PNG that a notebook shows `width` pixels wide, with its label as alt text."""
-    figure: Any = ax.figure
-    png = notebook_png(figure, dpi)
-    alt = ax.get_label()
-    data = {"image/png": b64encode(png).decode(), "text/plain": alt}
-    metadata = {"image/png": {"width": round(width), "alt": alt}}
-    return data, metadata
+def _show_as_png(ax: Axes, width: float, dpi: int) -> None:
+    """Let a notebook show a figure as a PNG that is `width` pixels wide, with its label as alt text."""
+
+    def output(**_: object) -> tuple[dict, dict]:
+        figure: Any = ax.figure
+        png = notebook_png(figure, dpi)
+        alt = ax.get_label()
+        data = {"image/png": b64encode(png).decode(), "text/plain": alt}
+        metadata = {"image/png": {"width": round(width), "alt": alt}}
+        return data, metadata
+
+    vars(ax)["_repr_mimebundle_"] = output
 
 
 def save(picture: Axes | Figure, file: str | Path) -> None:

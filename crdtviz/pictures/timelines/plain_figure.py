@@ -12,7 +12,7 @@ from ...base.errors import ScheduleError
 from ...base.words import isolate, shown
 from ...runs.trace import Trace
 from ...types.notation import Tombstone
-from ..primitives.canvas import MAKE_SMALLER, canvas, note_own_artists
+from ..primitives.canvas import MAKE_SMALLER, canvas
 from ..primitives.colours import WRONG
 from ..primitives.lettering import Lettering
 from ..primitives.painter import dark
@@ -211,7 +211,6 @@ def draw(
             start = painter.point(k, step["at"])
             draw_loss(painter.ax, painter.scale, start, way)
     lettering.warn_of_placeholders()
-    note_own_artists(painter.ax)
     return painter.ax
 
 
