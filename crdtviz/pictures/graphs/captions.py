@@ -184,17 +184,19 @@ def step_caption(graph: StateGraph, k: int) -> Caption:
     caption = _caption(graph, k, True)._replace(result=_next_symptom(trace, k))
     if caption.step == k:
         return caption
-    said = course(graph, k)
+    said, status = course(graph, k), caption.status
     for later in range(k, len(trace) + 1):
         diagnosis = diagnose(trace, later, True)
         if step := diagnosis.first_fault:
             said += f" The fault is in step {step}: {diagnosis.faults[step]}."
-            return Caption("bad" if trace.wrong(k) else "soon", caption.result, 0, said.strip())
+            status = "bad" if trace.wrong(k) else "soon"
+            break
         if diagnosis.wrong:
             cause = WRONG_VIEW if diagnosis.blames_view else "it is not known which step is at fault"
             said += f" {capitalized(cause)}."
-            return Caption("bad", caption.result, 0, said.strip())
-    return Caption(caption.status, caption.result, 0, said)
+            status = "bad"
+            break
+    return Caption(status, caption.result, 0, said.strip())
 
 
 def _next_symptom(trace: Trace, k: int) -> str:
