@@ -18,7 +18,7 @@ from ..shared.solved import solved
 from .reasons import crash, endless
 from .remove_check import check_remove
 from .repair_check import REPAIRS, check_repair
-from .report import Report
+from .report import Checked, Report
 
 
 class Check(NamedTuple):
@@ -121,7 +121,7 @@ def _is_missing_name(error: BaseException, check: Check) -> bool:
     return isinstance(error, KeyError) and error.args in missing
 
 
-class Exercise:
+class Exercise(Checked):
     """Check a learner's answer to a small exercise, and explain the first mistake.
 
     name: "numbers" or "covers" from lesson 03; or "one-pair", "one-vector" or "remove" for problem 2 of lesson 01, 03
@@ -145,8 +145,6 @@ class Exercise:
             self.report = check_repair(REPAIRS[name], answer)
         else:
             self.report = check_remove(answer, seconds)
-        self.solved = self.report.solved
-        self.reason = self.report.reason
         self.mark = solved(name, now=self.solved)
 
     def _run_checks(self, name: str, answer: Any, seconds: float) -> Report:
@@ -199,9 +197,3 @@ class Exercise:
             f"{call} returned {short(got)}, which is of type {type(got).__name__}.",
             f"Return True or False{quotes}.",
         ]
-
-    def __repr__(self) -> str:
-        return f"{self.report.title}. {self.reason}"
-
-    def _repr_mimebundle_(self, **_: Any) -> dict[str, str]:
-        return self.report.bundle(self.mark)

@@ -61,9 +61,29 @@ class Report:
         page = render(template, ["page", "report"], report=self, hints=hints, prose=prose)
         return Markup(page)
 
-    def bundle(self, mark: Markup) -> dict[str, str]:
-        """Return what a notebook shows, given the mark of the exercise."""
-        forms: dict[str, str] = {"text/html": self.html() + mark, "text/plain": str(self)}
+
+class Checked:
+    """An answer that has been checked. A notebook shows its `report`, with the `mark` of its exercise."""
+
+    report: Report
+    mark = Markup("")
+
+    @property
+    def solved(self) -> bool:
+        """Whether all tests and searches passed."""
+        return self.report.solved
+
+    @property
+    def reason(self) -> str:
+        """Why the exercise is solved or not, in one sentence."""
+        return str(self.report.reason)
+
+    def __repr__(self) -> str:
+        return f"{self.report.title}. {self.reason}"
+
+    def _repr_mimebundle_(self, **_: object) -> dict[str, str]:
+        page = self.report.html() + self.mark
+        forms: dict[str, str] = {"text/html": page, "text/plain": str(self.report)}
         for form, text in forms.items():
             # A rule can return half of a surrogate pair, which UTF-8 cannot encode.
             forms[form] = text.encode(errors="backslashreplace").decode()

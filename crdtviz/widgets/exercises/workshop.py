@@ -6,8 +6,6 @@ from contextlib import contextmanager, suppress
 from time import monotonic
 from typing import Any
 
-from markupsafe import Markup
-
 from ...base.errors import ScheduleError
 from ...base.messages import combined, kinds, message_of, without_kinds
 from ...base.words import short
@@ -34,7 +32,7 @@ from ..shared.solved import solved
 from . import reasons
 from .findings import report_pass, report_stop, report_unfinished, report_violation
 from .hints import LOOP_HINTS, hints
-from .report import TRIED, Report
+from .report import TRIED, Checked, Report
 from .stories import opening_story
 from .symptoms import error_in, faults, misfit, missing_self, other_method, returned, source_of, unusual
 from .variables import noting_variables, values_at
@@ -74,7 +72,7 @@ def elsewhere(rule: Callable) -> bool:
     return bool(cell) and named and not re.search(rf"(def|class) {name}\b", cell)
 
 
-class Workshop:
+class Workshop(Checked):
     """Test a rule or a whole class: with the published cases first, then with a search for a counterexample.
 
     family: the name of a data type, such as "or_set"; or a Family of your own, which has no published cases.
@@ -110,7 +108,6 @@ class Workshop:
         seconds: float = EXERCISE_SECONDS,
     ):
         self.family = family
-        self.mark = Markup("")
         self.score: list[str] = []  # a sentence on how many tests pass, if there are any
         self.hints: list[str] = []
         self.answered: Any = None  # what the rule returned last
@@ -136,9 +133,7 @@ class Workshop:
             family = find(self.family)
             if not callable(rule):
                 self.refuse(f"Pass the function itself, as in Workshop({self.family!r}, {family.rule}).")
-            elif problem := other_method(family, rule):
-                self.refuse(problem)
-            elif problem := missing_self(family, rule):
+            elif problem := other_method(family, rule) or missing_self(family, rule):
                 self.refuse(problem)
             elif not isinstance(rule, type) and (problem := misfit(family, rule)):
                 self.refuse(problem)
@@ -176,16 +171,6 @@ class Workshop:
         """Report why the code cannot be tested."""
         reason, *advice = reasons.sentences(message)
         self.report = Report(reason=reason, remarks=advice)
-
-    @property
-    def solved(self) -> bool:
-        """Whether all tests and searches passed."""
-        return self.report.solved
-
-    @property
-    def reason(self) -> str:
-        """Why the exercise is solved or not, in one sentence."""
-        return str(self.report.reason)
 
     @property
     def name(self) -> str:
@@ -358,9 +343,3 @@ class Workshop:
             values=values_at(error_in(family, version, found)),
             code=source_of(getattr(version, family.rule, None)),
         )
-
-    def __repr__(self) -> str:
-        return f"{self.report.title}. {self.reason}"
-
-    def _repr_mimebundle_(self, **_: Any) -> dict[str, str]:
-        return self.report.bundle(self.mark)
