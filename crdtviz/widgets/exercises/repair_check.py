@@ -1,20 +1,21 @@
 """Check an answer to problem 2(b) of lesson 01 or 03: a class that shows the right views, and stores little.
 
-A class may store its data in any form. To measure it, we write a replica as text, and count the words and numbers.
+A class may store its data in any form. To measure it, we write a replica as text after two runs that have different
+timestamps, counters or values, and count the words and numbers that differ. Names and constants thus cost nothing.
 """
 
 import re
 from collections import Counter
 from collections.abc import Callable, Sequence
-from functools import partial
-from itertools import product
+from itertools import islice, product
 from typing import NamedTuple
 
-from ...base.words import series
 from ...pictures.fields.values import written
 from ...runs.trace import Trace
 from ...schedules.events import Event
-from ...search.shrink import endless
+from ...schedules.writing import plot
+from ...search.random_runs import random_schedules
+from ...types import find
 from ...user_code.guard import guarded, users_call
 from ...user_code.limits import EXERCISE_SECONDS
 from ...user_code.tracebacks import describe
@@ -22,9 +23,17 @@ from .reasons import crash
 from .report import Report
 from .workshop import Workshop
 
-_ITEMS = [f"item{number}" for number in range(20)]
-_WRITERS = [f"writer{number}" for number in range(24)]
+_Update = tuple[int, str, str]  # its time, its kind and its writer
+
+_ITEMS = [f"item{number}" for number in range(8)]
+_WRITERS = [f"writer{number}" for number in range(12)]
+_SPARE = 5  # words for a clock, a counter or the like; too few to hide one for each item or writer
+_PER_VALUE = 4  # words for a value and the number of its tag, each of which may also be a key
 _LEVELS = 20  # of nested data
+_EXAMPLE = """
+write mia Park; write noah Beach; noah -> mia; mia -> noah
+write mia Lake; write noah Zoo; noah -> mia
+"""
 _UNCHANGED = "This class still has the fault that part (a) asks you to find. Repair it, and run the cell again."
 _TOO_MUCH = "Your class shows the right results, but it stores too much."
 
@@ -35,6 +44,7 @@ class Repair(NamedTuple):
     fault, faulty_views: the answer to part (a), and what that design shows after it.
     requirement: what a repair may store, as the end of a sentence.
     excess: returns the evidence that a class stores more than that, or an empty list.
+    ruled_out: what `excess` looks for, as the end of a sentence.
     """
 
     family: str
@@ -44,6 +54,7 @@ class Repair(NamedTuple):
     faulty_views: list[list[str]]
     requirement: str
     excess: Callable[[type], list[str]]
+    ruled_out: str
 
 
 class _Unmarked(Workshop):
@@ -67,7 +78,7 @@ def check_repair(problem: Repair, design: type) -> Report:
     if result.value:
         allowed = f"The problem allows only {problem.requirement}."
         return Report(reason=_TOO_MUCH, remarks=[allowed, *result.value])
-    report.remarks.insert(0, f"Your class also stores only {problem.requirement}.")
+    report.remarks.insert(0, f"The tests of what your class stores found {problem.ruled_out}.")
     return report
 
 
@@ -75,91 +86,92 @@ def _views_after_fault(problem: Repair, design: type) -> list[list]:
     return Trace(problem.family, design, problem.fault).views(-1)
 
 
-def _stored(
-    family: str,
-    design: type,
-    schedule: Sequence[Event],
-    replicas: Sequence[str],
-) -> str:
-    """Return what the first replica stores after a schedule, as text."""
-    trace = Trace(family, design, schedule, replicas)
-    replica = trace.worlds[-1][replicas[0]]
-    return written(replica, levels=_LEVELS).text
+def _stored(trace: Trace, step: int = -1) -> str:
+    """Return what the replica that takes a step stores afterwards, as text."""
+    _source, name = trace.parties(step)
+    return written(trace.worlds[step][name], levels=_LEVELS).text
 
 
-def _words(text: str) -> Counter[str]:
-    return Counter(re.findall(r"\w+", text))
+def _surplus(text: str, other: str) -> int:
+    """Return how many words and numbers of a text the other one lacks."""
+    words = Counter(re.findall(r"\w+", text))
+    words -= Counter(re.findall(r"\w+", other))
+    return words.total()
 
 
 # Lesson 01
 
 
-def _older_updates(design: type) -> list[str]:
-    """Return the evidence that a replica keeps something of an update that a later one has replaced."""
-    for older, later, writer in product(["add", "rem"], ["rem", "add"], ["ana", "ben"]):
-        both, alone = _with_and_without(design, older, later, writer, _ITEMS)
-        surplus = _words(both) - _words(alone)
-        if surplus.total() >= len(_ITEMS):  # less than one word for each item may be a clock, or the like
-            both, alone = _with_and_without(design, older, later, writer, ["tea"])
-            calls = [f'`{writer}.{older}("tea", 10)`', f'`ana.{later}("tea", 20)`']
-            if writer == "ben":
-                calls.append("`ana.merge(ben)`")
-            return [
-                f"After {series(calls)}, Ana stores `{both}`.",
-                f"Without the first call, she stores `{alone}`. The older update should leave nothing behind.",
-            ]
+def _more_than_pairs(design: type) -> list[str]:
+    """Return the evidence that a replica stores more for an item than one timestamp and the kind of its update.
+
+    Ana receives each sequence of up to three updates, which includes ties, repeats and late arrivals. Except for one
+    timestamp for each item, she should then store the same as after some single update at another time.
+    """
+    kinds, writers = ["rem", "add"], ["ana", "ben"]
+    runs = [_run_updates(design, [update]) for update in product([5], kinds, writers)]
+    singles = [_stored(run) for run in runs]
+    updates = list(product([20, 10], kinds, writers))
+    for length in (1, 2, 3):
+        for history in product(updates, repeat=length):
+            stored = _stored(_run_updates(design, history))
+            surplus = min(_surplus(stored, single) for single in singles)
+            if surplus > len(_ITEMS) + _SPARE:
+                example = _run_updates(design, history, ["tea"])
+                return [f"Ana stores `{_stored(example)}` after these steps: {plot(example.schedule)}."]
     return []
 
 
-def _with_and_without(
+def _run_updates(
     design: type,
-    older: str,
-    later: str,
-    writer: str,
-    items: Sequence[str],
-) -> list[str]:
-    """Return what Ana stores once she has two updates of each item, and what she stores without the older ones."""
-    first: list[Event] = [(older, writer, item, 10) for item in items]
-    rest: list[Event] = [(later, "ana", item, 20) for item in items]
-    if writer == "ben":
-        rest.append(("merge", "ben", "ana"))
-    stored = partial(_stored, "lww_element_set", design, replicas=["ana", "ben"])
-    return [stored(first + rest), stored(rest)]
+    history: Sequence[_Update],
+    items: Sequence[str] = _ITEMS,
+) -> Trace:
+    """Make the same updates of each item. Ana merges after those of Ben."""
+    schedule: list[Event] = []
+    for time, kind, writer in history:
+        schedule += [(kind, writer, item, time) for item in items]
+        if writer == "ben":
+            schedule.append(("merge", "ben", "ana"))
+    return Trace("lww_element_set", design, schedule)
 
 
 # Lesson 03
 
 
-def _after_rounds(design: type, writers: Sequence[str], rounds: int) -> str:
-    """Return what a replica stores after some rounds, in each of which all write concurrently and then exchange."""
-    first, *others = writers
-    schedule: list[Event] = []
-    titles = endless(["Park", "Beach", "Lake", "Zoo"])
-    for _ in range(rounds):
-        schedule += [("write", name, next(titles)) for name in writers]
-        schedule += [("merge", name, first) for name in others]
-        schedule += [("merge", first, name) for name in others]
-    return _stored("mv_register", design, schedule, writers)
-
-
 def _more_than_tags(design: type) -> list[str]:
-    """Return the evidence that a state grows with the number of writes, or with writers times values."""
+    """Return the evidence that a replica stores more than one number for each writer, and its values with their tags.
 
-    def size(writers: Sequence[str], rounds: int) -> int:
-        return _words(_after_rounds(design, writers, rounds)).total()
+    The same random steps follow two beginnings, which leave different numbers in every entry of a vector.
+    """
+    early = _random_run(design, writes=1, title="Park")
+    late = _random_run(design, writes=20, title="Beach")
+    for step in range(-len(early), 0):
+        _source, name = late.parties(step)
+        values = len(late.view(step, name))
+        surplus = _surplus(_stored(late, step), _stored(early, step))
+        if surplus > len(_WRITERS) + _PER_VALUE * values + _SPARE:
+            example = Trace("mv_register", design, _EXAMPLE)
+            return [
+                "Look for a second vector, for a value that stores something about other writers, "
+                "and for anything that a replaced value leaves behind.",
+                f"After two rounds of concurrent writes by Mia and Noah, Mia stores `{_stored(example)}`.",
+            ]
+    return []
 
-    two = ["mia", "noah"]
-    if size(two, 40) - size(two, 20) >= 20:
-        growth = "Your class stores more after each write, although the old values are replaced."
-    elif size(_WRITERS, 2) > 3 * size(_WRITERS[:12], 2):
-        growth = (
-            "With twice as many concurrent writers, a replica should store about twice as much. Yours stores more "
-            "than three times as much. Check whether each value stores something about every writer."
-        )
-    else:
-        return []
-    example = _after_rounds(design, two, 2)
-    return [growth, f"After two rounds of concurrent writes by Mia and Noah, Mia stores `{example}`."]
+
+def _random_run(design: type, writes: int, title: str) -> Trace:
+    """Let each writer make some `writes` and hear of all others, and then take random steps."""
+    titles = [f"{title}{number}" for number in range(20)]
+    first, *others = _WRITERS
+    schedule: list[Event] = []
+    for value in titles[:writes]:
+        schedule += [("write", name, value) for name in _WRITERS]
+    schedule += [("merge", name, first) for name in others]
+    schedule += [("merge", first, name) for name in others]
+    for steps in islice(random_schedules(find("mv_register"), _WRITERS, titles), 5):
+        schedule += steps
+    return Trace("mv_register", design, schedule, _WRITERS)
 
 
 REPAIRS = {
@@ -170,7 +182,8 @@ REPAIRS = {
         fault="add ana tea 1; ana -> ben; add ana tea 2; rem ben tea 2; ana -> ben; ben -> ana",
         faulty_views=[["tea"], []],
         requirement="one pair for each item",
-        excess=_older_updates,
+        excess=_more_than_pairs,
+        ruled_out="no second timestamp for an item, and nothing left of a replaced update",
     ),
     "one-vector": Repair(
         family="mv_register",
@@ -180,5 +193,6 @@ REPAIRS = {
         faulty_views=[["Pool"], ["Beach", "Park", "Pool"]],
         requirement="a single vector and the values with their tags",
         excess=_more_than_tags,
+        ruled_out="no second vector, and no growth with the number of writes",
     ),
 }
