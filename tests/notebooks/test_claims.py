@@ -351,6 +351,14 @@ def test_03_a_vector_covers_exactly_the_writes_that_had_reached_its_writer():
             assert covers(vectors[other], vectors[one]) == (one in known)
 
 
+def test_03_with_whole_states_a_writer_knows_the_entire_chain():
+    for schedule in islice(random_schedules(FAMILIES["mv_register"], "abc", "xy"), 20):
+        trace = Trace("mv_register", "fixed", schedule, [*"abc"])
+        known = {write: trace.received[k][write[0]] for write, k in trace.update_steps.items()}
+        for writes in known.values():
+            assert all(known[earlier] <= writes for earlier in writes)
+
+
 def test_03_without_mias_entry_her_replaced_title_returns():
     world = Trace("mv_register", "fixed", "write mia Park; mia -> noah; write noah Garden").worlds[-1]
     noah = deepcopy(world["noah"])
