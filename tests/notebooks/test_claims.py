@@ -623,6 +623,16 @@ def test_05_with_numbered_messages_tom_stays_out_but_a_lost_one_blocks_the_purge
     assert (not door.tombstones) == purges
 
 
+def test_05_a_late_state_without_the_remove_is_harmless_if_it_never_listed_tom():
+    schedule = """
+    add laptop eva; add door tom; rem door tom; door -> laptop; ack laptop door; purge door
+    laptop -> door from step 1
+    """
+    door = Trace("tombstone_gc", "fixed", schedule).worlds[-1]["door"]
+    assert not door.tombstones
+    assert door.view() == ["eva"]
+
+
 def test_05_each_replica_decides_alone_when_to_purge():
     schedule = "add door tom; rem door tom; door -> laptop; ack laptop door; purge laptop; purge door"
     trace = Trace("tombstone_gc", "fixed", schedule)
