@@ -127,14 +127,23 @@ class Space:
         """Return the clearest spot on a line that hides nothing, if there is one."""
         own = [*pairwise(line)]
         arrow = Arrow(tuple(line), "")
-        nearby = list(self._within(area.width + HEAD, extent([arrow])))
-        solid = [other for other in nearby if not other.line]
+        nearby = self._within(area.width + HEAD, extent([arrow]))
         others = [other.line for other in nearby if other.line and other.line not in own]
-        free = [spot for spot in _spots_on(line, area) if not _touches(spot, solid)]
+        free = [spot for spot in _spots_on(line, area) if not self._touches(spot)]
         for spot in sorted(free, key=lambda spot: _ambiguity(spot, own, others)):
             if _gap(spot, own) == 0 or self._is_nearest(line, spot):
                 return spot
         return None
+
+    def _touches(self, spot: Rect) -> bool:
+        """Return whether a spot touches anything but a line or a margin."""
+        left, right = spot.x - 1, spot.right + 1
+        for other in self._within(1, spot):
+            if other.line:
+                continue
+            if other.left + other.margin < right and left < other.right - other.margin:
+                return True
+        return False
 
     def _has_clear_number(self, line: Points, label: Rect) -> bool:
         """Return whether the number in the top left corner of a label is next to no arrow other than `line`."""
@@ -254,17 +263,6 @@ def _spots_on(line: Points, area: Rect) -> Iterator[Rect]:
     offsets += [(-aside, height / 2), (width + aside, height / 2)]
     for (left, top), (x, y) in product(offsets, points):
         yield Rect(x - left, y - top, width, height, "ground", radius=3)
-
-
-def _touches(spot: Rect, solid: Iterable[Obstacle]) -> bool:
-    """Return whether a spot touches any of some rectangles, without their margins."""
-    left, right = spot.x - 1, spot.right + 1
-    top, bottom = spot.y - 1, spot.bottom + 1
-    for other in solid:
-        is_level = other.top < bottom and top < other.bottom
-        if is_level and other.left + other.margin < right and left < other.right - other.margin:
-            return True
-    return False
 
 
 def is_nearest_box(own: Rect, label: Rect, others: Iterable[Rect]) -> bool:
