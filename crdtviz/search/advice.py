@@ -304,16 +304,11 @@ def same_identity(family: Family, version: type, replicas: Sequence[str]) -> boo
     after_updates = changes(family, version, case)[2:]
     if after_updates != [[], [], [first]]:
         return False
-    return _store_the_same(family, version, Case([update, same_update], replicas))
-
-
-def _store_the_same(family: Family, version: type, case: Case) -> bool:
-    """Return whether the first two replicas store the same data after a case, apart from a field with their name."""
-    network = Network(family, new_world(version, case.replicas))
-    for event in case.schedule:
-        network.play(event)
-    frozen = set()
-    for name in case.replicas[:2]:
+    network = Network(family, new_world(version, replicas))
+    network.play(update)
+    network.play(same_update)
+    frozen = set()  # what the two store, apart from a field with their name
+    for name in replicas[:2]:
         replica = network.world[name]
         for field, value in fields_of(replica).items():
             if isinstance(value, str) and value == name:
