@@ -39,7 +39,7 @@ def as_text(content: bytes) -> bytes:
     """Return the text of a notebook. A damaged one, such as one with a merge conflict, is returned as it is."""
     try:
         return "\n".join(_parts(json.loads(content))).encode()
-    except ValueError, KeyError, TypeError:
+    except (ValueError, KeyError, TypeError):
         return content
 
 
