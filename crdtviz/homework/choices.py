@@ -44,7 +44,7 @@ def mark(
         files = Files(submission.uploads, folder / "files")  # a copy, because students' code may write there
         programs = ranked(files, family, wanted)
         if not programs:
-            return without_program(submission, files, tests)
+            return without_program(submission, files)
 
         def test(file: Path, candidate: int) -> Result:
             job = {"family": family, "class": wanted, "tests": tests, "seconds": seconds}
@@ -66,7 +66,7 @@ def mark(
     if not result.get("unmarked"):
         chosen = f"{result['class']} in {place} ({result['defined_at']})"
         if doubts and total(result) == 0:
-            result = not_marked(tests, f"{chosen} earns no points, but may not be the real work.")
+            result = not_marked(f"{chosen} earns no points, but may not be the real work.")
         elif rivals:
             doubts.insert(0, f"{chosen} counts.")
         elif result["empty"]:
@@ -186,12 +186,12 @@ def _outcome(name: str, result: Result) -> str:
     return f"{name} would earn {amount(total(result), 'point')}."
 
 
-def without_program(submission: Submission, files: Files, tests: Sequence[Test]) -> Result:
+def without_program(submission: Submission, files: Files) -> Result:
     """Return the result for a submission without a Python file or a notebook."""
     only = f", only {some([file.name for file in files.places])}" if files.places else ""
     reason = " ".join(unreadable(files)) or f"there is no .py file and no notebook{only}."
     first = submission.uploads[0]
-    return not_marked(tests, reason) | {"file": first.place, "upload": first.path, "unused": unused_files(files, ())}
+    return not_marked(reason) | {"file": first.place, "upload": first.path, "unused": unused_files(files, ())}
 
 
 def unreadable(files: Files) -> list[str]:

@@ -15,8 +15,8 @@ from typing import Any
 from ..base.errors import ScheduleError
 from ..base.words import series
 from ..user_code.limits import MARKING_SECONDS
-from . import scale
 from .sandbox import PACKAGE, REMEDY, Sandbox
+from .scale import not_marked, too_slow
 from .verification import verified
 
 SECONDS = 600  # for one process, also on a busy machine; usually it takes a few
@@ -50,7 +50,7 @@ def mark_file(
         with suppress(ValueError):  # the process ended before it had written all of its result
             return verified(json.loads(_written(folder / "result.json")), job["family"], job["tests"])
         if monotonic() >= deadline:  # what was running at that moment is not to blame
-            return scale.too_slow(job["tests"], "testing")
+            return too_slow("testing")
         what, trace = _written(folder / "running"), _written(folder / "trace")
         if sandbox and not what and (errors := _written(folder / "errors")):
             raise ScheduleError(f"Python does not work in the sandbox ({errors.splitlines()[-1]}); {REMEDY}")
@@ -60,7 +60,7 @@ def mark_file(
             break
         else:
             ended[what] = _ending(folder, what, trace)
-    return scale.not_marked(job["tests"], series([*ended.values()] or ["the run was stopped"]))
+    return not_marked(series([*ended.values()] or ["the run was stopped"]))
 
 
 def _environment(folder: Path, sandbox: Sandbox | None) -> dict[str, str]:

@@ -72,12 +72,13 @@ def make_folder(out: Path) -> None:
 
 def write_table(out: Path, rows: Sequence[dict[str, Any]], tests: Sequence[Test]) -> None:
     """Write marks.csv. What could not be marked has empty cells in place of points."""
-    lines: list = [["submission", "total", *shares(tests), "page", "remark", "id", "name", "status"]]
+    columns = ["total", *shares(tests)]
+    lines: list = [["submission", *columns, "page", "remark", "id", "name", "status"]]
     for row in rows:
         remark = _remark(row)
         numbers, status = [total(row), *row["parts"].values()], "marked"
         if row.get("unmarked"):
-            numbers, status = [""] * len(numbers), "not marked"
+            numbers, status = [""] * len(columns), "not marked"
         words = [text(cell, "'") for cell in (remark, row.get("id", ""), row.get("name", ""))]
         lines.append([text(row["file"], "./"), *numbers, text(row["page"], "./"), *words, status])
     write_csv(out / "marks.csv", lines)

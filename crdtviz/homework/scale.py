@@ -58,11 +58,11 @@ def total(result: dict[str, Any]) -> int:
     return int(sum(result["parts"].values()))
 
 
-def not_marked(tests: Sequence[Test], reason: str) -> dict[str, Any]:
-    """Return the result for a submission that could not be tested. Its points are never shown."""
-    return {"parts": points(tests, {}), "remarks": [f"Not marked: {reason}"], "unmarked": reason}
+def not_marked(reason: str) -> dict[str, Any]:
+    """Return the result for a submission that could not be tested."""
+    return {"parts": {}, "remarks": [f"Not marked: {reason}"], "unmarked": reason}
 
 
-def too_slow(tests: Sequence[Test], what: str) -> dict[str, Any]:
+def too_slow(what: str) -> dict[str, Any]:
     """Return the result for a submission whose tests, or search, did not end in time."""
-    return not_marked(tests, f"{what} took too long; the option --seconds raises the limit") | {"slow": True}
+    return not_marked(f"{what} took too long; the option --seconds raises the limit") | {"slow": True}

@@ -75,21 +75,20 @@ def mark(job: dict[str, Any], guard: Guard) -> dict[str, Any]:
 
     The job's "candidate" says which class: 0 for the one that counts, and from 1 on, one of the "other_classes".
     """
-    tests = [Test(*test) for test in job["tests"]]
     file, definitions = Path(job["file"]), Definitions()
     names, error, is_their_error = run(file, guard, definitions)
     try:
         candidates = definitions.candidates(job["family"], job["class"])
     except ScheduleError as none:
-        return not_marked(tests, error or str(none))
+        return not_marked(error or str(none))
     name, version, place = candidates[job["candidate"]]
     names[name] = version  # its methods may use this name, which a later class may have taken
     empty = is_empty(version, job["family"])
     if empty and not is_outline(file, job["family"]):
         cause = error or "they are not in a class at the top level of the file"
-        return not_marked(tests, f"{name} is still empty, and the other methods could not be run: {cause}")
+        return not_marked(f"{name} is still empty, and the other methods could not be run: {cause}")
 
-    result = _mark_class(job, tests, version, guard, empty=empty)
+    result = _mark_class(job, version, guard, empty=empty)
     result["empty"] = empty
     result["defined_at"] = place
     modules = [sys.modules.get(base.__module__) for base in version.__mro__]
@@ -99,7 +98,7 @@ def mark(job: dict[str, Any], guard: Guard) -> dict[str, Any]:
     if total(result) == 100:  # no other definition can have cost points
         failed = {name: failed[name]} if name in failed else {}
     elif name in failed:
-        return not_marked(tests, f"the last definition of {name} could not be run: {failed[name]}")
+        return not_marked(f"the last definition of {name} could not be run: {failed[name]}")
     result["doubts"] = [f"The last definition of {each} could not be run: {why}." for each, why in failed.items()]
     if total(result) and guard.has_run_our_type():
         result["doubts"].append(f"{name} inherits from a data type of crdtviz, or calls its methods.")
@@ -123,25 +122,19 @@ def _lacks(version: type, family: str) -> list[str]:
     return [f"{version.__name__} lacks {series(missing)}. Look for another name or other arguments."]
 
 
-def _mark_class(
-    job: dict[str, Any],
-    tests: Sequence[Test],
-    version: type,
-    guard: Guard,
-    *,
-    empty: bool,
-) -> dict[str, Any]:
+def _mark_class(job: dict[str, Any], version: type, guard: Guard, *, empty: bool) -> dict[str, Any]:
     """Test a class, and return its result. The `empty` outline gets 0 points even if it only raises errors."""
     family = find(job["family"])
+    tests = [Test(*test) for test in job["tests"]]
     seconds = job["seconds"]
     if family.for_version(family.version(version)) is not family:
-        return not_marked(tests, f"{version.__name__} is operation-based, but this task needs a class with merge")
+        return not_marked(f"{version.__name__} is operation-based, but this task needs a class with merge")
     guard.limit(version, ["__init__", "apply", *calls(family)], family.display)
     earned, views, failed = take(tests, family, version, guard, seconds=seconds)
     if failed and guard.needed:
-        return not_marked(tests, guard.needed)
+        return not_marked(guard.needed)
     if len(earned) + len(failed) < len(tests):
-        return too_slow(tests, "testing")
+        return too_slow("testing")
     if guard.errors > len(tests) / 2 and not guard.doubt:
         guard.doubt = "An error stops most tests, so the points say little about the rest of the class."
     guard.copies = False  # from here on, the class runs as it does for the student
@@ -152,15 +145,15 @@ def _mark_class(
         examples, hint, right = explain(family, version, wrong, guard.renew, seconds=seconds)
     except UnfinishedSearch as unfinished:
         (limit,) = unfinished.args
-        return too_slow(tests, "the search") if "slow" in messages.kinds(limit) else not_marked(tests, limit)
+        return too_slow("the search") if "slow" in messages.kinds(limit) else not_marked(limit)
     if not right and guard.needed:
-        return not_marked(tests, guard.needed)
+        return not_marked(guard.needed)
     guard.counts = True
     parts, remarks = points(tests, earned, right), []
     if not any(parts.values()) and not empty:
         guard.renew()
         if reason := _why_untested(family, version):
-            return not_marked(tests, f"{version.__name__} could not be tested: {reason}")
+            return not_marked(f"{version.__name__} could not be tested: {reason}")
     guard.within(60)
     why, percent = "", 50
     if family.bounded:

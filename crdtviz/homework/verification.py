@@ -40,7 +40,7 @@ def verified(result: dict[str, Any], family: str, tests: Sequence[Test]) -> dict
             passed[number] = 1
     parts = points(tests, passed, right=len(passed) == len(tests))
     for part, earned in parts.items():
-        reported = result["parts"].get(part)
+        reported = result["parts"].get(part, 0)
         if reported in range(earned + 1):
             parts[part] = int(reported)
         else:
