@@ -6,7 +6,7 @@ from dataclasses import dataclass, field
 from markupsafe import Markup
 
 from ...base.words import isolate
-from ...pictures.player.pages import PAGES, marked_up, render
+from ...pictures.player.pages import marked_up, render
 from ...records.failed_tests import FailedTest
 from .hints import folded
 
@@ -56,9 +56,8 @@ class Report:
 
     def html(self) -> Markup:
         """Return the report as HTML, with its style."""
-        template = PAGES.get_template("report.html")
         hints = folded(self.hints)
-        page = render(template, ["page", "report"], report=self, hints=hints, prose=prose)
+        page = render("report.html", ["page", "report"], report=self, hints=hints, prose=prose)
         return Markup(page)
 
 
