@@ -163,9 +163,13 @@ class Workshop(Checked):
             with watching:
                 self.judge(version)
         except Stuck as interrupt:
-            self._report_loop(version, interrupt)
+            loop = EndlessLoop((), 0, (), STUCK, line=loop_line(interrupt))
+            self.report = Report()
+            self._report_mistake(version, loop.at(origin_of(interrupt) or Case()))
         else:
             keep_counterexample(family, rule, self._case)
+        self._report_hints()
+        self.mark = solved(self.exercise(version), now=self.solved)
 
     def refuse(self, message: str) -> None:
         """Report why the code cannot be tested."""
@@ -206,20 +210,19 @@ class Workshop(Checked):
                 failing.append((case, result))
         self.report_tests(len(cases), failing)
         found = self.search(version)
-        if found.law == "simultaneous":
-            self._report_same_time(version, found)
+        if found.outcome is Outcome.PASSED:
+            report_pass(self.report, self.family, version, found, len(cases))
         elif found.outcome is Outcome.UNFINISHED:
             report_unfinished(self.report, found, self._seconds)
+        elif found.law == "simultaneous":
+            self._report_same_time(version, found)
         else:
-            self._report_search(version, found, len(cases))
+            self._report_mistake(version, found)
         if found.schedule is not None and cases and not failing:
             self.report.missed = f"All {len(cases)} tests pass, but they miss this mistake."
         errors = [result.error for _, result in failing if result.outcome is Outcome.ERROR]
         if errors and found.outcome is not Outcome.ERROR:
-            self.report_crashed_test(describe(errors[0]))
-            self._report_values(errors[0])
-        self._report_hints()
-        self.mark = solved(self.exercise(version), now=self.solved)
+            self.report_crashed_test(errors[0])
 
     def _report_hints(self) -> None:
         """Report the hints. One that only explains a mistake in Python is not folded, but comes first."""
@@ -231,33 +234,27 @@ class Workshop(Checked):
             report.remarks.insert(0, report.reason)
             report.reason, *report.hints = self.hints
 
-    def _report_search(self, version: type, found: Found, tests: int) -> None:
-        """Report the result of the search, and choose the hints."""
+    def _report_mistake(self, version: type, found: Found) -> None:
+        """Report a counterexample, an error or an endless loop, and choose the hints."""
         family = find(self.family)
-        if found.schedule is not None:
-            self._case = found.case
+        self._case = found.case
+        values = values_at(error_in(family, version, found))
         if found.outcome is Outcome.ENDLESS_LOOP:
             self.hints = list(LOOP_HINTS)
-        elif found.schedule is not None and family.knows(version):
-            self.hints = self.hints_for(version, found)
-        if found.outcome is Outcome.PASSED:
-            report_pass(self.report, self.family, version, found, tests)
-        elif found.outcome is Outcome.VIOLATION:
+        elif family.knows(version):
+            self.hints = self.hints_for(version, found, values)
+        if found.outcome is Outcome.VIOLATION:
             report_violation(self.report, family, version, found, self._replicas)
         else:
             report_stop(self.report, found)
-            self._report_values(error_in(family, version, found))
-
-    def _report_values(self, error: BaseException | None) -> None:
-        """Report the variables of the learner's code at the time of an error."""
-        if values := values_at(error):
+        if values:
             self.report.remarks.append(values)
 
     def _report_same_time(self, version: type, found: Found) -> None:
         """Report a counterexample in which two replicas read the same time. Its player runs with a stopped clock."""
         readings = clock_readings(find(self.family).for_version(version), version, found.case)
         with stopped_clock(readings):
-            self._report_search(version, found._replace(law="shows"), 0)
+            self._report_mistake(version, found._replace(law="shows"))
         self.report.reason = found.result
         self.report.remarks.append(reasons.SAME_TIME)
         self._case = Case()  # a walkthrough has a running clock, and would show no mistake
@@ -289,22 +286,16 @@ class Workshop(Checked):
         if failing:
             self.report.tests, self.report.failed = introduction(count, failing), examples(failing)
 
-    def report_crashed_test(self, error: str) -> None:
+    def report_crashed_test(self, error: BaseException) -> None:
         """Make an error the reason if it occurred only in a test. The result of the search is still shown below."""
-        self.report.reason = reasons.crash(error)
+        problem = describe(error)
+        self.report.reason = reasons.crash(problem)
         self.report.remarks.append(
             f"This happened in the test “{self.report.failed[0].name}”, which you can open below."
         )
-        self.hints = hints(self.name, error, str) or self.hints
-
-    def _report_loop(self, version: type, interrupt: Stuck) -> None:
-        """Report a call of the learner's code that does not end."""
-        self._case = origin_of(interrupt) or Case()
-        self.hints = list(LOOP_HINTS)
-        self.report = Report(hints=self.hints)
-        found = EndlessLoop((), 0, (), STUCK, line=loop_line(interrupt))
-        report_stop(self.report, found.at(self._case))
-        self.mark = solved(self.exercise(version), now=False)
+        if values := values_at(error):
+            self.report.remarks.append(values)
+        self.hints = hints(self.name, problem, str) or self.hints
 
     def _report_prints(self, version: type) -> None:
         """Report what the code prints in the steps on the screen or, if there are none, in an example."""
@@ -324,8 +315,8 @@ class Workshop(Checked):
         else:
             self.report.printed = [f"{where}, your code does not reach a `print`."]
 
-    def hints_for(self, version: type, found: Found) -> list[str]:
-        """Return the hints that fit the counterexample for a rule."""
+    def hints_for(self, version: type, found: Found, values: str) -> list[str]:
+        """Return the hints that fit the counterexample for a rule, given its variables at the time of an error."""
         family = find(self.family)
         long = next(random_schedules(family, found.replicas, self._elements))
         wrong = found.error or faults(family, version, found.schedule or (), found.replicas)
@@ -340,6 +331,6 @@ class Workshop(Checked):
             lambda: faults(family, version, long, found.replicas),
             returned=results,
             needs=unusual(family, found, self._replicas),
-            values=values_at(error_in(family, version, found)),
+            values=values,
             code=source_of(getattr(version, family.rule, None)),
         )
