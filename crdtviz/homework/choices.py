@@ -4,59 +4,44 @@ A sentence that says so is called a doubt. It is one of the remarks of a result,
 The rules for these choices are in docs/marking.md.
 """
 
-from collections.abc import Callable, Collection, Sequence
+from collections.abc import Callable, Collection
+from functools import partial
 from pathlib import Path
 from tempfile import TemporaryDirectory
-from threading import Event
 from typing import Any
 
 from ..base.words import amount
-from ..user_code.limits import MARKING_SECONDS
 from .downloads import REPLACED, Submission
 from .files import CODE, Files
-from .process import mark_file
+from .process import Marking, mark_file
 from .programs import Rank, has_stray_methods, ranked
 from .results import some
-from .sandbox import Sandbox
-from .scale import Test, not_marked, total
+from .scale import not_marked, total
 
 TRIED = 5  # files of one submission, and as many further classes in them
 
 Result = dict[str, Any]
 
 
-def mark(
-    submission: Submission,
-    family: str,
-    wanted: str,
-    tests: Sequence[Test],
-    stop: Event,
-    sandbox: Sandbox | None,
-    *,
-    seconds: float = MARKING_SECONDS,
-) -> Result:
+def mark(submission: Submission, marking: Marking) -> Result:
     """Return the result for a submission: the points of each part, remarks, doubts, and what its page shows.
 
     It also has the `file` that was marked, the `upload` with that file in it, and the files that are `unused`.
     """
+    family = marking.family
     with TemporaryDirectory(prefix="crdtviz", ignore_cleanup_errors=True) as scratch:
         folder = Path(scratch).resolve()
         files = Files(submission.uploads, folder / "files")  # a copy, because students' code may write there
-        programs = ranked(files, family, wanted)
+        programs = ranked(files, family, marking.wanted)
         if not programs:
             return without_program(submission, files)
-
-        def test(file: Path, candidate: int) -> Result:
-            job = {"family": family, "class": wanted, "tests": tests, "seconds": seconds}
-            return mark_file(folder, job | {"file": str(file), "candidate": candidate}, stop, sandbox)
-
         strays = [place for file, place in files.places.items() if has_stray_methods(file, family)]
-        choice = Choice(files, programs, test)
+        choice = Choice(files, programs, partial(mark_file, marking, folder))
         has_id = any(student.id for student in submission.students)
         rivals = choice.other_files(may_be_others=not has_id) + choice.other_classes()
 
     result, place = choice.result, files.places[choice.file]
-    if sandbox and any("PermissionError" in remark for remark in result["remarks"]):
+    if marking.sandbox and any("PermissionError" in remark for remark in result["remarks"]):
         result["remarks"].append("The program ran in a sandbox, which forbids other files and TCP connections.")
     doubts = result.get("doubts", []) + rivals + unreadable(files)
     if files.uploads[choice.file].replaced:
@@ -191,7 +176,11 @@ def without_program(submission: Submission, files: Files) -> Result:
     only = f", only {some([file.name for file in files.places])}" if files.places else ""
     reason = " ".join(unreadable(files)) or f"there is no .py file and no notebook{only}."
     first = submission.uploads[0]
-    return not_marked(reason) | {"file": first.place, "upload": first.path, "unused": unused_files(files, ())}
+    return not_marked(reason) | {
+        "file": first.place,
+        "upload": first.path,
+        "unused": unused_files(files, ()),
+    }
 
 
 def unreadable(files: Files) -> list[str]:

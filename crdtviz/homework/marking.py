@@ -18,6 +18,7 @@ from .exam import exam
 from .feedback import write_page
 from .files import CODE_ENDING
 from .namesakes import with_namesakes
+from .process import Marking
 from .results import EarlierRun, Row, make_folder, page_names, some, write_table, write_unused
 from .scale import shares, total
 
@@ -47,7 +48,8 @@ def mark_folder(
     if out.resolve() == folder.resolve():
         raise ScheduleError("the marks need a folder of their own; name another one with --out")
     prepared = sandbox.prepare() if sandboxed else None
-    tests, stop = exam(family), Event()
+    tests = exam(family)
+    marking = Marking(family, wanted, tests, Event(), prepared, seconds)
     results: dict[int, dict[str, Any]] = {}
     with TemporaryDirectory(prefix="crdtviz", ignore_cleanup_errors=True) as scratch, ThreadPoolExecutor(jobs) as pool:
         download = Download(folder, Path(scratch), out)
@@ -56,10 +58,7 @@ def mark_folder(
         make_folder(out)
         earlier = EarlierRun(out, pages.values())
         write_table(out, [], tests)  # fails now, and not after all the work, if the file cannot be written
-        running = {}
-        for number, each in enumerate(found):
-            future = pool.submit(mark, each, family, wanted, tests, stop, prepared, seconds=seconds)
-            running[future] = number
+        running = {pool.submit(mark, each, marking): number for number, each in enumerate(found)}
         try:
             for future in as_completed(running):
                 number, result = running[future], future.result()
@@ -75,7 +74,7 @@ def mark_folder(
                 saved += f"; the earlier marks are in {series(earlier.places())}"
             raise KeyboardInterrupt(saved) from error
         finally:
-            stop.set()
+            marking.stop.set()
             pool.shutdown(cancel_futures=True)
             rows = [results[number] | each._asdict() for number in sorted(results) for each in found[number].students]
             rows = with_namesakes(rows)

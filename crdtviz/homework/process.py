@@ -6,17 +6,18 @@ import re
 import signal
 import subprocess
 import sys
+from collections.abc import Sequence
 from contextlib import suppress
 from pathlib import Path
 from threading import Event
 from time import monotonic
-from typing import Any
+from typing import Any, NamedTuple
 
 from ..base.errors import ScheduleError
 from ..base.words import series
 from ..user_code.limits import MARKING_SECONDS
 from .sandbox import PACKAGE, REMEDY, Sandbox
-from .scale import not_marked, too_slow
+from .scale import Test, not_marked, too_slow
 from .verification import verified
 
 SECONDS = 600  # for one process, also on a busy machine; usually it takes a few
@@ -24,31 +25,57 @@ ATTEMPTS = 5  # each leaves out what ended those before
 SETTINGS = {"PYTHONHASHSEED": "0", "PYTHONSAFEPATH": "1", "MPLBACKEND": "agg", "OPENBLAS_NUM_THREADS": "1"}
 
 
+class Marking(NamedTuple):
+    """What all submissions are marked with.
+
+    wanted: the name of the class.
+    stop: once it is set, all processes are ended.
+    seconds: the processor time for the tests of one class, and again for its search.
+    """
+
+    family: str
+    wanted: str
+    tests: Sequence[Test]
+    stop: Event
+    sandbox: Sandbox | None
+    seconds: float = MARKING_SECONDS
+
+
 def mark_file(
+    marking: Marking,
     folder: Path,
-    job: dict,
-    stop: Event,
-    sandbox: Sandbox | None,
+    file: Path,
+    candidate: int,
 ) -> dict[str, Any]:
     """Return the result for one of the student's files, which are in the folder "files" inside `folder`.
 
-    job: the data type ("family"), the "class" and the "file" to mark, the "tests", and the "seconds" for the search.
+    candidate: the number of the class in that file. Number 0 is the one that counts.
 
     The job and the reports are directly in `folder`. The student's code cannot write there, and so cannot replace one
     of them by a link to another file.
     """
+    family, wanted, tests, stop, sandbox, seconds = marking
     for name in ("result.json", "running", "trace"):
         (folder / name).write_bytes(b"")  # they may be those of another job
     (folder / "home").mkdir(exist_ok=True)
     ended: dict[str, str] = {}
     waited: set[str] = set()
+    job = {
+        "family": family,
+        "class": wanted,
+        "tests": tests,
+        "seconds": seconds,
+        "file": str(file),
+        "candidate": candidate,
+        "ended": ended,
+        "packages": sandbox.packages if sandbox else None,
+    }
     while len(ended) < ATTEMPTS and not stop.is_set():
-        text = json.dumps(job | {"ended": ended, "packages": sandbox.packages if sandbox else None})
-        (folder / "job.json").write_text(text, encoding="utf-8")
-        deadline = monotonic() + SECONDS * max(job["seconds"] / MARKING_SECONDS, 1)
-        run(folder, stop, sandbox, deadline)
+        (folder / "job.json").write_text(json.dumps(job), encoding="utf-8")
+        deadline = monotonic() + SECONDS * max(seconds / MARKING_SECONDS, 1)
+        run(marking, folder, deadline)
         with suppress(ValueError):  # the process ended before it had written all of its result
-            return verified(json.loads(_written(folder / "result.json")), job["family"], job["tests"])
+            return verified(json.loads(_written(folder / "result.json")), family, tests)
         if monotonic() >= deadline:  # what was running at that moment is not to blame
             return too_slow("testing")
         what, trace = _written(folder / "running"), _written(folder / "trace")
@@ -78,24 +105,19 @@ def _written(file: Path) -> str:
     return file.read_text(encoding="utf-8", errors="replace").strip()
 
 
-def run(
-    folder: Path,
-    stop: Event,
-    sandbox: Sandbox | None,
-    deadline: float,
-) -> None:
+def run(marking: Marking, folder: Path, deadline: float) -> None:
     """Run the process that marks the submission in a folder, until it ends, has to stop, or reaches the deadline."""
     with (folder / "errors").open("wb") as errors:
         process = subprocess.Popen(
             [sys.executable, "-m", "crdtviz.homework.submission", str(folder)],
             cwd=folder,
-            env=_environment(folder, sandbox),
+            env=_environment(folder, marking.sandbox),
             stdin=subprocess.DEVNULL,
             stdout=subprocess.DEVNULL,
             stderr=errors,
             start_new_session=True,  # a group of its own, with all processes that the student's code starts
         )
-    while process.poll() is None and monotonic() < deadline and not stop.wait(0.02):
+    while process.poll() is None and monotonic() < deadline and not marking.stop.wait(0.02):
         pass
     # On macOS, a group whose processes have all ended can raise PermissionError.
     with suppress(ProcessLookupError, PermissionError):

@@ -122,7 +122,13 @@ def _lacks(version: type, family: str) -> list[str]:
     return [f"{version.__name__} lacks {series(missing)}. Look for another name or other arguments."]
 
 
-def _mark_class(job: dict[str, Any], version: type, guard: Guard, *, empty: bool) -> dict[str, Any]:
+def _mark_class(
+    job: dict[str, Any],
+    version: type,
+    guard: Guard,
+    *,
+    empty: bool,
+) -> dict[str, Any]:
     """Test a class, and return its result. The `empty` outline gets 0 points even if it only raises errors."""
     family = find(job["family"])
     tests = [Test(*test) for test in job["tests"]]

@@ -12,6 +12,7 @@ from crdtviz import ScheduleError
 from crdtviz.homework.choices import mark
 from crdtviz.homework.downloads import Download, single
 from crdtviz.homework.marking import mark_folder
+from crdtviz.homework.process import Marking
 from crdtviz.homework.results import page_names
 from tests import says
 from tests.cases import slow, slow_except
@@ -297,7 +298,7 @@ def test_a_download_that_cannot_be_read_changes_nothing(content, said, tmp_path)
 
 @pytest.fixture
 def result_of(samples):
-    return lambda folder: mark(single(folder), "or_set", "MySet", samples("or_set"), Event(), SANDBOX)
+    return lambda folder: mark(single(folder), Marking("or_set", "MySet", samples("or_set"), Event(), SANDBOX))
 
 
 @pytest.mark.slow
