@@ -82,13 +82,8 @@ class Files:
                 target.parent.mkdir(exist_ok=True)
             else:
                 target = folder / upload.name
-            unreadable = dict(self.unreadable)
             self._upload = upload  # the one that is being copied
             self.copy(upload.path, target, upload.place, 0)
-            if upload.replaced:  # it is not needed
-                self.unreadable = unreadable
-            for file in self.places:
-                self.uploads.setdefault(file, upload)
 
     def copy(self, source: Path, target: Path, place: str, depth: int) -> None:
         """Copy a file, folder or archive, which is inside `depth` archives."""
@@ -104,9 +99,9 @@ class Files:
             else:
                 raise ScheduleError("it is missing, or no ordinary file")
         except ScheduleError as error:
-            self.left_out[place] = self.unreadable[place] = str(error)
+            self._leave_out(place, str(error), may_be_program=True)
         except OSError as error:
-            self.left_out[place] = self.unreadable[place] = f"it cannot be read ({error.strerror})"
+            self._leave_out(place, f"it cannot be read ({error.strerror})", may_be_program=True)
 
     def copy_file(self, source: Path, target: Path, place: str) -> None:
         """Copy a file. A program gets the ending that Python needs."""
@@ -115,6 +110,7 @@ class Files:
             usable = target.with_name(target.name + usable.suffix)
         shutil.copyfile(source, usable)
         self.places[usable] = place
+        self.uploads.setdefault(usable, self._upload)
 
     def copy_folder(self, source: Path, target: Path, place: str, depth: int) -> None:
         """Copy what is in a folder."""
@@ -138,10 +134,12 @@ class Files:
                 self._leave_out(f"{place}/{name}", reason)
             self.copy_folder(Path(unpacked), target, place, depth + 1)
 
-    def _leave_out(self, place: str, reason: str) -> None:
-        """Note why a file is not copied, and whether it may be the program."""
+    def _leave_out(self, place: str, reason: str, may_be_program: bool = False) -> None:
+        """Note why a file is not copied, and whether it may be the program. Its name can say so too."""
         self.left_out[place] = reason
-        if CODE_ENDING.search(place):
+        if self._upload.replaced:  # it is not needed
+            return
+        if may_be_program or CODE_ENDING.search(place):
             self.unreadable[place] = reason
 
 
