@@ -32,6 +32,8 @@ FOR_ENGINEERS = "intended", "package", "other-type", "fewer-events", "reliance" 
 MADE = '<meta name="generator" content="crdtviz marks">'  # in pages that the next run moves out of the way
 _OPTIONAL: dict[str, Any] = {"name": "", "unmarked": "", "class": "", "remarks": [], "examples": []}  # on a page
 
+Failure = tuple[Any, Test]  # the steps up to the first mistake, and the test that they are from
+
 
 class UnfinishedSearch(Exception):
     """Raised if the search in a class that has passed all tests reaches a limit. Its argument says which one."""
@@ -40,7 +42,7 @@ class UnfinishedSearch(Exception):
 def explain(
     family: Family,
     version: type,
-    failed: Sequence[tuple[Any, Test]],
+    failed: Sequence[Failure],
     renew: Callable[[], None],
     *,
     seconds: float = MARKING_SECONDS,
@@ -49,7 +51,7 @@ def explain(
 
     The examples are the shortest counterexample, and a published case that fails.
 
-    failed: the tests that the class did not pass, each with its steps up to the first mistake.
+    failed: the tests that the class did not pass.
     renew: removes data that is stored in the class itself.
     seconds: the time limit for the search.
 

@@ -26,7 +26,7 @@ from ..user_code.tracebacks import describe
 from . import sandbox
 from .classes import Definitions, is_empty
 from .exam import ELEMENTS, NAMES
-from .feedback import UnfinishedSearch, explain
+from .feedback import Failure, UnfinishedSearch, explain
 from .line_limit import Guard
 from .programs import is_outline
 from .scale import CHANGED, Test, not_marked, points, too_slow, total
@@ -42,14 +42,14 @@ def take(
     guard: Guard,
     *,
     seconds: float,
-) -> tuple[dict[int, float], dict[int, Views], dict[int, Any]]:
+) -> tuple[dict[int, float], dict[int, Views], list[Failure]]:
     """Return what each passed test earned and what it showed; and for each failed one, its steps up to the mistake.
 
     seconds: the processor time after which a slow class is given no more tests.
     """
     earned: dict[int, float] = {}
     views: dict[int, Views] = {}
-    failed: dict[int, Any] = {}
+    failed = []
     end = time.process_time() + seconds
     for number, test in enumerate(tests):
         if time.process_time() > end:
@@ -58,12 +58,12 @@ def take(
         guard.renew()
         result = guarded(Trace, family, version, test.schedule, test.replicas)
         if result.failed:
-            failed[number] = result.origin.schedule
+            failed.append((result.origin.schedule, test))
             continue
         trace = result.value
         steps = range(len(trace) + 1)
         if wrong := list(filter(trace.wrong, steps)):
-            failed[number] = test.schedule[: wrong[0]]
+            failed.append((test.schedule[: wrong[0]], test))
         else:
             earned[number] = CHANGED if guard.changed else 1
             views[number] = [dict(zip(trace.replicas, trace.views(k))) for k in steps]
@@ -146,9 +146,8 @@ def _mark_class(
     guard.copies = False  # from here on, the class runs as it does for the student
     guard.counts = bool(failed)  # the full search has long runs, which need more lines, and time limits of its own
     guard.within(inf)
-    wrong = [(steps, tests[number]) for number, steps in failed.items()]
     try:
-        examples, hint, right = explain(family, version, wrong, guard.renew, seconds=seconds)
+        examples, hint, right = explain(family, version, failed, guard.renew, seconds=seconds)
     except UnfinishedSearch as unfinished:
         (limit,) = unfinished.args
         return too_slow("the search") if "slow" in messages.kinds(limit) else not_marked(limit)
