@@ -1,6 +1,6 @@
 """Mark one submission: choose its file and its class, and say if another choice would give other points.
 
-A sentence that says so is called a doubt. It is one of the remarks of a result, and the summary names the student.
+A sentence that says so is called a doubt. It is shown with the remarks of a result, and the summary names the student.
 The rules for these choices are in docs/marking.md.
 """
 
@@ -57,7 +57,6 @@ def mark(submission: Submission, marking: Marking) -> Result:
         elif result["empty"]:
             doubts.append(f"{result['class']} is still empty. Only programs and code cells are tested.")
     return result | {
-        "remarks": result["remarks"] + doubts,
         "doubts": doubts,
         "file": place,
         "own_name": choice.file.name,

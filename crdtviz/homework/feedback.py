@@ -30,7 +30,7 @@ from .scale import PARTS, Test, total
 TEMPLATES = PAGES.overlay(loader=FileSystemLoader(Path(__file__).parent))
 FOR_ENGINEERS = "intended", "package", "other-type", "fewer-events", "reliance"  # students do not get this advice
 MADE = '<meta name="generator" content="crdtviz marks">'  # in pages that the next run moves out of the way
-_OPTIONAL: dict[str, Any] = {"name": "", "unmarked": "", "class": "", "remarks": [], "examples": []}  # on a page
+_OPTIONAL: dict[str, Any] = {"unmarked": "", "class": "", "examples": []}  # on a page
 
 Failure = tuple[Any, Test]  # the steps up to the first mistake, and the test that they are from
 
@@ -139,6 +139,7 @@ def write_page(to: Path, most: dict[str, int], result: dict[str, Any], **shown: 
     parts, file = result["parts"], result.get("own_name") or Path(result["file"]).name
     shown = _OPTIONAL | shown | result
     shown |= {"total": total(result), "made": Markup(MADE)}
+    shown["remarks"] = result["remarks"] + result["doubts"]
     family = find(shown["family"])
     shown["task"] = task(family.fixed) if family.bounded else ""
     shown["table"] = [(PARTS[part][1], parts[part], most[part]) for part in parts]

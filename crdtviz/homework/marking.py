@@ -96,7 +96,7 @@ def summary_of_one(row: dict[str, Any], out: Path) -> str:
     """Return what is said about a single file."""
     page = out / "feedback" / row["page"]
     if row.get("unmarked"):
-        return "\n".join([*row["remarks"], f"See {page}"])
+        return "\n".join([*row["remarks"], *row["doubts"], f"See {page}"])
     return "\n".join([f"{total(row)} of 100 points: see {page}", *row["doubts"]])
 
 
@@ -104,7 +104,7 @@ def summary(rows: Sequence[dict[str, Any]], unused: Mapping[str, str], out: Path
     """Return the lines that are said about a class."""
     unmarked = [_student(row, rows) for row in rows if row.get("unmarked")]
     marked = [row for row in rows if not row.get("unmarked")]
-    doubtful = [_student(row, rows) for row in marked if row.get("doubts")]
+    doubtful = [_student(row, rows) for row in marked if row["doubts"]]
     strays = [place for place, reason in unused.items() if reason == NO_STUDENT]
     counts = f"{len(marked)} of {amount(len(rows), 'student')} marked"
     lines = [f"{counts}: see {out / 'marks.csv'} and the pages in {out / 'feedback'}"]

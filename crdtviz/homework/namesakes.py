@@ -28,9 +28,7 @@ def with_namesakes(rows: Sequence[Row]) -> list[Row]:
                     places.append(place)
         if places:
             doubt = f"This student may also have handed in {some(places)}, but that is counted in another row."
-            remarks = [*row["remarks"], doubt]
-            doubts = [*row.get("doubts", []), doubt]
-            row = row | {"remarks": remarks, "doubts": doubts}
+            row = row | {"doubts": [*row["doubts"], doubt]}
         checked.append(row)
     return checked
 

@@ -79,17 +79,16 @@ def write_table(out: Path, rows: Sequence[dict[str, Any]], tests: Sequence[Test]
         numbers, status = [total(row), *row["parts"].values()], "marked"
         if row.get("unmarked"):
             numbers, status = [""] * len(columns), "not marked"
-        words = [text(cell, "'") for cell in (remark, row.get("id", ""), row.get("name", ""))]
+        words = [text(cell, "'") for cell in (remark, row["id"], row["name"])]
         lines.append([text(row["file"], "./"), *numbers, text(row["page"], "./"), *words, status])
     write_csv(out / "marks.csv", lines)
 
 
 def _remark(row: Row) -> str:
     """Return the remarks of a row for one cell. Doubts about its points come first, so that they are not cut off."""
-    remarks = row["remarks"]
-    if row.get("doubts") and not row.get("unmarked"):
-        others = [remark for remark in remarks if remark not in row["doubts"]]
-        remarks = [f"Please check: {' '.join(row['doubts'])}", *others]
+    remarks = row["remarks"] + row["doubts"]
+    if row["doubts"] and not row.get("unmarked"):
+        remarks = [f"Please check: {' '.join(row['doubts'])}", *row["remarks"]]
     remark = " | ".join(remarks)
     return remark if len(remark) <= REMARK else f"{remark[:REMARK]}…"
 

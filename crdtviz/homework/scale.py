@@ -60,7 +60,7 @@ def total(result: dict[str, Any]) -> int:
 
 def not_marked(reason: str) -> dict[str, Any]:
     """Return the result for a submission that could not be tested."""
-    return {"parts": {}, "remarks": [f"Not marked: {reason}"], "unmarked": reason}
+    return {"parts": {}, "remarks": [f"Not marked: {reason}"], "doubts": [], "unmarked": reason}
 
 
 def too_slow(what: str) -> dict[str, Any]:

@@ -327,7 +327,7 @@ def test_a_clone_is_marked_by_its_program_whatever_else_is_in_it(tmp_path, resul
 def test_of_equal_files_the_best_counts_and_the_remark_says_so(tmp_path, result_of):
     result = result_of(lay_out(tmp_path / "ana", {"a.py": WRONG, "b.py": NO_COLON, "c.py": RIGHT}))
     assert sum(result["parts"].values()) == 100
-    assert says(" ".join(result["remarks"]), "c.py … a.py … b.py … line 20")
+    assert says(" ".join(result["doubts"]), "c.py … a.py … b.py … line 20")
 
 
 def test_a_starter_file_does_not_hide_a_solution_that_cannot_be_run(tmp_path, result_of):

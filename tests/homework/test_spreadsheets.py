@@ -16,7 +16,7 @@ def tables(folder, names):
     rows = []
     for name in names:
         texts = dict.fromkeys(["file", "page", "id", "name"], name)
-        rows.append(texts | {"remarks": [name], "parts": points([], {})})
+        rows.append(texts | {"remarks": [name], "doubts": [], "parts": points([], {})})
     write_table(folder, rows, [])
     write_unused(folder, {name: name for name in names})
     return folder / "marks.csv", folder / "unused.csv"
