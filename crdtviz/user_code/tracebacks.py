@@ -86,15 +86,13 @@ def users_line(error: BaseException) -> str:
 def _users_frames(error: BaseException) -> list[FrameSummary]:
     """Return the frames of the user's code that an error passed through, the outermost first."""
     frames = []
-    entry = error.__traceback__
-    while entry:
-        code = entry.tb_frame.f_code
+    for running, number in walk_tb(error.__traceback__):
+        code = running.f_code
         linecache.checkcache(code.co_filename)  # the file may have been edited
-        linecache.lazycache(code.co_filename, entry.tb_frame.f_globals)
-        frame = FrameSummary(code.co_filename, entry.tb_lineno, code.co_name)
+        linecache.lazycache(code.co_filename, running.f_globals)
+        frame = FrameSummary(code.co_filename, number, code.co_name)
         if place(frame):
             frames.append(frame)
-        entry = entry.tb_next
     return frames
 
 
