@@ -1,6 +1,7 @@
 """The commands, and the flags of each."""
 
 import argparse
+from functools import partial
 from pathlib import Path
 from typing import Any, NoReturn
 
@@ -39,9 +40,9 @@ def parser() -> Parser:
 
 
 def add_shared(command: Parser, *names: str, **options: Any) -> None:
-    """Add some of the SHARED arguments to a command."""
+    """Add some of the SHARED arguments to a command. The `options` replace those that are given there."""
     for name in names:
-        command.add_argument(name, **SHARED[name], **options)
+        command.add_argument(name, **(SHARED[name] | options))
 
 
 def check_arguments(command: Parser) -> None:
@@ -90,8 +91,7 @@ def hunt_arguments(command: Parser) -> None:
         "telling a slow class from an infinite loop can take some seconds more",
     )
     command.add_argument("--as-test", action="store_true", help="print the counterexample as a test for pytest")
-    in_seconds: dict = {**SHARED["--clocks"], "type": _clocks_in_seconds}
-    command.add_argument("--clocks", **in_seconds)
+    add_shared(command, "--clocks", type=partial(clocks, in_seconds=True))
     add_shared(command, "--json")
 
 
@@ -149,18 +149,11 @@ def count(word: str) -> int:
     return int(word)
 
 
-def clocks(word: str) -> WrittenClocks:
-    """Parse the wrong clocks of replicas."""
+def clocks(word: str, *, in_seconds: bool = False) -> WrittenClocks | Clocks:
+    """Parse the wrong clocks of replicas. The times of a hunt count `in_seconds`; a schedule has its own unit."""
     try:
-        return parse_clocks(word)
-    except ScheduleError as error:
-        raise argparse.ArgumentTypeError(str(error)) from None
-
-
-def _clocks_in_seconds(word: str) -> Clocks:
-    """Parse the wrong clocks for a hunt, whose times count in seconds."""
-    try:
-        return in_unit_of([], 1, parse_clocks(word))
+        written = parse_clocks(word)
+        return in_unit_of([], 1, written) if in_seconds else written
     except ScheduleError as error:
         raise argparse.ArgumentTypeError(str(error)) from None
 
