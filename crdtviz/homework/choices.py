@@ -69,6 +69,8 @@ class Choice:
     """The file that counts: of the most likely programs, the one with the most points.
 
     test: marks a class of a file, by its number among the candidates. Number 0 is the class that counts in that file.
+
+    used: the `file` that counts, and those that it imports.
     """
 
     def __init__(
@@ -85,17 +87,9 @@ class Choice:
         likely = [file for file, rank in programs.items() if rank == best_rank]
         self._results = {file: test(file, 0) for file in likely[:TRIED]}
         self.file = max(self._results, key=lambda file: _points(self._results[file]))
-
-    @property
-    def result(self) -> Result:
-        """The result of the file that counts."""
-        return self._results[self.file]
-
-    @property
-    def used(self) -> set[Path]:
-        """The file that counts, and those that it imports."""
+        self.result = self._results[self.file]
         imported = self.result.get("imported", [])
-        return {self.file, *map(Path, imported)}
+        self.used = {self.file, *map(Path, imported)}
 
     def other_files(self, *, may_be_others: bool) -> list[str]:
         """Test the other programs, and return a doubt for each one that a teacher might choose for other points.
