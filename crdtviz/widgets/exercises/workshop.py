@@ -99,6 +99,8 @@ class Workshop(Checked):
     line and the values of its variables. A whole class that fails at once gets only the line.
     """
 
+    _type: Family  # the data type that `family` names
+
     def __init__(
         self,
         family: str | Family,
@@ -122,7 +124,7 @@ class Workshop(Checked):
             self.report = Report(reason=reasons.crash(describe(result.error)))
         if result.printed:
             with suppress(KeyboardInterrupt, ScheduleError):  # the verdict must not get lost
-                self._report_prints(find(family).version(rule))
+                self._report_prints(self._type.version(rule))
         if callable(rule) and elsewhere(rule):
             remark = f"(This tested `{rule.__name__}` from an earlier run. If you edit it, run its cell again.)"
             self.report.remarks.append(remark)
@@ -130,7 +132,7 @@ class Workshop(Checked):
     def test(self, rule: Callable) -> None:
         """Judge a rule. Report it if it cannot be tested, or if the user interrupts the search."""
         try:
-            family = find(self.family)
+            self._type = family = find(self.family)
             if not callable(rule):
                 self.refuse(f"Pass the function itself, as in Workshop({self.family!r}, {family.rule}).")
             elif problem := other_method(family, rule) or missing_self(family, rule):
@@ -153,12 +155,11 @@ class Workshop(Checked):
 
     def _judge_unless_stuck(self, rule: Callable) -> None:
         """Judge a rule or a class, or report a call of it that does not end."""
-        family = find(self.family)
         version = self.version(rule)
         if isinstance(rule, type):
             watching = watching_class(original(version))
         else:
-            watching = watching_rule(getattr(original(version), family.rule))
+            watching = watching_rule(getattr(original(version), self._type.rule))
         try:
             with watching:
                 self.judge(version)
@@ -167,7 +168,7 @@ class Workshop(Checked):
             self.report = Report()
             self._report_mistake(version, loop.at(origin_of(interrupt) or Case()))
         else:
-            keep_counterexample(family, rule, self._case)
+            keep_counterexample(self._type, rule, self._case)
         self._report_hints()
         self.mark = solved(self.exercise(version), now=self.solved)
 
@@ -179,22 +180,21 @@ class Workshop(Checked):
     @property
     def name(self) -> str:
         """The name under which hints and marks know the data type."""
-        return name_in_records(self.family) or find(self.family).title
+        return name_in_records(self.family) or self._type.title
 
     def version(self, rule: Callable) -> type:
         """Return the class to test: `rule` if it is one, or else the data type with this function as its rule."""
-        family = find(self.family)
 
         def kept(*arguments: Any) -> Any:
             self.answered = rule(*arguments)
             return self.answered
 
         vars(kept)["__wrapped__"] = rule  # so that hints can read its source
-        return family.version(rule if isinstance(rule, type) else kept)
+        return self._type.version(rule if isinstance(rule, type) else kept)
 
     def exercise(self, version: type) -> str:
         """Return the name of the exercise that a version is an answer to, for its mark."""
-        if find(self.family).knows(version):
+        if self._type.knows(version):
             return "rule"
         if self.name == "counter" and issubclass(version, Logged):
             return "repeats" if "repeated" in version.network else "operations"
@@ -236,7 +236,7 @@ class Workshop(Checked):
 
     def _report_mistake(self, version: type, found: Found) -> None:
         """Report a counterexample, an error or an endless loop, and choose the hints."""
-        family = find(self.family)
+        family = self._type
         self._case = found.case
         values = values_at(error_in(family, version, found))
         if found.outcome is Outcome.ENDLESS_LOOP:
@@ -252,7 +252,7 @@ class Workshop(Checked):
 
     def _report_same_time(self, version: type, found: Found) -> None:
         """Report a counterexample in which two replicas read the same time. Its player runs with a stopped clock."""
-        readings = clock_readings(find(self.family).for_version(version), version, found.case)
+        readings = clock_readings(self._type.for_version(version), version, found.case)
         with stopped_clock(readings):
             self._report_mistake(version, found._replace(law="shows"))
         self.report.reason = found.result
@@ -299,7 +299,7 @@ class Workshop(Checked):
 
     def _report_prints(self, version: type) -> None:
         """Report what the code prints in the steps on the screen or, if there are none, in an example."""
-        family = find(self.family).for_version(version)
+        family = self._type.for_version(version)
         if self._case.replicas:
             case = self._case
         elif story := opening_story(self.family, version):
@@ -317,7 +317,7 @@ class Workshop(Checked):
 
     def hints_for(self, version: type, found: Found, values: str) -> list[str]:
         """Return the hints that fit the counterexample for a rule, given its variables at the time of an error."""
-        family = find(self.family)
+        family = self._type
         long = next(random_schedules(family, found.replicas, self._elements))
         wrong = found.error or faults(family, version, found.schedule or (), found.replicas)
 
