@@ -1,7 +1,7 @@
 """Small exercises that are checked at once, with a hint for the first mistake."""
 
 from collections import deque
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterator
 from contextlib import suppress
 from copy import deepcopy
 from itertools import chain, product
@@ -12,7 +12,7 @@ from ...base.words import series, short
 from ...models.common import covers
 from ...runs.prints import under_heading
 from ...types.displays import NO_RETURN
-from ...user_code.guard import guarded, users_call
+from ...user_code.guard import Result, guarded, users_call
 from ...user_code.tracebacks import describe, loop_line
 from ..shared.solved import solved
 from .reasons import crash, endless
@@ -50,10 +50,6 @@ SMALL_VECTORS = [(["mia"], 10), (["mia", "noah", "omar"], 2)]  # their names, an
 START = "Change the numbers, and run the cell again."
 ABSENT = "A name can be missing in either dictionary. `a.get(name, 0)` and `b.get(name, 0)` return 0 then."
 NUMBERS = 'Write a dictionary with a number for each name: `{"mia": 0, "noah": 0}`.'
-SOLVED = {
-    "numbers": "Both entries are right.",
-    "covers": "Your function is right for every pair of vectors that was tried.",
-}
 
 
 def _vectors(names: list[str], highest: int) -> list[dict[str, int]]:
@@ -121,6 +117,62 @@ def _is_missing_name(error: BaseException, check: Check) -> bool:
     return isinstance(error, KeyError) and error.args in missing
 
 
+def _check_numbers(answer: Any) -> Report:
+    """Return the verdict on a table {name: number}."""
+    names = [check.given[0] for check in EXERCISES["numbers"]]
+    table = as_table(answer, names)
+    if table is None:
+        return _mistake(f"{short(answer)} is not a version vector for {series(names)}.", NUMBERS)
+    for (name,), right, hint in EXERCISES["numbers"]:
+        number = table.get(name, 0)
+        if number != right:
+            return _mistake(f"{name.title()}'s entry should not be {number}.", hint)
+    return Report(solved=True, reason="Both entries are right.")
+
+
+def _check_covers(answer: Any, seconds: float) -> Report:
+    """Return the verdict on a function, with what it printed in its last call."""
+    if not callable(answer):
+        return _mistake("Pass the function itself, as in Exercise('covers', covers).")
+    for check in chain(EXERCISES["covers"], _suspect_pairs(answer, seconds)):
+        code = f"covers{check.given}"
+        result = guarded(users_call, answer, *deepcopy(check.given), seconds=seconds, quiet=True)
+        report = _judge_call(f"`{code}`", check, result)
+        if result.printed:
+            report.printed = ["Your code printed:", *under_heading(code, result.printed)]
+        if not report.solved:
+            break
+    return report
+
+
+def _judge_call(call: str, check: Check, result: Result) -> Report:
+    """Return the verdict on a function if this call of it is the last one."""
+    if result.timed_out:
+        return _mistake(endless(f"{call} does not finish", loop_line(result.error)))
+    if result.failed:
+        advice = [ABSENT] if _is_missing_name(result.error, check) else []
+        return _mistake(crash(describe(result.error)), f"The call was {call}.", *advice)
+    got = result.value
+    if got is None:
+        also = f", although it printed {short(result.printed.strip())}" if result.printed else ""
+        return _mistake(f"{call} returned nothing{also}.", NO_RETURN)
+    if getattr(got, "shape", None) == ():  # one value of NumPy, such as the result of `np.all`
+        got = got.item()
+    if (got == check.right) is True:  # an array gives an array
+        return Report(solved=True, reason="Your function is right for every pair of vectors that was tried.")
+    if isinstance(got, bool):
+        return _mistake(f"{call} returned {got} but should return {check.right}.", check.hint)
+    quotes = ", without quotes" if isinstance(got, str) and got in ("True", "False") else ""
+    return _mistake(
+        f"{call} returned {short(got)}, which is of type {type(got).__name__}.",
+        f"Return True or False{quotes}.",
+    )
+
+
+def _mistake(reason: str, *advice: str) -> Report:
+    return Report(reason=reason, remarks=list(advice))
+
+
 class Exercise(Checked):
     """Check a learner's answer to a small exercise, and explain the first mistake.
 
@@ -137,8 +189,13 @@ class Exercise(Checked):
 
     def __init__(self, name: str, answer: Callable | dict, seconds: float = 5):
         pick(name, [*EXERCISES, *REPAIRS, "remove"], "exercise")
-        if name in EXERCISES:
-            self.report = self._run_checks(name, answer, seconds)
+        is_untouched = isinstance(answer, dict) and not any(answer.values())  # as after "Run All Cells"
+        if name in EXERCISES and is_untouched:
+            self.report = Report(reason=START)
+        elif name == "numbers":
+            self.report = _check_numbers(answer)
+        elif name == "covers":
+            self.report = _check_covers(answer, seconds)
         elif not isinstance(answer, type):
             self.report = Report(reason="Pass the class itself, without parentheses after its name.")
         elif name in REPAIRS:
@@ -146,54 +203,3 @@ class Exercise(Checked):
         else:
             self.report = check_remove(answer, seconds)
         self.mark = solved(name, now=self.solved)
-
-    def _run_checks(self, name: str, answer: Any, seconds: float) -> Report:
-        """Return the verdict on an answer to one of the EXERCISES."""
-        checks: Iterable[Check] = EXERCISES[name]
-        if name == "covers":
-            checks = chain(checks, _suspect_pairs(answer, seconds))
-        self._printed: list[str] = []  # by the last call
-        mistakes = (self.mistake(name, answer, check, seconds) for check in checks)
-        untouched = isinstance(answer, dict) and not any(answer.values())  # as after "Run All Cells"
-        problem = [START] if untouched else next(filter(None, mistakes), [])
-        reason, *advice = problem or [SOLVED[name]]
-        return Report(solved=not problem, reason=reason, remarks=advice, printed=self._printed)
-
-    def mistake(self, name: str, answer: Any, check: Check, seconds: float) -> list[str]:
-        """Return what is wrong with an answer in one check, and a hint; or an empty list if it is right."""
-        key = check.given[0]
-        if isinstance(key, str):  # a table is asked for
-            names = [one.given[0] for one in EXERCISES[name]]
-            table = as_table(answer, names)
-            if table is None:
-                return [f"{short(answer)} is not a version vector for {series(names)}.", NUMBERS]
-            number = table.get(key, 0)
-            return [] if number == check.right else [f"{key.title()}'s entry should not be {number}.", check.hint]
-        if not callable(answer):
-            return [f"Pass the function itself, as in Exercise({name!r}, {name})."]
-        code = f"{name}({', '.join(map(str, check.given))})"
-        call = f"`{code}`"
-        result = guarded(users_call, answer, *deepcopy(check.given), seconds=seconds, quiet=True)
-        self._printed = []
-        if result.printed:
-            self._printed = ["Your code printed:", *under_heading(code, result.printed)]
-        if result.timed_out:
-            return [endless(f"{call} does not finish", loop_line(result.error))]
-        if result.failed:
-            advice = [ABSENT] if _is_missing_name(result.error, check) else []
-            return [crash(describe(result.error)), f"The call was {call}.", *advice]
-        got = result.value
-        if got is None:
-            also = f", although it printed {short(result.printed.strip())}" if result.printed else ""
-            return [f"{call} returned nothing{also}.", NO_RETURN]
-        if getattr(got, "shape", None) == ():  # one value of NumPy, such as the result of `np.all`
-            got = got.item()
-        if (got == check.right) is True:  # an array gives an array
-            return []
-        if isinstance(got, bool):
-            return [f"{call} returned {got} but should return {check.right}.", check.hint]
-        quotes = ", without quotes" if isinstance(got, str) and got in ("True", "False") else ""
-        return [
-            f"{call} returned {short(got)}, which is of type {type(got).__name__}.",
-            f"Return True or False{quotes}.",
-        ]
