@@ -44,7 +44,6 @@ def play(report: Report, story: dict[str, Any], version: type) -> str:
     report.player, report.steps = player.html(), player.words()
     report.lead = f"Here is {STORY}, with your code next to it:"
     yours = player.traces[-1]
-    for k in range(len(yours) + 1):
-        if yours.wrong(k):
-            return reasons.wrong_screen(Trace(family, version, yours.schedule[:k], replicas))
+    if wrong := yours.wrong_steps():
+        return reasons.wrong_screen(Trace(family, version, yours.schedule[: wrong[0]], replicas))
     return ""
