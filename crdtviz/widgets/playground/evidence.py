@@ -29,30 +29,30 @@ class Evidence:
             raise
         self.found = found
         if found.schedule is not None:  # this replaces a counterexample that the user built, which may be longer
-            self.counterexample = _plain(found.case)
+            self.counterexample = found.case
         return found
 
-    def add_run(self, case: Case, player: Player, has_stopped: bool) -> None:
+    def add_run(self, player: Player, has_stopped: bool) -> None:
         """Record a schedule if the class stops or goes wrong in it, although it should be able to handle it."""
         own, fixed = player.traces[0], player.traces[-1]
         if self.counterexample is not None:
             return
         goes_wrong = has_stopped or own.fails() or own.fails("own")
-        if goes_wrong and _is_expected(fixed.family, case):
-            self.counterexample = _plain(case)
+        if goes_wrong and _is_expected(fixed.family, fixed.case):
+            self.counterexample = fixed.case
 
-    def is_broken_by_other(self, case: Case) -> bool:
-        """Return whether a counterexample is known that differs from this case."""
-        return self.counterexample not in (None, _plain(case))
+    def is_broken_by_other(self, player: Player) -> bool:
+        """Return whether a counterexample is known that differs from what a player shows."""
+        return self.counterexample not in (None, player.traces[-1].case)
 
-    def verdict(self, case: Case, player: Player) -> str:
-        """Return the verdict on the class, while a player shows how it runs a case."""
+    def verdict(self, player: Player) -> str:
+        """Return the verdict on the class, while a player shows one of its runs."""
         result = judged(player.traces)
         if result.wrong or result.faulty or result.warning:
             return str(result)
         own = player.traces[0]
         subject = f"{result.title}: {own.name}"
-        if self.is_broken_by_other(case):
+        if self.is_broken_by_other(player):
             return f"✗ {subject} still goes wrong, but in another schedule."
         if self.is_rejected:
             return f"✗ {subject} cannot be tested."
@@ -73,8 +73,3 @@ def _is_expected(family: Family, case: Case) -> bool:
     trial = Trial(fixed, case.replicas, case.schedule)
     trial.run(takewhile(trial.allows, case.schedule))
     return len(trial) == len(case.schedule) and not trial.failed
-
-
-def _plain(case: Case) -> Case:
-    """Return a case of tuples only, so that it can be compared."""
-    return Case(tuple(map(tuple, case.schedule)), tuple(case.replicas))

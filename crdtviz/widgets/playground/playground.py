@@ -30,7 +30,7 @@ from ...search.stopping import SLOW
 from ...types import FAMILIES, Family, find
 from ...types.roles import gone
 from ...user_code import limits
-from ...user_code.guard import Case, Outcome, guarded
+from ...user_code.guard import Outcome, guarded
 from ..games.break_it import check_own_class, play
 from ..games.phones import Phones
 from ..shared.own_code import run_versions
@@ -323,10 +323,9 @@ class Playground(Form):
 
     def _judge_own_class(self, evidence: Evidence, player: Player, trouble: str) -> str:
         """Return the verdict on the user's class, and offer its counterexample unless that is shown already."""
-        case = Case(player.schedule, [*player.lanes])
-        evidence.add_run(case, player, has_stopped=bool(trouble))
-        self.buttons[LOAD].layout.display = "" if evidence.is_broken_by_other(case) else "none"
-        return f"✗ {trouble}." if trouble else evidence.verdict(case, player)
+        evidence.add_run(player, has_stopped=bool(trouble))
+        self.buttons[LOAD].layout.display = "" if evidence.is_broken_by_other(player) else "none"
+        return f"✗ {trouble}." if trouble else evidence.verdict(player)
 
     def _items_to_offer(self) -> Sequence[str]:
         if self._elements:
