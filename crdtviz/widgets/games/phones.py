@@ -76,7 +76,12 @@ class Phones(w.Box):
     Buttons are created once, and then hidden or disabled: this keeps the keyboard focus, and no button moves.
     """
 
-    def __init__(self, names: Sequence[str], tapped: Callable[[Event], None], family: Family | None = None):
+    def __init__(
+        self,
+        names: Sequence[str],
+        tapped: Callable[[Event], None],
+        family: Family,
+    ):
         self.names, self.tapped, self.family = names, tapped, family
         self.events: dict[Event, Event] = {}  # the possible events, by what identifies their buttons
         self.taps: dict[tuple, w.Button] = {}  # by (what identifies the event, number of the copy)
@@ -90,7 +95,7 @@ class Phones(w.Box):
         sheet = w.HTML(f"<style>{style}</style>", layout={"display": "none"})
         super().__init__([sheet, w.HBox([*self.phones.values()]).add_class("row"), self.between])
         self.add_class("arena").add_class(f"for-{min(len(names), 4)}")
-        if family and family.edits:
+        if family.edits:
             self.add_class("letters")
 
     def phone(self, name: str) -> w.VBox:
@@ -106,23 +111,23 @@ class Phones(w.Box):
 
         Buttons that add or write something are hidden unless it is one of the `elements`.
         """
-        self.events = {key_of(event, player.family): event for event in able}
+        self.events = {key_of(event, self.family): event for event in able}
         now = player.step(len(player.schedule))
         world = now["worlds"][version]
         kinds = [*TAPS]
         for event in sorted(self.events, key=lambda event: kinds.index(event[0]) if event[0] in kinds else -1):
-            if not is_tap_on_screen(event, player.family):
-                does = player.family.without(self.events[event], "timestamp")  # it depends on the time of the tap
+            if not is_tap_on_screen(event, self.family):
+                does = self.family.without(self.events[event], "timestamp")  # it depends on the time of the tap
                 text = label(does)
                 if does[0] == "merge" and sends_operations(player.traces[version].version):
                     text, does = f"Receive from {visible(does[1])}", worded(does)
-                self.label(player, (event, 0), text, sentence(does))
-        on_screen = {key for screen in world["phones"] for key in self.fill(player, screen)}
-        if player.family.edits:
+                self.label((event, 0), text, sentence(does))
+        on_screen = {key for screen in world["phones"] for key in self.fill(screen)}
+        if self.family.edits:
             on_screen.update(self.fill_letters(player, version))
         for (event, which), tap in self.taps.items():
             if (event, which) not in on_screen:
-                there = is_offered(event, player.family, elements)
+                there = is_offered(event, self.family, elements)
                 tap.disabled = not there or event not in self.events
                 self._set_classes(tap, [] if there else ["away"])
         alone = player.open and len(player.versions) == 1  # for several versions, the player shows it
@@ -139,10 +144,10 @@ class Phones(w.Box):
         for tap in self.taps.values():
             tap.disabled = True
 
-    def fill(self, player: Player, screen: dict) -> Iterator[tuple]:
+    def fill(self, screen: dict) -> Iterator[tuple]:
         """Show the items of a screen, each as a button that removes it. Yields their keys in `taps`."""
         name, seen = screen["lane"]["name"], Counter[Any]()
-        family = player.family
+        family = self.family
         for item, marks in sorted(screen["rows"], key=lambda row: "gone" in row[1]):  # a new value keeps the button
             event, tooltip = (family.removal, name, ""), ""
             if not family.display.is_value:
@@ -151,7 +156,7 @@ class Phones(w.Box):
                 tooltip = sentence(event)
             which = seen[event]
             seen[event] += 1
-            row = self.label(player, (event, which), str(visible(item)), tooltip)
+            row = self.label((event, which), str(visible(item)), tooltip)
             row.disabled = event not in self.events or "gone" in marks or "missing" in marks
             self._set_classes(row, ["is", *marks.split()])  # touch.css adds the words "new", "wrong" and "missing"
             yield event, which
@@ -175,7 +180,7 @@ class Phones(w.Box):
     def fill_letters(self, player: Player, version: int) -> Iterator[tuple]:
         """Show the letters of each text as buttons that delete them, between buttons that insert. Yields their keys."""
         trace = player.traces[version]
-        insert, delete = player.family.edits[0], player.family.opposite
+        insert, delete = self.family.edits[0], self.family.opposite
         for name in self.names:
             buttons = [((insert, name, 0), "+")]
             for position, letter in enumerate("".join(trace.view(len(trace), name))):
@@ -183,19 +188,24 @@ class Phones(w.Box):
                 buttons.append(((insert, name, position + 1), "+"))
             for key, text in buttons:
                 event = self.events.get(key)
-                tap = self.label(player, (key, 0), text, sentence(event) if event else "")
+                tap = self.label((key, 0), text, sentence(event) if event else "")
                 tap.disabled = not event
                 self._set_classes(tap, [key[0]])
                 yield key, 0
 
-    def label(self, player: Player, key: tuple[Event, int], text: str, tooltip: str) -> w.Button:
+    def label(
+        self,
+        key: tuple[Event, int],
+        text: str,
+        tooltip: str,
+    ) -> w.Button:
         """Return the button with a key of `taps`, after giving it its text. It is created if there is none."""
         if key not in self.taps:
-            self.add(player, *key)
+            self.add(*key)
         self.taps[key].description, self.taps[key].tooltip = isolate(text), isolate(tooltip)
         return self.taps[key]
 
-    def add(self, player: Player, event: Event, which: int) -> None:
+    def add(self, event: Event, which: int) -> None:
         """Create the button of an event, on its phone and in its row. `which` counts copies of an equal item."""
 
         def tapped(tap: w.Button) -> None:
@@ -207,7 +217,7 @@ class Phones(w.Box):
         tap = w.Button()
         tap.on_click(tapped)
         self.taps[event, which] = tap
-        family = player.family
+        family = self.family
         at = event[1] if is_tap_on_screen(event, family) else family.parties(event)[1]
         box = self.rows[at][row_of(event, family)]
         box.children = [*box.children, tap]

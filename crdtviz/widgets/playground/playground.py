@@ -189,7 +189,7 @@ class Playground(Form):
         self.item.observe(partial(self.perform, self.offer), "value")
         self.graph.observe(partial(self.perform, None), "value")
         self.new_names.on_click(partial(self.perform, self._accept_names))
-        self.phones = Phones([], self.append)
+        self.phones = Phones([], self.append, self.draft.family)
         self.picture = ""
 
     def create_buttons(self) -> None:
