@@ -362,8 +362,14 @@ class Walkthrough(Panel):
 
     def _draw_versions(self, case: Case, versions: dict[str, Version], end: bool) -> str:
         """Replace the picture. If a rule or class from the notebook fails, return the problem instead."""
-        draw = partial(users_call, self._picture, case, versions, end)
-        result, problem = run_versions(draw, list(versions.values()))
+        given = self._chosen.clocks
+        clocks = {name: given[name] for name in case.replicas if name in given}
+
+        def picture() -> tuple[Player, str]:
+            player = self._new_player(self._family, *case, versions, end=end, clocks=clocks)
+            return player, player.html()  # this can run the learner's code too
+
+        result, problem = run_versions(partial(users_call, picture), list(versions.values()))
         if not problem:
             self.player, page = result.value
             self._show_live(page)
@@ -376,19 +382,6 @@ class Walkthrough(Panel):
         if sheet not in self._stored and sheet not in self._sheets.value:
             self._sheets.value += sheet
         self._live.value = picture
-
-    def _picture(
-        self,
-        case: Case,
-        versions: dict[str, Version],
-        end: bool,
-    ) -> tuple[Player, str]:
-        """Return a player and its page. Making either can run the learner's code."""
-        given = self._chosen.clocks
-        clocks = {name: given[name] for name in case.replicas if name in given}
-        schedule, replicas = case
-        player = self._new_player(self._family, schedule, replicas, versions, end=end, clocks=clocks)
-        return player, player.html()
 
 
 def _versions_by_label(versions: Versions, replay: Trace | None) -> dict[str, Version]:
