@@ -99,8 +99,11 @@ class Walkthrough(Panel):
         self._run: Trace | None = Trace(self._family, "fixed", events, replicas)  # None while the steps are invalid
 
         self._examples = self._offered_examples(scene, replicas, examples or {})
+        self._busy = True  # whether a control is being changed by this class, and not by the user
         self._build_panel()
-        self._restore_own_steps()
+        remark = self._restore_own_steps() or INSTRUCTIONS
+        self._update_controls([remark], refused=False)
+        self._busy = False
 
     def __str__(self) -> str:
         return str(self.player)
@@ -126,7 +129,6 @@ class Walkthrough(Panel):
 
     def _build_panel(self) -> None:
         """Create the controls and, below them, the place for the live picture."""
-        self._busy = False  # whether a control is being changed by this class, and not by the user
         self._live = w.HTML().add_class("crdtviz-live")  # empty until the first change
         self._sheets = w.HTML(layout={"display": "none"})  # the style sheets that the stored picture lacks
         self._stored = ""  # the page that the notebook saves, once it is displayed
@@ -140,8 +142,7 @@ class Walkthrough(Panel):
         self.example.observe(partial(self._perform, self._load), "value")
         self.steps = w.Textarea(self._chosen.steps, description="Steps", rows=2, continuous_update=False)
         self.steps.observe(partial(self._perform, self._edit), "value")
-        entries = menu_entries(self.steps.value, self._run, self._elements)
-        self.then = w.Dropdown(options=entries, description="Then").add_class("crdtviz-then")
+        self.then = w.Dropdown(description="Then").add_class("crdtviz-then")
         self.then.observe(partial(self._perform, self._use_menu), "value")
         labels = list(self.player.versions)
         if self._yours is not None:
@@ -150,31 +151,28 @@ class Walkthrough(Panel):
         for label in labels:
             self.shown[label] = _checkbox(label)
             self.shown[label].observe(partial(self._perform, self._tick), "value")
-        self.says = w.HTML(paragraphs([INSTRUCTIONS]))
+        self.says = w.HTML()
         self.new_names = NewNamesButton()
         self.new_names.on_click(partial(self._perform, self._accept_names))
         self._answers = 0
-        self._receipt = w.HTML(RECEIPT.format(0, self.steps.value)).add_class("crdtviz-receipt")
+        self._receipt = w.HTML().add_class("crdtviz-receipt")
         choices = w.HBox([self.example, *self.shown.values()])
         editing = w.HBox([self.steps, self.then])
         return [choices, editing, self._receipt, self.says, self.new_names]
 
-    def _restore_own_steps(self) -> None:
-        """Offer again what the reader typed before the cell ran, unless the cell has other steps now."""
+    def _restore_own_steps(self) -> str:
+        """Offer again what the reader typed before the cell ran, and say so; unless the cell has other steps now."""
         first = self._examples[EDITED]
         self.keeps = first, self._examples  # for the next run
         if not self.former or self.former[0] != first:
-            return
+            return ""
         _, former_examples = self.former
         for label, former_example in former_examples.items():
             if str(label).startswith((EDITED, EARLIER)):
                 self._examples[label] = former_example
         if labels := self._labels_of_edits():
-            remark = f"To get your edits back, choose “{labels[0]}” under “Example”. {_ON_SAVING}"
-            self.says.value = paragraphs([remark])
-        self._busy = True
-        _set_options(self.example, list(self._examples), self.example.value)
-        self._busy = False
+            return f"To get your edits back, choose “{labels[0]}” under “Example”. {_ON_SAVING}"
+        return ""
 
     def _labels_of_edits(self) -> list[str]:
         """Return the labels of the examples that the reader has typed, unless they have the steps of the first one."""
@@ -213,10 +211,11 @@ class Walkthrough(Panel):
         if not refused and self.example.value in self._labels_of_edits():
             remarks.append(_ON_SAVING)
         self.says.value = paragraphs(remarks)
+        _set_options(self.example, list(self._examples), self.example.value)
         entries = menu_entries(self.steps.value, self._run, self._elements)
         _set_options(self.then, entries, PROMPT)
-        self._answers += 1
         self._receipt.value = RECEIPT.format(self._answers, self.steps.value)
+        self._answers += 1
 
     def _load(self) -> list[str]:
         """Show the chosen example before its first step."""
@@ -340,7 +339,6 @@ class Walkthrough(Panel):
             self._examples[COUNTEREXAMPLE] = example(case.schedule, case.replicas, self._family)
         elif self.example.value != COUNTEREXAMPLE:
             self._examples.pop(COUNTEREXAMPLE, None)
-        _set_options(self.example, list(self._examples), self.example.value)
 
     def _reservation(self) -> str:
         """Say why right screens do not prove that the learner's code is right."""
