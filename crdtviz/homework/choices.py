@@ -51,7 +51,9 @@ def mark(submission: Submission, marking: Marking) -> Result:
     if not result.get("unmarked"):
         chosen = f"{result['class']} in {place} ({result['defined_at']})"
         if doubts and total(result) == 0:
+            mistakes = result["remarks"]
             result = not_marked(f"{chosen} earns no points, but may not be the real work.")
+            result["remarks"] += mistakes
         elif rivals:
             doubts.insert(0, f"{chosen} counts.")
         elif result["empty"]:

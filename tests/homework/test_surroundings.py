@@ -78,6 +78,14 @@ def test_an_error_in_the_students_own_line_needs_a_check_only_if_it_stops_most_t
     assert rows["typo.py"]["remark"].startswith("Please check")
 
 
+def test_the_error_is_named_if_it_leaves_a_class_without_points(tmp_path, samples):
+    def with_merges(family):
+        return [test for test in samples(family) if test.part == "together"]
+
+    row = row_of(tmp_path, with_merges, {"ana.py": starts(MERGE, "undefined")})
+    assert says(row["remark"], "Not marked … NameError … undefined")
+
+
 @pytest.mark.slow
 @pytest.mark.skipif(sys.platform != "linux", reason="only Linux limits memory")
 @pytest.mark.parametrize("name", MEMORY)
