@@ -49,7 +49,8 @@ def points(tests: Sequence[Test], results: Mapping[int, float], right: bool = Fa
             continue
         weights = {number: test.weight for number, test in enumerate(tests) if test.part == part}
         passed = sum(weight * results.get(number, 0) for number, weight in weights.items())
-        earned[part] = int(most * (passed / sum(weights.values())))
+        exact = most * passed / sum(weights.values())
+        earned[part] = int(round(exact, 9))  # a sum of floats can be 23.999… in place of 24
     return earned
 
 

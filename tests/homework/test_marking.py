@@ -11,7 +11,7 @@ import pytest
 from crdtviz import FAMILIES, ScheduleError
 from crdtviz.cli.entry import main
 from crdtviz.homework.marking import mark_folder
-from crdtviz.homework.scale import points, shares
+from crdtviz.homework.scale import CHANGED, points, shares
 from tests import says
 from tests.cases import slow, slow_except
 from tests.homework.marks import marks_of
@@ -222,6 +222,12 @@ def test_a_page_has_what_the_class_asked_as_text_and_the_steps_to_run_again(few)
 def test_the_parts_that_exist_share_all_points(family, exams):
     tests = exams(family)
     assert sum(points(tests, dict.fromkeys(range(len(tests)), 1), right=True).values()) == 100
+
+
+def test_a_merge_that_changes_its_source_keeps_exactly_four_fifths_of_the_points(exams):
+    tests = exams("lww_element_set:remove-wins")
+    parts = points(tests, dict.fromkeys(range(len(tests)), CHANGED))
+    assert parts == {"alone": 8, "together": 24, "long": 24, "hunt": 0}
 
 
 def written(folder):
