@@ -52,7 +52,7 @@ def mark(submission: Submission, marking: Marking) -> Result:
         chosen = f"{result['class']} in {place} ({result['defined_at']})"
         if doubts and total(result) == 0:
             mistakes = result["remarks"]
-            result = not_marked(f"{chosen} earns no points, but may not be the real work.")
+            result = not_marked(f"{chosen} earns no points, but that may be unfair.")
             result["remarks"] += mistakes
         elif rivals:
             doubts.insert(0, f"{chosen} counts.")

@@ -220,10 +220,11 @@ class Guard:
         self.errors += 1
         self.needed = self.needed or self.obstacle_behind(error)
         *_, (frame, _) = walk_tb(error.__traceback__)
-        is_from_library = not frame.f_code.co_filename.startswith((OURS, self._folder))
+        own_places = OURS, self._folder, "<string>"  # the last one has the methods that a dataclass gets
+        is_from_library = not frame.f_code.co_filename.startswith(own_places)
         if isinstance(error, MemoryError):
             self._spare = LESS_SPARE
         elif isinstance(error, Stopped):
             self.doubt = f"{error}. That can depend on the computer."
         elif is_from_library and not self.doubt:
-            self.doubt = f"A library has raised this error, which can depend on the computer: {describe(error)}."
+            self.doubt = f"This error comes from a library, so it may depend on the computer: {describe(error)}."
