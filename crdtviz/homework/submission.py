@@ -61,12 +61,11 @@ def take(
             failed.append((result.origin.schedule, test))
             continue
         trace = result.value
-        steps = range(len(trace) + 1)
-        if wrong := list(filter(trace.wrong, steps)):
+        if wrong := trace.wrong_steps():
             failed.append((test.schedule[: wrong[0]], test))
         else:
             earned[number] = CHANGED if guard.changed else 1
-            views[number] = [dict(zip(trace.replicas, trace.views(k))) for k in steps]
+            views[number] = [dict(zip(trace.replicas, trace.views(k))) for k in range(len(trace) + 1)]
     return earned, views, failed
 
 

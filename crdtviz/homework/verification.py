@@ -26,8 +26,7 @@ class _Replay(Run):
         return self._views[len(self)][name]
 
     def fails(self) -> bool:
-        self.run_schedule()
-        return any(map(self.wrong, range(len(self) + 1)))
+        return bool(self.run_schedule().wrong_steps())
 
 
 def verified(result: dict[str, Any], family: str, tests: Sequence[Test]) -> dict[str, Any]:

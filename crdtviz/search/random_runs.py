@@ -5,11 +5,9 @@ from random import Random
 
 from ..runs.network import Network
 from ..runs.possible import clock, following
-from ..runs.trace import Trace
 from ..runs.world import new_world
 from ..schedules.events import Event
 from ..types import Family
-from ..user_code.guard import guarded
 
 STORIES, LENGTH = 200, 20  # random schedules, and the events in each
 
@@ -31,16 +29,3 @@ def random_schedules(
             kind = chance.choice([*able])
             model.play(chance.choice(able[kind]))
         yield model.schedule
-
-
-def until_wrong(
-    family: str | Family, version: str | type, schedule: Sequence[Event], replicas: Sequence[str]
-) -> Sequence[Event] | None:
-    """Return a schedule up to the first wrong state or exception; None if there is neither."""
-    result = guarded(Trace, family, version, schedule, replicas)
-    if result.failed:
-        return result.origin.schedule
-    for k in range(len(result.value) + 1):
-        if result.value.wrong(k):
-            return schedule[:k]
-    return None

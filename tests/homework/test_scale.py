@@ -4,8 +4,7 @@ from functools import cache
 
 import pytest
 
-from crdtviz import FAMILIES
-from crdtviz.search.random_runs import until_wrong
+from crdtviz import FAMILIES, Trace
 from crdtviz.types import KNOWN, find
 from tests.cases import slow_except
 from tests.homework import answers
@@ -81,8 +80,8 @@ def test_the_manual_has_the_points_of_typical_answers(totals, family):
 @pytest.mark.parametrize("family", slow_except([*FAMILIES, *SEMANTICS], "or_set", "tombstone_gc"))
 def test_the_fixed_version_passes_every_test_and_a_plain_class_few_that_have_merges(exams, family):
     tests = exams(family)
-    assert all(until_wrong(family, "fixed", test.schedule, test.replicas) is None for test in tests)
+    assert not any(Trace(family, "fixed", test.schedule, test.replicas).fails() for test in tests)
     with_merges = [test for test in tests if test.part in ("together", "long")]
     for plain in WITHOUT_METADATA[family.partition(":")[0]]:
-        passed = [test for test in with_merges if until_wrong(family, plain, test.schedule, test.replicas) is None]
+        passed = [test for test in with_merges if not Trace(family, plain, test.schedule, test.replicas).fails()]
         assert len(passed) < len(with_merges) / 10

@@ -19,7 +19,7 @@ from crdtviz.runs.world import copied
 from crdtviz.schedules.events import grammar
 from crdtviz.search.found import mistake
 from crdtviz.search.hunt import SHORTEST
-from crdtviz.search.random_runs import random_schedules, until_wrong
+from crdtviz.search.random_runs import random_schedules
 from crdtviz.search.shrink import blind, without
 from crdtviz.types import FAMILIES
 from crdtviz.user_code.copies import Freezer
@@ -479,13 +479,6 @@ def test_a_longer_schedule_writes_other_values_too():
     assert [event[2] for event in found.schedule] == ["x", "y", "x2", "y2", "x3", "y3"]
 
 
-def test_a_schedule_is_cut_where_it_goes_wrong():
-    story = [("add", "a", "x", 1), ("rem", "a", "x", 2), ("merge", "a", "b"), ("add", "b", "y", 3)]
-    for length in (3, 4):
-        assert until_wrong("lww_element_set", "broken", story[:length], ["a", "b"]) == story[:3]
-    assert until_wrong("lww_element_set", "broken", story[:2], ["a", "b"]) is None
-
-
 @pytest.mark.parametrize("family", FAMILIES)
 def test_long_stories_can_happen_differ_and_are_the_same_in_every_run(family):
     kind = FAMILIES[family]
@@ -668,11 +661,6 @@ def test_random_schedules_stay_the_same_because_homework_earns_points_for_them()
     assert zlib.crc32(repr(first).encode()) == 2189697669
 
 
-def test_a_schedule_is_cut_where_a_class_raises_an_exception():
-    story = [("add", "a", "milk"), ("add", "a", "tea"), ("merge", "a", "b")]
-    assert [*until_wrong("or_set", SellsMilkAndEggs, story, ["a", "b"])] == story[:2]
-
-
 def test_a_change_that_is_sent_may_be_anything():
     class SendsTuples(DELTA):
         def add(self, element):
@@ -697,4 +685,4 @@ def test_a_long_story_is_told_of_those_who_were_named(small_search):
 def test_a_member_called_printer_is_not_taken_for_an_observer_in_random_schedules():
     replicas = "printer", "b", "c"
     for schedule in islice(random_schedules(FAMILIES["tombstone_gc"], replicas, ["x", "y"]), 50):
-        assert until_wrong("tombstone_gc", "fixed", schedule, replicas) is None
+        assert not Trace("tombstone_gc", "fixed", schedule, replicas).fails()

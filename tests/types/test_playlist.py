@@ -13,7 +13,7 @@ from crdtviz.homework.scale import PARTS, shares
 from crdtviz.homework.score import growth, marks
 from crdtviz.models import OrFixed
 from crdtviz.search.adapters import adapter
-from crdtviz.search.random_runs import random_schedules, until_wrong
+from crdtviz.search.random_runs import random_schedules
 from crdtviz.types import KNOWN, find
 from crdtviz.types.playlist import RULES, task
 from tests import says
@@ -65,7 +65,7 @@ def test_the_task_says_how_many_guests_have_to_want_a_song():
 def test_a_solution_of_another_year_goes_wrong(one, other):
     family = find(f"playlist:{one}")
     schedules = islice(random_schedules(family, NAMES, ["x", "y"]), 100)
-    assert any(until_wrong(family, RULES[other - 1], schedule, NAMES) for schedule in schedules)
+    assert any(Trace(family, RULES[other - 1], schedule, NAMES).fails() for schedule in schedules)
 
 
 def test_a_hunt_names_the_year_in_which_a_program_would_be_right():
