@@ -181,8 +181,9 @@ def check_event(
     exact_case: whether "Ana" is refused if the replica is called "ana".
     """
     where = where or event_place(number)
-    if isinstance(event, NotUnderstood) and names:
-        raise event.with_names(grammar, names)
+    if isinstance(event, NotUnderstood):
+        examples = how_to_write(grammar, event.kind, names=names or {})
+        raise located(event.place, event.reason + examples)
     if isinstance(event, ScheduleError):  # a line that could not be read
         raise located(event.place, event.reason)
     if not isinstance(event, (list, tuple)) or not event:

@@ -41,14 +41,9 @@ STEP_WORDS = range(2, 8)  # the usual lengths of a step
 
 
 class NotUnderstood(ScheduleError):
-    """A line that is not a step. Its message ends with examples."""
+    """A line that is not a step. `check_event` ends its message with examples, which have the schedule's names."""
 
-    start = ""  # the message before the examples
     kind = ""  # of the event that the line mentions
-
-    def with_names(self, events: Grammar, names: NamesByRole) -> ScheduleError:
-        """Return the same error with other names in its examples."""
-        return located(self.place, self.start + how_to_write(events, self.kind, names=names))
 
 
 def refuse(problems: Sequence[ScheduleError]) -> None:
@@ -103,9 +98,7 @@ def not_understood(code: str, reader: Reader) -> ScheduleError:
         if kind := reader.kind(word) or "":
             words = words[:place]  # after a verb, they can be anything, as in "adds offline maps"
             break
-    start = f"{refused}; {without_a_step(words)}"
-    error = NotUnderstood(start + how_to_write(reader.grammar, kind, names={}))
-    error.start = start
+    error = NotUnderstood(f"{refused}; {without_a_step(words)}")
     error.kind = kind
     return error
 
