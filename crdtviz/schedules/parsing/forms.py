@@ -53,12 +53,6 @@ ONE_REPLICA = {
 }
 ONE_VALUE = {"{0} UPDATE to|as {1}": "", "{0} VERB = {1}": "", "VERB {0} = {1}": "", **ONE_REPLICA}
 NO_ITEM = {"VERB [on|at] {0}": "", "{0} [is|was] VERB": ""}
-PURGE = {"{0} VERB [its|the] tombstones|tombstone": "", "VERB [the] tombstones on|at {0}": ""}
-# These name their verbs, because the `a` in `add a milk` is a replica.
-WITH_ARTICLE = {
-    "add": "{0} adds|added|creates|created a|an {1}",
-    "rem": "{0} removes|removed|deletes|deleted a|an {1}",
-}
 WHICH_ITEM = "it does not say which item; give each item a name, without an article"
 WHICH_IS_THE_KEY = "it does not say which word is the key; write it as in: phone sets title to draft"
 KEY_AND_VALUE = {
@@ -114,6 +108,14 @@ SEVERAL_DELETES = {
     f"VERB {{0}} AMOUNT {UNITS} at|from [position|index] {{1}}": "",
 }
 SEVERAL_COUNTS = {"VERB {0} … [by] AMOUNT [times]": "", "{0} VERB … [by] AMOUNT [times]": ""}
+FURTHER = {  # the forms that only one kind of event has
+    **dict.fromkeys(COUNTING, SEVERAL_COUNTS),
+    "purge": {"{0} VERB [its|the] tombstones|tombstone": "", "VERB [the] tombstones on|at {0}": ""},
+    "reset": {"{0} loses its data and starts again": ""},  # as earlier releases print it
+    # These name their verbs, because the `a` in `add a milk` is a replica.
+    "add": {"{0} adds|added|creates|created a|an {1}": WHICH_ITEM},
+    "rem": {"{0} removes|removed|deletes|deleted a|an {1}": WHICH_ITEM},
+}
 LATE = {"deliver {0} {1} {2}": ""}  # in other words, it would be a guess who sends, and whether the number is a step
 END = Token("\n", "mark", start=-2)  # follows the last token of a sentence, without touching it
 
@@ -171,17 +173,9 @@ def forms_of(kind: str, roles: Sequence[str]) -> Iterator[Form]:
         table = ONE_VALUE
     else:
         table = NO_ITEM if len(roles) == 1 else ONE_REPLICA
-    table = table.copy()
-    if kind in COUNTING:
-        table |= SEVERAL_COUNTS
-    if kind == "purge":
-        table |= PURGE
-    if kind in WITH_ARTICLE:
-        table[WITH_ARTICLE[kind]] = WHICH_ITEM
+    table = table | FURTHER.get(kind, {})
     if kind in SAYS:
         table[SAYS[kind].replace("'s", " 's").replace(",", "")] = ""
-    if kind == "reset":
-        table["{0} loses its data and starts again"] = ""  # as earlier releases print it
     places = [f"{{{place}}}" for place in range(len(roles))]
     is_numbered = roles[1:] == ("destination", "number")  # no remark matches `delta a b 1` by accident
     for form, doubt in table.items():
