@@ -9,7 +9,7 @@ import json
 import re
 import shlex
 from ast import literal_eval
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from copy import copy
 from functools import partial
@@ -38,6 +38,7 @@ COMMENT = re.compile(r"""("[^"]*"|(?<!\w)'[^']*'(?!\w))|(?:^\s*#|(?<!\S)(?:#(?!\
 OWN_COMMENT = re.compile(r"""("[^"]*"?|'[^']*'?)|(?<!\S)#.*""", re.DOTALL)  # in our own format
 FENCE = re.compile(r"\s*(?:>\s*)?(?:```|~~~)")
 DATA = re.compile(r"""\s*(?:[\[{]|\(\s*[(\["'])""")  # how JSON and Python literals begin
+NO_DATA = ValueError, SyntaxError, TypeError, MemoryError, RecursionError  # what loading other text raises
 
 Lines = Sequence[tuple[int, str]]  # each with its number
 Row = Mapping[str, str]  # the cells of a table's row by column; empty for any other line
@@ -220,30 +221,24 @@ def fenced(text: str) -> Iterator[tuple[int, str]]:
         yield from lines[start : end - 1]
 
 
+def _exact(number: str) -> str | float:
+    """Read a number with a fraction in JSON. A Unix time stays text, because a float cannot hold nanoseconds."""
+    return number if UNIX_FRACTION.fullmatch(number) else float(number)
+
+
 def loaded(text: str, body: str) -> Any:
     """Return the data in a text: JSON, a JSON value per line, or Python literals. If it has none, return the error."""
-
-    def exact(number: str) -> str | float:
-        return number if UNIX_FRACTION.fullmatch(number) else float(number)  # a float cannot hold nanoseconds
-
-    from_json = partial(json.loads, parse_float=exact)
-
-    def each_line(text: str) -> list:
-        return [from_json(line) for line in text.splitlines() if line.strip()]
-
-    first: Exception | None = None
-    attempts: list[tuple[Callable, str]] = [
-        (from_json, text),
-        (from_json, body),
-        (each_line, body),
-        (literal_eval, body.strip()),
-    ]
-    for load, source in attempts:
-        try:
-            return load(source)
-        except (ValueError, SyntaxError, TypeError, MemoryError, RecursionError) as error:
-            first = first or error
-    return ValueError(first)
+    from_json = partial(json.loads, parse_float=_exact)
+    try:
+        return from_json(text)
+    except NO_DATA as error:
+        with suppress(*NO_DATA):
+            return from_json(body)
+        with suppress(*NO_DATA):
+            return [from_json(line) for line in body.splitlines() if line]
+        with suppress(*NO_DATA):
+            return literal_eval(body.strip())
+        return ValueError(error)
 
 
 def records(data: Any, reader: Reader) -> Parsed:
