@@ -27,7 +27,7 @@ from .letters import literal_insert
 from .phrases import OUR_CLOCK, Reader, between_semicolons
 from .refusals import check_separated, not_understood
 from .structured import array_step, record_step, row_steps
-from .tables import ITEM, SEPARATORS, columns, empty_cell, header, labelled
+from .tables import ITEM, SEPARATORS, Lines, columns, empty_cell, header, labelled
 from .tokens import IN_FRONT, INVISIBLE, plain_text, undecorated
 
 TEXT = 500_000  # most characters in the text of a schedule
@@ -40,7 +40,6 @@ FENCE = re.compile(r"\s*(?:>\s*)?(?:```|~~~)")
 DATA = re.compile(r"""\s*(?:[\[{]|\(\s*[(\["'])""")  # how JSON and Python literals begin
 NO_DATA = ValueError, SyntaxError, TypeError, MemoryError, RecursionError  # what loading other text raises
 
-Lines = Sequence[tuple[int, str]]  # each with its number
 Row = Mapping[str, str]  # the cells of a table's row by column; empty for any other line
 
 
@@ -115,7 +114,7 @@ def _read(text: str, grammar: Grammar) -> Reading:
 def _rows_taken_for_comments(text: str, lines: Lines, reader: Reader) -> Iterator[Doubt]:
     """Yield a doubt for each row below a header whose first cell may itself begin with #, as #DIV/0! does."""
     codes = _filled(lines)
-    start, names, separator = _header_of(codes)
+    start, names, separator = header(codes)
     if not names:
         return
     header_line, _ = codes[start - 1]
@@ -131,11 +130,6 @@ def _rows_taken_for_comments(text: str, lines: Lines, reader: Reader) -> Iterato
         if is_row and not is_commented_out:
             remedy = 'if it is a step, correct its first cell or put "…" around it, and otherwise put a space after #'
             yield Doubt(f"line {number}", f"{short(line.strip())} may be a row or a comment; {remedy}", number)
-
-
-def _header_of(lines: Lines) -> tuple[int, list[str], str]:
-    """Find the `header` of a table among the first lines."""
-    return header([code for _, code in lines[:20]])
 
 
 def _filled(lines: Lines) -> list[tuple[int, str]]:
@@ -293,7 +287,7 @@ def foreign_lines(lines: Lines, reader: Reader, text: str) -> Parsed:
     text: the whole text as it was written, for the letters in a table.
     """
     codes = _filled(lines)
-    start, names, separator = _header_of(codes)
+    start, names, separator = header(codes)
     skipped = codes[: max(start - 1, 0)]  # a title above the table
     has_letters = any(map(is_insert, reader.grammar.values()))
     written = text.splitlines(keepends=True) if has_letters else []

@@ -8,6 +8,8 @@ from typing import Any
 from ...base.errors import ScheduleError
 from .forms import REPLICA
 
+Lines = Sequence[tuple[int, str]]  # each with its number
+
 SEPARATORS = ",;\t|"
 # The names that columns and JSON keys have elsewhere. Where an event needs several, the first that is there counts.
 EVENT = "event kind action operation op type method command"
@@ -97,9 +99,9 @@ def columns(line: str, separator: str) -> list[str]:
     return [cell.strip() for cell in row]
 
 
-def header(codes: Sequence[str]) -> tuple[int, list[str], str]:
+def header(lines: Lines) -> tuple[int, list[str], str]:
     """Find the header of a table: the place of the first row, the names of the columns, and what separates them."""
-    for place, code in enumerate(codes, 1):
+    for place, (_, code) in enumerate(lines[:20], 1):  # only a title can stand above it
         for separator in SEPARATORS:
             names = [column(name) for name in columns(code, separator)]
             if {*names} & {*EVENT.split()} and {*names} & {*COLUMNS["source"].split()}:
