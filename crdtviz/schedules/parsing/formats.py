@@ -73,11 +73,9 @@ def is_json(text: str) -> bool:
     return text.lstrip()[:1] in ("[", "{")
 
 
-def unreadable(events: Any) -> list[ScheduleError]:
-    """Return the errors that stand in place of events."""
-    if not isinstance(events, list):
-        return []
-    return [event for event in events if isinstance(event, ScheduleError)]
+def unreadable(events: Any) -> bool:
+    """Return whether an error stands in place of an event."""
+    return isinstance(events, list) and any(isinstance(event, ScheduleError) for event in events)
 
 
 def parse_with_doubts(text: str, grammar: Grammar) -> Reading:
