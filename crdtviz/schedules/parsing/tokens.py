@@ -13,8 +13,8 @@ from typing import Literal, NamedTuple
 from .dates import CLOCK, MOMENT
 
 INVISIBLE = "\u200b\u200e\u200f\u2060\ufeff\u2066\u2067\u2068\u2069\u202a\u202b\u202c\u202d\u202e"
-SPACES = str.maketrans({**dict.fromkeys("\xa0\u202f\u2007\u2009\u3000", " "), **dict.fromkeys(INVISIBLE, "")})
-PLAIN = SPACES | str.maketrans({**dict.fromkeys("“”„‟«»", '"'), **dict.fromkeys("‘’‚‛", "'")})
+SPACES = str.maketrans("\xa0\u202f\u2007\u2009\u3000", " " * 5, INVISIBLE)
+QUOTES = str.maketrans("“”„‟«»‘’‚‛", '"' * 6 + "'" * 4)
 CURLY = re.compile(r"""("[^"\n]*")|“([^"“”\n]*)”|[“”„‟«»‘’‚‛]""")
 ACCENTS = re.compile(r".?[^\0-\x7f]{1,400}")  # in pieces, because composing a long run takes quadratic time
 COLOURS = re.compile(r"\x1b(?:\[[0-?]*[ -/]*[@-~]|\][^\x07\x1b]*(?:\x07|\x1b\\))")
@@ -99,7 +99,7 @@ def straight(found: re.Match[str]) -> str:
     """Replace the curly quotes that `CURLY` found, but nothing between two double quotes."""
     if found[2] is not None:
         return f'"{found[2]}"'
-    return found[1] or found[0].translate(PLAIN)
+    return found[1] or found[0].translate(QUOTES)
 
 
 def undecorated(line: str) -> Line:
