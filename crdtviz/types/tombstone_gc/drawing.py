@@ -73,7 +73,7 @@ def confirmations(worlds: list[World], me: str) -> Iterator[tuple[str, Row]]:
     alike: dict[tuple[Field, ...], list[str]] = {}  # the elements with the same acknowledgements
     for stone in sorted(before.tombstones | mine.tombstones):
         if mine.acks or stone[1] == mine.me or stone not in mine.tombstones:
-            fields = acknowledgements(mine, stone, mine.me)
+            fields = acknowledgements(mine, stone)
             alike.setdefault(fields, []).append(stone[0])
     for fields, elements in alike.items():
         if fields:
@@ -89,11 +89,11 @@ def confirmations(worlds: list[World], me: str) -> Iterator[tuple[str, Row]]:
             yield "", [Field(f"{how} that {series(missed)} {verb} removed", "off")]
 
 
-def acknowledgements(replica: Any, stone: tuple, me: str) -> tuple[Field, ...]:
+def acknowledgements(replica: Any, stone: tuple) -> tuple[Field, ...]:
     """Return a field for each other device: whether it has acknowledged a removal, or is not waited for."""
     asked, acks = asked_and_acks(replica)
     fields = []
-    for name in sorted({*replica.members, *acks} - {me}):
+    for name in sorted({*replica.members, *acks} - {replica.me}):
         departed = name in replica.departed
         if name not in asked:
             fields.append(Field(name, "off", "has left" if departed else "is not waited for"))

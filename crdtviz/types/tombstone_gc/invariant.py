@@ -51,7 +51,7 @@ def purges_known(event, before, after):
             if not silent and stone in left:
                 waits = unconfirmed(stone, *asked_and_acks(me))
                 assumes = (*_BOOKKEEPING, "purge", "stable") if waits else _BOOKKEEPING
-                yield what, Fact(why_kept(me, stone), "keeps-stable", assumes)
+                yield what, Fact(why_kept(me, stone, waits), "keeps-stable", assumes)
 
 
 def asked_and_acks(replica: Any) -> tuple[Iterable[str], dict]:
@@ -62,11 +62,13 @@ def asked_and_acks(replica: Any) -> tuple[Iterable[str], dict]:
     return set(asked or ()), acks
 
 
-def why_kept(replica: Any, stone: tuple) -> str:
-    """Describe a tombstone that a replica keeps although all remaining members have acknowledged its removal."""
-    asked, acks = asked_and_acks(replica)
+def why_kept(replica: Any, stone: tuple, awaited: list[str]) -> str:
+    """Describe a tombstone that a replica keeps although all remaining members have acknowledged its removal.
+
+    awaited: whose acknowledgements its rule still waits for.
+    """
     keeps = f"{replica.me} keeps the tombstone of {stone[0]}"
-    if awaited := unconfirmed(stone, asked, acks):
+    if awaited:
         outside = "is not a member" if len(awaited) == 1 else "are not members"
         return f"{keeps} and waits for {series([*map(str, awaited)])}, which {outside}"
     if others := sorted(replica.members - replica.departed - {replica.me}):
