@@ -50,21 +50,23 @@ def _against(assumption: str, fact: str) -> Message:
     return combined(Message(fact, "fact"), condition, separator=", but ")
 
 
-def first_tombstone(replicas: Sequence[str], element: str) -> list[Event]:
-    """Return events after which all replicas have had an element, and only the first knows that it was removed."""
+def first_tombstone(replicas: Sequence[str], element: str, remover: str = "") -> list[Event]:
+    """Return events after which all replicas have had an element, and only one knows that it was removed.
+
+    The first replica adds it. That one also removes it, unless there is a `remover`.
+    """
     first, *others = replicas
-    return [("add", first, element), *(("merge", first, other) for other in others), ("rem", first, element)]
+    merges = [("merge", first, other) for other in others]
+    return [("add", first, element), *merges, ("rem", remover or first, element)]
 
 
 def confirmed_removals(replicas: Sequence[str], element: str) -> Iterator[list[Event]]:
     """Yield schedules in which all members acknowledge a removal and purge: also with an outsider or a leaver."""
 
     def removal(members: Sequence[str], remover: str) -> list[Event]:
-        adder, *others = members  # the last one to purge is not the adder, who may remember the name in `added`
+        # The last one to purge is not the adder, who may remember the name in `added`.
         return [
-            ("add", adder, element),
-            *(("merge", adder, other) for other in others),
-            ("rem", remover, element),
+            *first_tombstone(members, element, remover),
             *(("merge", remover, other) for other in members if other != remover),
             *(("ack", *pair) for pair in permutations(members, 2)),
             *(("purge", member) for member in members),
