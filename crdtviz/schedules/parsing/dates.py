@@ -25,7 +25,7 @@ CLOCK_FRACTION = re.compile(r":\d\d[.,](\d{6,}[1-9]|\d{1,6})")  # without zeros 
 TWO_NUMBERS = "{} can mean two numbers; write it without a point"
 EPOCH = datetime(1970, 1, 1, tzinfo=UTC)
 LEAP_YEAR = 1972  # in which a log without years begins
-CLASH = [{"clock", "date"}, {"clock", "s"}, {"clock", "ms"}, {"clock", "n"}, {"date", "n"}, {"date", "ms"}, {"s", "ms"}]
+COMPARABLE = [{"clock"}, {"date"}, {"s", "n"}, {"ms", "n"}]  # the sorts of times that one text can have together
 
 
 def _decimal_places(fractions: Sequence[str]) -> int:
@@ -177,8 +177,8 @@ class Calendar:
             if self.latest - number > 6 * 3600 * 10**self.digits:
                 raise ScheduleError(f"{word} is much earlier than the time before; if it is the next day, write dates")
             self.latest = max(self.latest, number)
-        clashes = [*CLASH, {"date", "s"}] if self.digits != self.unix_digits else CLASH  # their units differ
-        if any(pair <= {sort, *self.sorts} for pair in clashes):
+        groups = [*COMPARABLE, {"date", "s"}] if self.digits == self.unix_digits else COMPARABLE  # in the same unit
+        if not any({sort, *self.sorts} <= group for group in groups):
             raise ScheduleError(f"{short(word)} cannot be compared with the times before; write all in the same way")
         self.sorts.add(sort)
         if sort in ("date", "clock"):
