@@ -58,13 +58,24 @@ def exam(family: str) -> list[Test]:
         tests += _weighted(part, [(run, "") for run in islice(runs, number)])
     name = without_network(family)
     if name in RECORDS and name not in SOLVES:
-        cases = [(Trace(data_type, "fixed", *case.args), case.case) for case in fixtures(name)]
-        tests += _weighted("published", [(run, title) for run, title in cases if not _only_unites(run)])
+        tests += _weighted("published", _published_runs(data_type, name))
     Random(0).shuffle(tests)
     return tests
 
 
-def _random_runs(family: Family, replicas: Sequence[str], lengths: Sequence[int]) -> Iterator[Run]:
+def _published_runs(family: Family, name: str) -> Iterator[tuple[Run, str]]:
+    """Yield a run and a title for each published case that a plain union fails."""
+    for case in fixtures(name):
+        run = Trace(family, "fixed", *case.args)
+        if not _only_unites(run):
+            yield run, case.case
+
+
+def _random_runs(
+    family: Family,
+    replicas: Sequence[str],
+    lengths: Sequence[int],
+) -> Iterator[Run]:
     """Yield runs of the fixed version."""
     subject = Subject(family, family.fixed, "shows")
     names = Names([replicas], [(*ELEMENTS, "tea")])
@@ -78,7 +89,8 @@ def _random_runs(family: Family, replicas: Sequence[str], lengths: Sequence[int]
 def _is_telling(run: Run) -> bool:
     """Return whether an empty class fails a run and, if it has merges, a class that stores only what it shows."""
     if len(run.replicas) == 1:
-        return any(run.view(k, *run.replicas) for k in range(len(run) + 1))
+        steps = range(len(run) + 1)
+        return any(run.view(k, *run.replicas) for k in steps)
     return not _only_unites(run) and not _only_chooses(run)
 
 
@@ -87,7 +99,8 @@ def _merges(run: Run) -> Iterator[tuple[list, list, list]]:
     for k, (kind, *names) in enumerate(run.schedule):
         if kind == "merge":
             source, destination = names
-            yield run.view(k, source), run.view(k, destination), run.view(k + 1, destination)
+            before, after = run.view(k, destination), run.view(k + 1, destination)
+            yield run.view(k, source), before, after
 
 
 def _only_unites(run: Run) -> bool:
@@ -113,10 +126,12 @@ def _weighted(part: str, runs: Iterable[tuple[Run, str]]) -> Iterator[Test]:
     grouped = [(run, title, _exposed(run)) for run, title in runs]
     sizes = Counter(group for *_, group in grouped)
     for run, title, group in grouped:
-        yield Test(part, run.replicas, run.schedule, 1 / max(sizes[group], FEW), title)
+        weight = 1 / max(sizes[group], FEW)
+        yield Test(part, run.replicas, run.schedule, weight, title)
 
 
 def _exposed(run: Run) -> frozenset[type]:
     """Return the wrong versions that fail the schedule of a run."""
     wrong = set(run.family.versions.values()) - {run.family.fixed}
-    return frozenset(version for version in wrong if failure(Subject(run.family, version, "shows"), run.case))
+    subjects = [Subject(run.family, version, "shows") for version in wrong]
+    return frozenset(subject.version for subject in subjects if failure(subject, run.case))

@@ -160,7 +160,7 @@ class Guard:
 
         return call
 
-    def _counted(self, name: str, method: Callable[..., Any], given: tuple, named: dict) -> Any:
+    def _counted(self, name: str, method: Callable, given: tuple, named: dict) -> Any:
         """Call a method with limits on its lines and memory. While `copies` is true, a merge gets a copied source."""
         source = None
         is_merge = name == "merge" and len(given) == 2 and isinstance(given[1], self.version)

@@ -65,7 +65,8 @@ def take(
             failed.append((test.schedule[: wrong[0]], test))
         else:
             earned[number] = CHANGED if guard.changed else 1
-            views[number] = [dict(zip(trace.replicas, trace.views(k))) for k in range(len(trace) + 1)]
+            steps = range(len(trace) + 1)
+            views[number] = [dict(zip(trace.replicas, trace.views(k))) for k in steps]
     return earned, views, failed
 
 

@@ -29,7 +29,11 @@ class _Replay(Run):
         return bool(self.run_schedule().wrong_steps())
 
 
-def verified(result: dict[str, Any], family: str, tests: Sequence[Test]) -> dict[str, Any]:
+def verified(
+    result: dict[str, Any],
+    family: str,
+    tests: Sequence[Test],
+) -> dict[str, Any]:
     """Return a result with no more points than its "views" have earned. Those for the search need all tests to pass."""
     data_type, views = find(family), result.pop("views", {})
     passed = {}

@@ -117,7 +117,13 @@ def adapter(
         if operations:
             raise ScheduleError("the starter file of a project is state-based; leave out --operations")
         return project(family, Path(file).name, name), hunt
-    head = HEAD.format(family=family, name=name, task=_task(family), hunt=printable(hunt), todo=todo("__init__"))
+    head = HEAD.format(
+        family=family,
+        name=name,
+        task=_task(family),
+        hunt=printable(hunt),
+        todo=todo("__init__"),
+    )
     operations = operations or bool(find(family).network)  # it affects no other class
     body = methods(find(family), name, operations=operations)
     return "\n".join([head, *body]) + TAIL, hunt
