@@ -53,7 +53,6 @@ class Guard:
     folder: where it writes what it is running ("running"), and where it was when the watchdog ended it ("trace").
     ended: what ended earlier processes, as {what was running: sentence}.
     changed: whether a merge has changed its source. That affects nothing else while `copies` is true.
-    counts: whether the lines that a method runs are limited.
     lacking: the names that are not defined because an import or another statement failed, each with that error.
     needed: the error of such a statement that a method has needed, or "".
     doubt: why the points may be unfair if the class fails, or "".
@@ -63,7 +62,7 @@ class Guard:
     def __init__(self, folder: Path, ended: dict[str, str]):
         self.running, self.trace = (folder / "running").open("wb", buffering=0), (folder / "trace").open("w")
         self.ended, self.freezer = ended, Freezer()
-        self.copies, self.changed, self.counts = True, False, True
+        self.copies, self.changed, self._counts = True, False, True
         self.contents: list[tuple[Any, bytes]] = []  # the class's lists, sets and dictionaries, as they were at first
         self.lacking: dict[str, str] = {}
         self.needed = self.doubt = ""
@@ -88,6 +87,11 @@ class Guard:
             faulthandler.cancel_dump_traceback_later()
         else:
             faulthandler.dump_traceback_later(PATIENCE * seconds, exit=True, file=self.trace)
+
+    def count_lines(self, counts: bool) -> None:
+        """Set whether the lines and the memory of a method are limited. At first, they are."""
+        self._counts = counts
+        sys.settrace(None)
 
     def enter(self, what: str) -> None:
         """Note what runs next. Raises Stopped if it ended an earlier process."""
@@ -151,7 +155,7 @@ class Guard:
                 return method(*given, **named)
             try:
                 self.enter(name)
-                if self.counts:
+                if self._counts:
                     return self._counted(name, method, given, named)
                 return method(*given, **named)
             except Exception as error:
@@ -173,7 +177,7 @@ class Guard:
         try:
             result = method(*given, **named)
         finally:
-            sys.settrace(None)
+            sys.settrace(lambda *_: None)  # to turn tracing off and on for each call would double the time
             self._memory.allow(MEMORY)
             self._is_in_method = False
         if monotonic() > self._since + 1:  # not after every call, because the watchdog starts a thread

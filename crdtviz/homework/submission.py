@@ -65,8 +65,8 @@ def take(
             failed.append((test.schedule[: wrong[0]], test))
         else:
             earned[number] = CHANGED if guard.changed else 1
-            steps = range(len(trace) + 1)
-            views[number] = [dict(zip(trace.replicas, trace.views(k))) for k in steps]
+            shown = map(trace.views, range(len(trace) + 1))
+            views[number] = [dict(zip(trace.replicas, each)) for each in shown]
     return earned, views, failed
 
 
@@ -144,7 +144,7 @@ def _mark_class(
     if guard.errors > len(tests) / 2 and not guard.doubt:
         guard.doubt = "An error stops most tests, so the points say little about the rest of the class."
     guard.copies = False  # from here on, the class runs as it does for the student
-    guard.counts = bool(failed)  # the full search has long runs, which need more lines, and time limits of its own
+    guard.count_lines(bool(failed))  # the full search has long runs, which need more lines, and time limits of its own
     guard.within(inf)
     try:
         examples, hint, right = explain(family, version, failed, guard.renew, seconds=seconds)
@@ -153,7 +153,7 @@ def _mark_class(
         return too_slow("the search") if "slow" in messages.kinds(limit) else not_marked(limit)
     if not right and guard.needed:
         return not_marked(guard.needed)
-    guard.counts = True
+    guard.count_lines(True)
     parts, remarks = points(tests, earned, right), []
     if not any(parts.values()) and not empty:
         guard.renew()

@@ -18,6 +18,7 @@ def guard(tmp_path, monkeypatch):
     guard = Guard(tmp_path, {})
     with guard.running, guard.trace:
         yield guard
+    guard.count_lines(False)
     sys.modules.pop("large", None)
 
 
