@@ -86,6 +86,14 @@ def _without_repeated_styles(page: str) -> str:
     return page
 
 
+def _without_panel_scripts(page: str) -> str:
+    """Return a page without the scripts of the widgets' panels, which do nothing outside Jupyter."""
+    for script in set(re.findall(r"(?s)<script>.*?</script>", page)):
+        if "crdtvizPanelListeners" in script:
+            page = page.replace(script, "")
+    return page
+
+
 def _without_plain_spans(code: str) -> str:
     """Return highlighted code without the tags around names, punctuation, operators and spaces, which have no style."""
     return re.sub(r'<span class="[npow]">([^<]*)</span>', r"\1", code)
@@ -131,6 +139,7 @@ def main(folder: Path, live: bool = False) -> None:
                 cell.source = for_touch(cell.source).replace("▶", "▶ Run this part live")
         page, _ = exporter.from_notebook_node(notebook, resources={"handout": about})
         page = re.sub('(<div class="[^"]*highlight[^"]*"><pre)>', r'\1 tabindex="0">', page)  # keys can scroll it
+        page = _without_panel_scripts(page)
         (folder / f"{name}.html").write_text(_without_repeated_styles(page), encoding="utf-8")
     print(f"{len(LESSONS)} lessons, and index.html, are in {folder}")
     report_others()
