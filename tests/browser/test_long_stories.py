@@ -36,9 +36,11 @@ def run(tab, code):
     return tab.cell(2).locator(".crdtviz:has(.run):visible")
 
 
-def type_steps(tab, steps):
+def type_steps(tab, steps, *, has_new_names=False):
     comparison(tab).get_by_role("textbox").fill(steps)
     tab.raw.keyboard.press("Enter")
+    if has_new_names:
+        comparison(tab).locator(".crdtviz-new-names").click()
     expect(comparison(tab).locator(".crdtviz-live [name=step]")).to_have_count(steps.count(";") + 2)
 
 
@@ -75,7 +77,7 @@ def test_in_a_playground_next_and_the_phones_that_it_changes_fit_on_one_screen(t
 def test_steps_that_were_typed_fit_too_and_a_short_story_gets_its_graphs_back(tab):
     short = "add ana milk 1; ana -> ben"
     player = run(tab, f"Walkthrough('lww_element_set', {short!r})")
-    type_steps(tab, SHOPPING)
+    type_steps(tab, SHOPPING, has_new_names=True)
     expect(player.get_by_role("radio", name="Phones")).to_be_checked()
     click_next(player)  # Replay
     follow(player, "lww_element_set", SHOPPING)
