@@ -4,8 +4,8 @@ from functools import cache
 
 import pytest
 
-from crdtviz import FAMILIES, Trace
-from crdtviz.types import KNOWN, find
+from crdtviz import Trace
+from crdtviz.types import find
 from tests.cases import slow_except
 from tests.homework import answers
 from tests.homework.marks import marks_of
@@ -33,8 +33,8 @@ NEAR_MISSES = {  # the manual has the points of the first one
     "counter": (answers.ForgetsDecrements,),
     "text": (answers.ForgetsDeletes,),
 }
-FIVE = list(FAMILIES)[:5]
-SEMANTICS = [f"{name}:{semantics}" for name, family in KNOWN.items() for semantics in family.promises]
+FIVE = list(NEAR_MISSES)[:5]
+SEMANTICS = [f"{name}:{semantics}" for name in WITHOUT_METADATA for semantics in find(name).promises]
 
 
 @pytest.fixture(scope="module")
@@ -52,7 +52,7 @@ def totals(tmp_path_factory, exams):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("family", FAMILIES)
+@pytest.mark.parametrize("family", NEAR_MISSES)
 def test_a_class_without_metadata_is_never_ahead_and_only_a_right_one_gets_more_than_80(totals, family):
     points = totals(family).copy()
     assert points.pop(find(family).fixed) == 100
@@ -77,7 +77,7 @@ def test_the_manual_has_the_points_of_typical_answers(totals, family):
     assert f"| `{family}` | {row}" in read("docs/marking.md")
 
 
-@pytest.mark.parametrize("family", slow_except([*FAMILIES, *SEMANTICS], "or_set", "tombstone_gc"))
+@pytest.mark.parametrize("family", slow_except([*NEAR_MISSES, *SEMANTICS], "or_set", "tombstone_gc"))
 def test_the_fixed_version_passes_every_test_and_a_plain_class_few_that_have_merges(exams, family):
     tests = exams(family)
     assert not any(Trace(family, "fixed", test.schedule, test.replicas).fails() for test in tests)
