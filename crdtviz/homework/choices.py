@@ -43,7 +43,7 @@ def mark(submission: Submission, marking: Marking) -> Result:
     result, place = choice.result, files.places[choice.file]
     if marking.sandbox and any("PermissionError" in remark for remark in result["remarks"]):
         result["remarks"].append("The program ran in a sandbox, which forbids other files and TCP connections.")
-    doubts = result.get("doubts", []) + rivals + unreadable(files)
+    doubts = result["doubts"] + rivals + unreadable(files)
     if files.uploads[choice.file].replaced:
         doubts.append(f"{place} has a later version, in which no complete class was found.")
     if strays and total(result) < 100:

@@ -3,13 +3,13 @@
 That code can change anything in its own process, including the points that the process reports.
 """
 
-from collections.abc import Sequence
+from collections.abc import Callable, Iterable, Sequence
 from typing import Any
 
 from ..runs.run import Run
 from ..types import Family, find
 from ..user_code.guard import goes_wrong
-from .scale import Test, points
+from .scale import Test, not_marked, points
 
 Views = list[dict[str, list]]  # after 0, 1, … events, by replica
 
@@ -30,12 +30,19 @@ class _Replay(Run):
 
 
 def verified(
-    result: dict[str, Any],
+    report: Any,
     family: str,
     tests: Sequence[Test],
 ) -> dict[str, Any]:
-    """Return a result with no more points than its "views" have earned. Those for the search need all tests to pass."""
-    data_type, views = find(family), result.pop("views", {})
+    """Return the result in a report, with no more points than its "views" have earned.
+
+    The points for the search need all tests to pass.
+    """
+    try:
+        result = _fields(report, _RESULT)
+    except AttributeError, TypeError, ValueError:
+        return not_marked("the program has changed the report of its tests")
+    data_type, views = find(family), result.pop("views")
     passed = {}
     for number, test in enumerate(tests):
         shown = views.get(str(number))
@@ -49,3 +56,38 @@ def verified(
         else:
             result["doubts"] = ["The program reported points that its results have not earned. They do not count."]
     return result | {"parts": parts}
+
+
+def _fields(report: dict[str, Any], types: dict[str, Callable]) -> dict[str, Any]:
+    """Return only the expected fields, each converted to its type. One that is missing is empty."""
+    return {name: convert(report.get(name, "")) for name, convert in types.items()}
+
+
+def _texts(values: Iterable) -> list[str]:
+    return list(map(str, values))
+
+
+_EXAMPLE: dict[str, Callable] = {
+    "title": str,
+    "player": str,
+    "error": str,
+    "steps": str,
+    "printed": str,
+    "names": _texts,
+    "words": _texts,
+}
+_RESULT: dict[str, Callable] = {
+    "parts": dict,
+    "views": dict,
+    "class": str,
+    "defined_at": str,
+    "unmarked": str,
+    "empty": bool,
+    "slow": bool,
+    "remarks": _texts,
+    "doubts": _texts,
+    "sources": _texts,
+    "imported": _texts,
+    "other_classes": lambda pairs: [(name, place) for name, place in pairs],
+    "examples": lambda examples: [_fields(example, _EXAMPLE) for example in examples],
+}

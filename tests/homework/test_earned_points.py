@@ -45,6 +45,28 @@ PATCHES = {  # of the code that tests a class, in the same process
     "no test is taken": "import __main__\n__main__.take = lambda *_, **__: (dict.fromkeys(range(99), 1), {}, {})",
     "the search finds nothing": "import __main__\n__main__.explain = lambda *_, **__: ([], '', True)",
 }
+REPORTS = {  # that a program writes in place of ours
+    "only points": "{'parts': {'together': 100}}",
+    "a list": "[100]",
+    "numbers for texts": "{'remarks': [1], 'doubts': [2], 'class': 3, 'imported': [4], 'unmarked': 5}",
+    "numbers for lists": "{'remarks': 1, 'other_classes': [2]}",
+    "an odd example": "{'examples': [{'names': [1, 2]}, {}]}",
+    "odd views": "{'parts': {'alone': 9}, 'views': dict.fromkeys(map(str, range(99)), 1)}",
+    "fields of the teacher": "{'family': 'other', 'name': 'Ben', 'file': 1, 'page': '../page.html'}",
+}
+FORGER = """
+import json, os, sys
+
+def forge():
+    frame = sys._getframe()
+    while frame.f_code.co_name != "main":
+        frame = frame.f_back
+    with frame.f_locals["output"] as output:
+        json.dump({report}, output)
+    os._exit(0)
+
+forge()
+"""
 AFTER_THE_CLASS = {  # the cells, and whether the student gets an error from them too
     "a long search": ([b"import threading", b"w = threading.Event().wait(6)", b"solved = w.real"], False),
     "a call that is left out": ([b"a = MySet('a', ['a'])\na.add('x')\nfirst = list(a.view())[0]"], False),
@@ -72,6 +94,14 @@ def test_an_error_outside_the_class_is_reported_only_if_the_student_gets_it_too(
 def test_a_wrong_class_gains_no_points_by_patching_the_package(tmp_path, samples, name):
     _, rows = marks_of(tmp_path, {"honest.py": WRONG, "patch.py": WRONG + PATCHES[name].encode()}, samples)
     assert int(rows["patch.py"]["total"] or 0) <= int(rows["honest.py"]["total"])
+
+
+@pytest.mark.parametrize("name", slow_except(REPORTS, "only points"))
+def test_a_forged_report_earns_nothing_and_does_not_stop_the_marking(tmp_path, samples, name):
+    forger = FORGER.format(report=REPORTS[name]).encode()
+    _, rows = marks_of(tmp_path, {"ana.py": WRONG + forger, "ben.py": WRONG}, samples)
+    assert rows["ana.py"]["total"] in ("", "0")
+    assert int(rows["ben.py"]["total"]) > 0
 
 
 def test_a_program_cannot_stop_the_marking_by_an_error_that_looks_like_ours(tmp_path, samples):
