@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from typing import NamedTuple
 
 from ..base.errors import ScheduleError, pick
-from ..pictures.player.pages import PAGES, CellOutput, render
+from ..pictures.player.pages import CellOutput, render
 from ..types import Family, find
 from ..types.family import THREE, Versions, labelled_versions
 from ..user_code.guard import guarded
@@ -87,5 +87,4 @@ class Cases(CellOutput):
 
     def html(self) -> str:
         """Return the table as HTML, with its style, for use in any page."""
-        template = PAGES.get_template("cases.html")
-        return render(template, ["page", "cases"], table=self)
+        return render("cases.html", ["page", "cases"], table=self)

@@ -10,7 +10,7 @@ from hashlib import sha256
 from itertools import groupby
 from pathlib import Path
 
-from jinja2 import Environment, FileSystemLoader, StrictUndefined, Template
+from jinja2 import Environment, FileSystemLoader, StrictUndefined
 from jinja2.ext import Extension
 from markupsafe import Markup, escape
 
@@ -140,7 +140,7 @@ def css(*names: str, scope: str = SCOPE) -> Markup:
 
 
 def render(
-    template: str | Template,
+    template: str,
     sheets: Sequence[str],
     *,
     later_sheets: Sequence[str] = (),
@@ -148,8 +148,8 @@ def render(
 ) -> str:
     """Return an output as HTML, in a scope that depends only on its own style sheets.
 
-    The template, which can be given by its name, gets the `values`, the `scope`, the `sheets` as `style`, and the
-    `later_sheets` as `later_style`.
+    The template of this name gets the `values`, the `scope`, the `sheets` as `style`, and the `later_sheets` as
+    `later_style`.
     """
     scope = _scope(*sheets, *later_sheets)
     style = css(*sheets, scope=scope)
