@@ -21,6 +21,8 @@ TABLE = """
 
 """
 RUNS = 3
+# Processor time in one second. An idle page can use half of it, to draw empty frames: see crdtviz/widgets/__init__.py.
+IDLE = 0.2
 PLAIN_LAB = [sys.executable, "-m", "jupyterlab", "--allow-root", "--LabApp.news_url=None"]
 WATCH = """() => {
   window.freezes = [0];
@@ -58,7 +60,7 @@ class _Window:
     def _wait_until_idle(self) -> None:
         """Wait until the page has been almost idle for a second."""
         readings: list[float] = []
-        while len(readings) < 3 or readings[-1] - readings[-3] > 0.05:
+        while len(readings) < 3 or readings[-1] - readings[-3] > IDLE:
             self._page.wait_for_timeout(500)
             readings.append(self._processor_time())
 
