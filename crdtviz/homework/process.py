@@ -74,7 +74,7 @@ def mark_file(
         (folder / "job.json").write_text(json.dumps(job), encoding="utf-8")
         deadline = monotonic() + SECONDS * max(seconds / MARKING_SECONDS, 1)
         run(marking, folder, deadline)
-        with suppress(ValueError, RecursionError):  # the process has not written a whole result
+        with suppress(ValueError, RecursionError):  # the report is incomplete, or is not readable as JSON
             return verified(json.loads(_written(folder / "result.json")), family, tests)
         if monotonic() >= deadline:  # what was running at that moment is not to blame
             return too_slow("testing")

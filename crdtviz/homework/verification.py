@@ -58,15 +58,20 @@ def verified(
     return result | {"parts": parts}
 
 
-def _fields(report: dict[str, Any], types: dict[str, Callable]) -> dict[str, Any]:
-    """Return only the expected fields, each converted to its type. One that is missing is empty."""
-    return {name: convert(report.get(name, "")) for name, convert in types.items()}
+def _fields(report: dict, types: dict[str, Callable]) -> dict:
+    """Return only the expected fields, each converted to its type. A missing field gets an empty value."""
+    fields = {}
+    for name, convert in types.items():
+        value = report.get(name, "")  # each of the types turns "" into its empty value
+        fields[name] = convert(value)
+    return fields
 
 
 def _texts(values: Iterable) -> list[str]:
     return list(map(str, values))
 
 
+# The fields that submission.py and feedback.py report. Add any new field here, or else it is dropped.
 _EXAMPLE: dict[str, Callable] = {
     "title": str,
     "player": str,

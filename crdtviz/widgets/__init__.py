@@ -19,7 +19,7 @@ The front end, here and in `pictures/`, relies on these facts about the clients:
 - If any element has an animation, even one named `none`, Chromium restyles the page for each new cell. So the
   variables with the names of animations have no fallback: without a value, the whole declaration is ignored.
 - If a cell leaves the view during an animation, and `content-visibility` then skips it, Chromium keeps drawing empty
-  frames. JupyterLab skips cells in this way with its own settings, but not with ours.
+  frames. JupyterLab skips cells in this way with its default settings, but not with ours.
 - Firefox does not evaluate container queries again when only `zoom` changes.
 - WebKit can leave an element unpainted although its box and style are right, so only a screenshot shows that.
 - Safari gives a clicked button, radio button or checkbox the focus only if it has a `tabindex`.

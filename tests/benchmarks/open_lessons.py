@@ -21,7 +21,8 @@ TABLE = """
 
 """
 RUNS = 3
-# Processor time in one second. An idle page can use half of it, to draw empty frames: see crdtviz/widgets/__init__.py.
+# A page counts as idle if it uses at most this share of a processor. Chromium can use about 0.1 just to draw empty
+# frames; see crdtviz/widgets/__init__.py.
 IDLE = 0.2
 PLAIN_LAB = [sys.executable, "-m", "jupyterlab", "--allow-root", "--LabApp.news_url=None"]
 WATCH = """() => {

@@ -148,8 +148,8 @@ def render(
 ) -> str:
     """Return an output as HTML, in a scope that depends only on its own style sheets.
 
-    The template of this name gets the `values`, the `scope`, the `sheets` as `style`, and the `later_sheets` as
-    `later_style`.
+    template: the name of its file. It gets the `values`, the `scope`, the `sheets` as `style`, and the `later_sheets`
+        as `later_style`.
     """
     scope = _scope(*sheets, *later_sheets)
     style = css(*sheets, scope=scope)
