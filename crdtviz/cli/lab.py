@@ -3,7 +3,7 @@
 import os
 from pathlib import Path
 
-from .copies import lay_out
+from .copies import lay_out, usual_folder
 from .terminal import complain
 
 HERE = Path(__file__).resolve().parents[1]  # the package, which `make` reaches through a link
@@ -47,15 +47,17 @@ def join_values(words: list[str]) -> list[str]:
     return joined
 
 
-def open_lab(folder: str, more: list[str]) -> None:
-    """Run JupyterLab with the first lesson of `folder` open, until the user stops it.
+def open_lab(named: str | None, more: list[str]) -> None:
+    """Run JupyterLab with the first lesson open, until the user stops it.
 
-    `more` are further arguments for JupyterLab.
+    `named` is the folder of the copies, unless it is the usual one. `more` are further arguments for JupyterLab.
     """
     from jupyterlab.labapp import main  # first, so that it is the one that is reported as missing
     from zmq import has as zmq_has
 
-    lay_out([LESSONS / f"{name}.ipynb" for name in COURSE], Path(folder))
+    lessons = [LESSONS / f"{name}.ipynb" for name in COURSE]
+    folder = usual_folder(lessons) if named is None else Path(named)
+    lay_out(lessons, folder)
     if LESSONS.samefile(folder):
         complain(f"the folder {folder} has the course itself; to work in copies, use `make lab` or `crdtviz lab`")
     root = ["--allow-root"] if getattr(os, "geteuid", lambda: 1)() == 0 else []

@@ -13,6 +13,7 @@ from ..schedules.clocks import Clocks, WrittenClocks, in_unit_of, parse_clocks
 from ..types import KNOWN
 from ..user_code.limits import CHECK_SECONDS, MARKING_SECONDS
 from .commands import OWN, SECONDS, do_check, do_draw, do_hunt, do_marks, do_new, do_run
+from .copies import FOLDER
 from .lab import open_lab
 
 RUN_LIMIT = f"The run of a version may take {SECONDS} seconds, and one more for each event."
@@ -137,9 +138,7 @@ def draw_arguments(command: Parser) -> None:
 
 
 def lab_arguments(command: Parser) -> None:
-    command.add_argument(
-        "folder", nargs="?", default="crdtviz-lessons", help="where your copies are (default: %(default)s)"
-    )
+    command.add_argument("folder", nargs="?", help=f"where your copies are (default: {FOLDER})")
 
 
 def count(word: str) -> int:

@@ -1,12 +1,17 @@
 """Sign notebooks, so that JupyterLab shows their saved players before any cell has run."""
 
+from collections.abc import Iterator
+from contextlib import contextmanager
 from typing import Any
 
 CONFIG_FILES = ("jupyter_config", "jupyter_server_config", "jupyter_lab_config")  # what JupyterLab reads, in this order
 
 
-def _notary() -> Any:
-    """Return a notary with JupyterLab's configuration, which says how signatures are made and where they are kept."""
+@contextmanager
+def _notary() -> Iterator[Any]:
+    """Open a notary with JupyterLab's configuration. Raises OSError if its database is full or locked."""
+    import sqlite3
+
     from jupyter_core.paths import jupyter_config_path
     from nbformat.sign import NotebookNotary
     from traitlets.config import Application
@@ -14,7 +19,11 @@ def _notary() -> Any:
     reader = Application()
     for name in CONFIG_FILES:
         reader.load_config_file(name, path=jupyter_config_path())
-    return NotebookNotary(config=reader.config)
+    try:
+        with NotebookNotary(config=reader.config) as notary:
+            yield notary
+    except sqlite3.Error as error:
+        raise OSError(f"Jupyter's signatures: {error}") from error
 
 
 def trust(notebook: Any) -> None:
