@@ -29,6 +29,17 @@ class AmbiguousMerge(list):
     """A merge that was written as `ben gets ana`. Its source may be meant as an item, as in `ben gets pills`."""
 
 
+class Shortened(str):
+    """A name that was written after a word such as `my` or `the`. Another name may differ from it only in that word."""
+
+    word: str
+
+    @property
+    def written(self) -> str:
+        """The name with that word."""
+        return f"{self.word} {self}"
+
+
 def with_delta_step(remedy: str, grammar: Grammar) -> str:
     """Return the remedy for a merge with a doubtful source. If there are deltas, it also says how to deliver one."""
     if "delta" not in grammar:
@@ -53,7 +64,9 @@ def named_arguments(events: object, grammar: Grammar) -> Iterator[tuple[int, str
         if not isinstance(kind, str):
             continue
         for role, name in zip(known.get(kind, ()), arguments):
-            if isinstance(name, str):
+            if isinstance(name, Shortened):
+                yield index, role, str(name)
+            elif isinstance(name, str):
                 yield index, role, name
 
 

@@ -15,12 +15,13 @@ from .events import (
     AmbiguousMerge,
     Event,
     Grammar,
+    Shortened,
     event_place,
     replica_arguments,
     with_common,
     with_delta_step,
 )
-from .parsing.doubts import names_after_reset
+from .parsing.doubts import names_after_reset, without_its_word
 from .parsing.formats import Parsed, Reading, parse_with_doubts, unreadable
 from .parsing.refusals import NotUnderstood, how_to_write, left_out, refuse, refuse_guesses
 from .parsing.samples import NamesByRole, present_names, sample_step
@@ -51,6 +52,10 @@ def read_schedule(
 
     - Tense never changes the meaning, and text in quotes is always one name. In a set, "insert" and "delete" mean
       `add` and `rem`. Terminal colours are ignored.
+    - A word such as `my` or `the` is not part of the name after it. `my key` is therefore refused next to `her key`
+      or `key`, unless both have quotes.
+    - A replica can be a word with a capital letter or a number, as in `Phone A` or `node 1`. It needs quotes if that
+      label could be something else in all its steps, as in `add node 1 milk`.
     - The text that `run` prints can be read if you repeat its `--clocks`. Sentences about what a replica shows are
       skipped. The text may be refused if a name has punctuation, or is a word such as `the` or `copy`.
     - A table or a JSON object can have an `amount`, or a `length` for a delete. A bare number after the replica of an
@@ -204,6 +209,10 @@ def check_event(
             arguments[place] = check_integer(value, role, where, COUNT_ROLES[role])
         else:
             check_name(value, role, where)
+        if isinstance(value, Shortened):
+            if role in REPLICA_ROLES and replicas and as_listed(value.written, replicas) in replicas:
+                raise located(where, without_its_word(value))
+            arguments[place] = value = str(value)
         if role in REPLICA_ROLES and replicas is not None and value not in replicas:
             arguments[place] = as_listed(value, replicas)
             if exact_case or arguments[place] not in replicas:

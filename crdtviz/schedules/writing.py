@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from typing import Any
 
 from ..base.words import filled, visible
-from .events import COMMON, Event
+from .events import COMMON, Event, Shortened
 
 SAYS = {  # an event that is not here is described by its name: ana adds milk
     "set": "{0} sets {1} to {2}",
@@ -90,9 +90,27 @@ def show_schedule(schedule: str | Sequence[Event]) -> str:
 def in_sentence(name: Any) -> Any:
     """Write a name for a sentence, with quotes if it would not be read as one word. A number stays as it is."""
     if isinstance(name, str) and NEEDS_QUOTES.search(name):
-        inside = name.replace('"', '""')
-        name = f'"{inside}"'
+        name = _in_quotes(name)
     return visible(name)
+
+
+def _in_quotes(name: str) -> str:
+    inside = name.replace('"', '""')
+    return f'"{inside}"'
+
+
+def in_advice(name: str, is_plain: bool = False) -> str:
+    """Write a name so that it means the same if the line that a message suggests is pasted into the schedule.
+
+    is_plain: whether it was read without quotes. A single word then gets none.
+    """
+    if is_plain and name.isalnum():
+        text = name
+    elif '"' in name and "'" not in name:
+        text = f"'{name}'"  # our own format does not know doubled quotes
+    else:
+        text = _in_quotes(name)
+    return f"{name.word} {text}" if isinstance(name, Shortened) else text
 
 
 def sentence(event: tuple, *, at: str = "at position", merge: str = SAYS["merge"]) -> str:

@@ -238,7 +238,7 @@ def test_a_remove_of_tombstones_is_told_to_purge(step):
 
 
 def test_an_element_can_be_called_tombstones():
-    trace = Trace(GC, "fixed", "door adds tombstones; door deletes its tombstones")
+    trace = Trace(GC, "fixed", "door adds its tombstones; door deletes its tombstones")
     assert trace.schedule[-1] == ("rem", "door", "tombstones")
 
 

@@ -16,13 +16,16 @@ from ..events import (
     REPLICA_ROLES,
     AmbiguousMerge,
     Grammar,
+    Shortened,
     event_place,
     keyed,
     replica_arguments,
     with_delta_step,
 )
-from ..writing import WHOSE, sentence
-from .forms import Trust
+from ..writing import WHOSE, in_advice, quoted, sentence
+from .amounts import COUNTING
+from .forms import STATE, Trust
+from .labels import LABELLED
 from .spelling import folded, same_name
 from .tables import FAILURES, KNOWN_COLUMNS
 from .tokens import plain_text
@@ -117,8 +120,10 @@ def doubts(
 ) -> list[Doubt]:
     """Return the doubts about the used and the skipped steps of a text. A name or a column is not reported again."""
     steps = _without_guesses(steps)
-    names = Names([mention for step in steps for mention in mentions_of(step, grammar)])
+    mentions = [mention for step in steps for mention in mentions_of(step, grammar)]
+    names = Names(mentions)
     found = [*_swapped(steps, names)] or [*_spelled_in_two_ways(names)]
+    found += _confused(mentions)
     reported = {(doubt.replica, doubt.natural) for doubt in found}
     for step in steps:
         if step.doubt or step.remark:
@@ -205,8 +210,58 @@ def _swapped(steps: Sequence[Step], names: Names) -> Iterator[Doubt]:
 
 def _turned(change: Step) -> str:
     """Return a change such as `add milk ana` with its two names the other way round."""
-    kind, item, replica, *_ = change.event
-    return f"{kind} {short(replica)} {short(item)}"
+    kind, item, replica, *rest = change.event
+    parts = [in_advice(part) if isinstance(part, str) else str(part) for part in (replica, item, *rest)]
+    return " ".join([kind, *parts])
+
+
+def _confused(mentions: Sequence[Mention]) -> Iterator[Doubt]:
+    """Yield a doubt where it matters that `my` or `'s` is not part of a name, as with `my key` and `her key`."""
+    first: dict[tuple[str, str], str] = {}  # how each name was written first, by its sort and that name
+    for mention in mentions:
+        first.setdefault(_identity(mention.role, mention.name), _as_written(mention.name))
+    reported = set()
+    for name, role, _, step in mentions:
+        identity = _identity(role, name)
+        earlier, written = first[identity], _as_written(name)
+        if earlier.lower() != written.lower():
+            what = f"{short(earlier)} and {short(written)} would both be read as {short(name)}"
+            reason = f'{what}; use one spelling, or put "…" around each of them'
+        elif isinstance(name, Shortened) and _identity(role, name.written) in first:
+            reason = without_its_word(name)
+        elif _identity(role, f"{name}'s") in first and _lacks_its_ending(name, step):
+            reason = f'without quotes, "{name}\'s" would be read as {short(name)}; put "…" around it, or write an arrow'
+        else:
+            continue
+        if identity not in reported:
+            reported.add(identity)
+            yield Doubt(step.where, reason, step.line)
+
+
+def _identity(role: str, name: str) -> tuple[str, str]:
+    """Return what two mentions have in common if they can be taken for the same replica or the same item."""
+    if role in REPLICA_ROLES or role == "outsider":
+        return "replica", name.lower()
+    return role.split()[-1], name
+
+
+def _as_written(name: str) -> str:
+    """Return a name with the word in front of it, unless that is only `the`."""
+    if isinstance(name, Shortened) and name.word.lower() != "the":
+        return name.written
+    return name
+
+
+def _lacks_its_ending(name: str, step: Step) -> bool:
+    """Return whether a name is all that was read of a word such as `mom's`, as in `sync mom's to server`."""
+    if f"{name}'s" in step.event:
+        return False
+    return bool(re.search(rf"\b{re.escape(name)}'s(?! (?:{STATE})\b)", step.text))
+
+
+def without_its_word(name: Shortened) -> str:
+    """Return the message for `my phone` if there is a name "my phone"."""
+    return f'without quotes, {short(name.written)} would be read as {short(name)}; put "…" around it'
 
 
 def _spelled_in_two_ways(names: Names) -> Iterator[Doubt]:
@@ -251,8 +306,8 @@ def mentions_of(step: Step, grammar: Grammar) -> Iterator[Mention]:
 
 def doubt_about(step: Step, why: str, replica: str = "", natural: bool = False) -> Doubt:
     """Say how a step can be read, and why that may be wrong."""
-    kind, *arguments = step.event
-    event = " -> ".join(map(str, arguments)) if kind == "merge" else " ".join(map(str, step.event))
+    kind, *arguments = [quoted(word) if " " in word else word for word in map(str, step.event)]
+    event = " -> ".join(arguments) if kind == "merge" else " ".join([kind, *arguments])
     written = short(step.text) if step.text else "this"
     verb = "was" if natural else "could be"
     reason = f"{written} {verb} read as {short(event)}, but {why}"
@@ -356,6 +411,14 @@ class Names:
             return f"is an element in {self.first[name].step.where}", acts
         if " " in name and name.split()[-1] in self.replicas:
             return f"may be the same replica as {short(name.split()[-1])}", False
+        if labelled := LABELLED.fullmatch(name):
+            noun = labelled["noun"]
+            if noun in self.replicas:
+                return f"may be the same replica as {short(noun)}", False
+            if noun.lower() in VAGUE | _ADVERBS:  # later A adds milk
+                return "does not look like a name", False
+        if _may_lack_its_label(self.replicas[name]):
+            return 'may be only a part of the name, because its amount has no "by"', False
         if name in self.confirmed:
             return "", True
         if _may_be_another_word(mention):
@@ -389,6 +452,17 @@ class Names:
         if step.kind == "rem" and name not in self.added:
             return "is never added"
         return ""
+
+
+def _may_lack_its_label(uses: Sequence[Mention]) -> bool:
+    """Return whether a replica occurs only as in `increment PC 1`, or in `increment node 1` and `increment node 2`."""
+    whole_names = set()
+    for name, _, _, step in uses:
+        whole = f"{name} {step.amount}"
+        if step.kind not in COUNTING or not LABELLED.fullmatch(whole) or whole not in step.text:
+            return False
+        whole_names.add(whole)
+    return len(whole_names) > 1 or not uses[0].name.islower()
 
 
 def _may_be_another_word(mention: Mention) -> bool:

@@ -8,14 +8,17 @@ not part of a form.
 """
 
 import re
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from enum import IntEnum
+from itertools import pairwise
+from string import punctuation
 from typing import NamedTuple
 
-from ..events import COUNT_ROLES, REPLICA_ROLES, keyed
-from ..writing import LINKS, SAYS, WHOSE
+from ..events import COUNT_ROLES, REPLICA_ROLES, Shortened, keyed
+from ..writing import LINKS, SAYS, WHOSE, in_advice
 from .amounts import COUNTING, NUMBER, is_delete
-from .tokens import TICK, Token, joined
+from .labels import LABEL
+from .tokens import LEVELS, TICK, Token, joined
 
 VERBS = {
     "SEND": "send push upload",
@@ -41,8 +44,7 @@ IRREGULAR = {"sent": "send", "got": "get", "wrote": "write", "written": "write",
 STATE = "copy|state|list|set|map|data|changes|updates|operations|edits|notes"  # all that a replica has
 NO_NAMES = WHOSE | {*"this that these those it them again also then now all both everything to from with and".split()}
 NO_NAMES |= {*"changes notes data files successfully completely automatically manually".split()}
-REPLICA = "replica device node actor who client user peer site machine host"
-LABEL = re.compile(r"[A-HJ-Z]|\d\d?")  # in `Device A` and `node 1`
+PREPOSITIONS = {"on", "at", "in", "by"}
 
 # Each table maps its forms to the reason for refusing them, if there is one. The first form that matches counts.
 ONE_REPLICA = {
@@ -106,6 +108,7 @@ UNITS = "character|characters|char|chars|letter|letters"
 SEVERAL_DELETES = {
     f"{{0}} VERB AMOUNT {UNITS} at|from [position|index] {{1}}": "",
     f"VERB {{0}} AMOUNT {UNITS} at|from [position|index] {{1}}": "",
+    "{0} VERB a character|char|letter at|from [position|index] {1}": "",
 }
 SEVERAL_COUNTS = {"VERB {0} … [by] AMOUNT [times]": "", "{0} VERB … [by] AMOUNT [times]": ""}
 FURTHER = {  # the forms that only one kind of event has
@@ -136,6 +139,11 @@ class Name(NamedTuple):
     text: str
     trust: Trust
 
+    @property
+    def advice(self) -> str:
+        """The name for a line that a message suggests."""
+        return in_advice(self.text, is_plain=self.trust != Trust.LITERAL)
+
 
 class Form(NamedTuple):
     """A form for one kind of event."""
@@ -154,6 +162,17 @@ def stems(word: str) -> list[str]:
 
 def _is_past(verb: str) -> bool:
     return verb in IRREGULAR or verb.endswith("ed")
+
+
+def _is_one_name(words: Sequence[Token]) -> bool:
+    """Return whether some words can be a name, unlike the fields of a log: `t1 phone`, `app - phone`, `app | phone`."""
+    if any(after.start - before.end > 1 for before, after in pairwise(words)):
+        return False
+    for word in words:
+        is_punctuation = not word.text.strip(f"{punctuation}–—")
+        if word.sort == "quoted" or word.text in LEVELS or is_punctuation:
+            return False
+    return not TICK.match(joined(words))
 
 
 def forms_of(kind: str, roles: Sequence[str]) -> Iterator[Form]:
@@ -190,10 +209,12 @@ class Sentence:
     """Tokens that can be matched against forms.
 
     kinds: for each token, the kind of event that it can name, or None.
+    nouns: the words that can have a label, as in `Phone A`, each with the trust in such a name.
     """
 
-    def __init__(self, tokens: Sequence[Token], kinds: Sequence[str | None]):
+    def __init__(self, tokens: Sequence[Token], kinds: Sequence[str | None], nouns: Mapping[str, Trust]):
         self.tokens, self.kinds = [*tokens, END], kinds
+        self.nouns = nouns
         self.keywords = [token.keyword for token in self.tokens]
         self.amount = "1"  # in the form that has matched
 
@@ -246,11 +267,18 @@ class Sentence:
         elif not keyed(form.roles):
             yield from self.items(at)
             if self.is_article(at):
-                yield from self.items(at + 1)
+                yield from self._shortened(at, self.items(at + 1))
         else:
             yield from self.items(at, LINKS if role == "value" else LINKS | WHOSE)
             if role != "value" and self.is_article(at):
-                yield from self.items(at + 1, LINKS)
+                yield from self._shortened(at, self.items(at + 1, LINKS))
+
+    def _shortened(self, at: int, names: Iterator[tuple[Name, int]]) -> Iterator[tuple[Name, int]]:
+        """Yield some names that follow a word such as `my`, and let them remember that word."""
+        for name, after in names:
+            text = Shortened(name.text)
+            text.word = self.tokens[at].text
+            yield name._replace(text=text), after
 
     def _is_second_verb(self, at: int) -> bool:
         """Return whether a token may be the verb, and the verb before it a name: `copy adds milk`, `copy: add milk`."""
@@ -270,14 +298,17 @@ class Sentence:
         return self.tokens[at].sort == "word" and self.tokens[at].text in WHOSE
 
     def replicas(self, at: int, trust: Trust) -> Iterator[tuple[Name, int]]:
-        """Yield the replicas that can begin at a token: `phone`, `my phone`, `"old phone"`, `Device A`, `ana's`."""
+        """Return the replicas that can begin at a token: `phone`, `my phone`, `"old phone"`, `Device A`, `ana's`."""
         if self.keywords[at] in WHOSE:
-            at += 1
+            return self._shortened(at, self._bare_replicas(at + 1, trust))
+        return self._bare_replicas(at, trust)
+
+    def _bare_replicas(self, at: int, trust: Trust) -> Iterator[tuple[Name, int]]:
         token = self.tokens[at]
         if token.sort == "mark" or token.keyword in NO_NAMES:
             return
         following = self.tokens[at + 1]
-        if trust <= Trust.GUESS and token.keyword in ("on", "at", "in", "by"):
+        if trust <= Trust.GUESS and token.keyword in PREPOSITIONS:
             return
         name = Name(token.text, Trust.LITERAL if token.sort == "quoted" else trust)
         yield name, at + 1
@@ -285,8 +316,10 @@ class Sentence:
             yield name._replace(text=f"{token.text}'s"), at + 2
             if trust == Trust.CLEAR and self.keywords[at + 2] in STATE.split("|"):  # to ana's list
                 yield name, at + 3
-        if token.keyword in REPLICA.split() and LABEL.fullmatch(following.text):
-            yield Name(joined([token, following]), Trust.CLEAR), at + 2
+        if token.keyword in self.nouns and following.sort == "word" and LABEL.fullmatch(following.text):
+            is_subject = at == 0 and len(self.kinds) > 2
+            least = trust if is_subject else Trust.UNLIKELY
+            yield Name(joined([token, following]), max(self.nouns[token.keyword], least)), at + 2
 
     def before_colon(self, trust: Trust) -> Iterator[tuple[Name, int]]:
         """Yield the replica that stands before a colon. It can have several words, as in `my old phone: add milk`."""
@@ -294,10 +327,8 @@ class Sentence:
         words = self.tokens[self.keywords[0] == "the" : colon]
         if len(words) == 1:
             yield from ((name, colon + 1) for name, after in self.replicas(0, trust) if after == colon)
-        elif words and all(token.sort != "quoted" for token in words):
-            name = joined(words)
-            if not TICK.match(name):
-                yield Name(name, trust), colon + 1
+        elif words and _is_one_name(words):
+            yield Name(joined(words), trust), colon + 1
 
     def items(
         self,

@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Iterator, Mapping, Sequence
+from copy import copy
 from itertools import pairwise
 from typing import Any
 
@@ -14,6 +15,7 @@ from .amounts import is_delete
 from .dates import Calendar
 from .doubts import Step
 from .forms import AT_ONCE, NO_DIRECTION, NO_NAMES, SYNONYMS, Form, Name, Sentence, Trust, forms_of, stems
+from .labels import certain_nouns, possible_nouns
 from .tokens import ARROWS, CALL, TICK, Token, as_sentence, joined, tokens_of, undecorated
 
 BEFORE_A_TIME = [words.split() for words in ("at time", "at t =", "at", "time", "@", "t =", "ts =", "time =")]
@@ -37,7 +39,7 @@ MERGE_CALL = re.compile(rf"\s*(?:{'|'.join(SYNONYMS['merge'].split())})\s*\(", r
 class Reader:
     """A reader of the lines or records of one text, for the events of one data type.
 
-    text: all lines, because it depends on them how a date is read.
+    text: all lines, because it depends on them how a date or a name such as `node 1` is read.
 
     `used` and `skipped` collect the steps of the text for `doubts`.
     """
@@ -53,6 +55,8 @@ class Reader:
             if kind in self.grammar:
                 self.verbs = dict.fromkeys(SYNONYMS[kind].split(), kind) | self.verbs
         self.has_positions = any("text position" in roles for roles in grammar.values())
+        has_times = any("timestamp" in roles for roles in grammar.values())
+        self.nouns = dict.fromkeys(certain_nouns(text, self.kind, has_times), Trust.CLEAR)
 
     def kind(self, word: Any) -> str | None:
         """Return the kind of event that a word means, for example `rem` for `Deleted`."""
@@ -107,13 +111,21 @@ class Reader:
         return steps
 
     def statement(self, line: str) -> list[Step]:
-        """Read a line, or a part of one between semicolons, with the decoration around it."""
+        """Read a line, or a part of one between semicolons. As a last resort, any word in it can have a label."""
+        steps = self._with_decoration(line)
+        if not steps and (nouns := possible_nouns(line) - self.nouns.keys()):
+            lenient = copy(self)
+            lenient.nouns = dict.fromkeys(nouns, Trust.UNLIKELY) | self.nouns
+            steps = lenient._with_decoration(line)
+        return steps
+
+    def _with_decoration(self, line: str) -> list[Step]:
         text, time, trouble, maybe_name, label, logger = undecorated(line)
         if logger and self.kind(text.partition(" ")[0]):
             return []  # in `INFO:phone:add oat milk`, the replica can be the phone or oat
         steps = self.row_or_sentences(text, time)
         if not steps and (tick := TICK.match(text)):
-            steps = self.row_or_sentences(text[tick.end() :], time or tick[1])
+            steps = self._after_tick(text[tick.end() :], time or tick[1])
         steps = [step._replace(label=label) for step in steps]
         if not steps and maybe_name:
             steps = [step.guessed() for step in self.row_or_sentences(maybe_name + text, time)]
@@ -121,6 +133,18 @@ class Reader:
             doubt = f"it is marked {trouble}; if the step failed, put # before it, and otherwise remove the mark"
             steps = [step._replace(doubt=doubt, has_result=False) for step in steps]
         return steps
+
+    def _after_tick(self, text: str, time: str) -> list[Step]:
+        """Read what follows a time such as `t1`. In `t1: add oat milk`, the replica can also be t1, and not oat."""
+        steps = self.row_or_sentences(text, time)
+        verb, _, rest = text.partition(" ")
+        if not steps or not self.kind(verb):
+            return steps
+        first = steps[0]
+        names = [part for part in first.event[1:3] if isinstance(part, str)]
+        if len(names) < 2 or not first.trust or not rest.startswith(" ".join(names)):
+            return steps  # the replica is not the first of two words without quotes
+        return [first._replace(trust=[Trust.UNLIKELY, *first.trust[1:]]), *steps[1:]]
 
     def row_or_sentences(self, text: str, time: str) -> list[Step]:
         """Read a line without its decoration. One that begins with a verb is a row if it can be."""
@@ -154,7 +178,10 @@ class Reader:
             if not has_verb or separator == ";":
                 first = [Token(cells[0])]
             others = [Token(cell, "quoted" if f'"{cell}"' in text else "word") for cell in cells[1:]]
-            if steps := self.by_form([*first, *others], time):
+            row = [*first, *others]
+            while not (steps := self.by_form(row, time)) and tables.is_blank(row[-1].text) and row[1:]:
+                row.pop()
+            if steps:
                 return steps
         return []
 
@@ -287,7 +314,8 @@ class Reader:
         time: str,
         timed: bool,
     ) -> list[Step]:
-        whole, without_last = Sentence(tokens, kinds), Sentence(tokens[:-1], kinds)
+        whole = Sentence(tokens, kinds, self.nouns)
+        without_last = Sentence(tokens[:-1], kinds, self.nouns)
         for form in self.forms:
             needs_time = len(form.roles) < len(self.grammar[form.kind])
             readings = [(whole, time)]
@@ -298,7 +326,7 @@ class Reader:
                     continue
                 names = [found[place] for place in sorted(found)]
                 if form.doubt == NO_DIRECTION:
-                    raise ScheduleError(NO_DIRECTION.format(*(name.text for name in names)))
+                    raise ScheduleError(NO_DIRECTION.format(*(name.advice for name in names)))
                 if event := self.event([form.kind, *(name.text for name in names)], its_time):
                     return [as_step(event, names, form, tokens)._replace(amount=sentence.amount)]
         return []
@@ -313,7 +341,7 @@ class Reader:
             parts[0] = parts[0][2:] if parts[0][1].keyword == ":" else parts[0][1:]
         names = []
         for part in parts:
-            if (found := Sentence(part, ()).match(NEXT_TO_AN_ARROW)) is None:
+            if (found := Sentence(part, (), self.nouns).match(NEXT_TO_AN_ARROW)) is None:
                 return []
             names.append(found[0])
         steps = []
@@ -363,7 +391,7 @@ def as_step(event: list, names: Sequence[Name], form: Form, tokens: Sequence[Tok
         return Step(event, [*map(max, trusts, least)])
     if "GET" in form.parts:
         event = AmbiguousMerge(event)
-    return Step(event, trusts, form.doubt.format(*event[1:]))
+    return Step(event, trusts, form.doubt.format(*(name.advice for name in names)))
 
 
 def as_merge(source: Name, destination: Name, text: str) -> Step:
@@ -386,8 +414,8 @@ def _with_doubt_about_ack(step: Step) -> Step:
     """Return `door.ack(phone)` with a doubt: in English the door acknowledges, but in our model the phone does."""
     if step.kind != "ack" or len(step.event) != 3:
         return step
-    _, caller, other = step.event
-    remedy = f'write "ack {other} {caller}" for that, or else "ack {caller} {other}"'
+    caller, other = (Name(*pair).advice for pair in zip(step.event[1:], step.trust))
+    remedy = f"write ack {other} {caller} for that, or else ack {caller} {other}"
     doubt = f"in our Python class, this call means that {other} acknowledges; {remedy}"
     return step._replace(doubt=doubt)
 

@@ -1,13 +1,15 @@
 """Examples of steps for error messages, with the names that the schedule uses."""
 
+import re
 from collections.abc import Iterable, Mapping, Sequence
 
 from ..events import REPLICA_ROLES, Grammar, named_arguments, with_common
 from ..writing import show_step
+from .forms import NO_NAMES, PREPOSITIONS
 
 NamesByRole = Mapping[str, str]
 
-SAMPLE_LENGTH = 20  # most characters of a name in an example
+_SHORT_AND_PLAIN = re.compile(r"[^\W\d][\w -]{0,19}|\d{1,8}")
 SAMPLES = {  # the arguments of an example, by the last word of their role; any other role gets the replica
     "replica": "phone",
     "destination": "tablet",
@@ -42,12 +44,18 @@ def present_names(
     for index, role, name in named_arguments(schedule, events):
         kind, *arguments = schedule[index]
         is_complete = len(arguments) == len(known[kind])
-        if not is_complete or not name.isprintable() or not 0 < len(name) <= SAMPLE_LENGTH:
+        if not is_complete or not _suits_an_example(name, known):
             continue
         if role in REPLICA_ROLES:
             named.append(name)
         elif role.endswith(("element", "value")):
             names.setdefault(role.split()[-1], name)
-    named += [*replicas, str(SAMPLES["replica"]), str(SAMPLES["destination"])]
+    named += [name for name in replicas if _suits_an_example(name, known)]
+    named += [str(SAMPLES["replica"]), str(SAMPLES["destination"])]
     names["replica"], names["destination"], *_ = dict.fromkeys(named)
     return names
+
+
+def _suits_an_example(name: str, events: Grammar) -> bool:
+    """Return whether a name is short, and is read as a name in every example."""
+    return bool(_SHORT_AND_PLAIN.fullmatch(name)) and name.lower() not in {*NO_NAMES, *PREPOSITIONS, *events, "time"}

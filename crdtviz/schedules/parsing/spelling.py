@@ -16,7 +16,7 @@ def folded(name: str) -> str:
 
 def as_listed(name: str, replicas: Collection[str]) -> str:
     """Return the only replica that differs from a name just in case, as "ana" does from "Ana"; or else the name."""
-    alike = [replica for replica in replicas if replica.casefold() == name.casefold()]
+    alike = [replica for replica in replicas if replica.lower() == name.lower()]  # not casefold: ß is not ss
     return alike[0] if len(alike) == 1 else name
 
 

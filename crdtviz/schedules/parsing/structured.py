@@ -6,7 +6,7 @@ from typing import Any
 
 from ...base.errors import ScheduleError
 from ...base.words import listed
-from ..events import COUNT_ROLES
+from ..events import COUNT_ROLES, REPLICA_ROLES
 from . import tables
 from .amounts import COUNTING, is_delete
 from .doubts import Step
@@ -37,7 +37,7 @@ def record_step(record: Mapping[str, Any], reader: Reader) -> Step:
     argument, or a timestamp, which would take its place.
     """
     cells = _Cells(record)
-    verb_column, verb = cells.take(tables.EVENT)
+    _, verb = cells.take(tables.EVENT)
     kind = reader.kind(verb) or verb or ""  # an unknown verb stays as it is, even if it is no text
     roles = reader.grammar.get(kind, ()) if isinstance(kind, str) else ()
     arguments, columns = cells.take_arguments(roles)
@@ -45,8 +45,8 @@ def record_step(record: Mapping[str, Any], reader: Reader) -> Step:
     if len(arguments) < len(roles):
         _check_missing(kind, roles, columns, cells.unused)
     doubt = ""
-    if kind == "merge" and _hides_direction(record, verb_column, verb, columns):
-        doubt = 'its columns do not say who sends to whom; name them "from" and "to"'
+    if kind == "merge" and _hides_direction(verb, columns):
+        doubt = 'its columns do not say who sends to whom; move its replicas into columns named "from" and "to"'
     unused = cells.important(lacks_amount=kind in COUNTING and amount is None)
     label = tables.number_of(record)
     step = Step([kind, *arguments], doubt=doubt, unused=unused, label=label)
@@ -63,11 +63,15 @@ class _Cells:
                 self.unused[str(key)] = value
         self.keys = {tables.column(key): key for key in reversed(self.unused)}
 
-    def take(self, choices: str) -> tuple[str, Any]:
-        """Return the first of some columns that has a value, and that value; or "" and None."""
+    def take(self, choices: str, is_text: bool = False) -> tuple[str, Any]:
+        """Return the first of some columns that has a value, and that value; or "" and None.
+
+        is_text: whether anything is a value, even `-`.
+        """
         for column in choices.split():
-            if self.keys.get(column) in self.unused:
-                return column, self.unused.pop(self.keys[column])
+            key = self.keys.get(column)
+            if key in self.unused and (is_text or not tables.is_blank(self.unused[key])):
+                return column, self.unused.pop(key)
         return "", None
 
     def take_arguments(self, roles: Sequence[str]) -> tuple[list, list[str]]:
@@ -75,7 +79,8 @@ class _Cells:
         arguments, columns = [], []
         for role in roles:
             noun = role.split()[-1]
-            column, value = self.take(tables.COLUMNS.get(noun, role))
+            is_text = role not in (*REPLICA_ROLES, "outsider", *COUNT_ROLES)
+            column, value = self.take(tables.COLUMNS.get(noun, role), is_text)
             if type(value) in (int, float, bool) and role not in COUNT_ROLES:
                 value = json.dumps(value)  # a name or an element is text
             if column:
@@ -98,7 +103,8 @@ class _Cells:
             if tables.may_matter(key, value):
                 keys.append(key)
         if lacks_amount:  # a number may be that of the row, or an amount
-            keys += [key for key in self.unused if tables.column(key) in ("n", "number")]
+            numbers = [key for key in self.unused if tables.column(key) in ("n", "number")]
+            keys += [key for key in numbers if not tables.is_blank(self.unused[key])]
         return {key: self.unused[key] for key in keys}
 
 
@@ -120,17 +126,8 @@ def _check_missing(
         raise tables.empty_cell(kind, role)
 
 
-def _hides_direction(
-    record: Mapping[str, Any],
-    verb_column: str,
-    verb: str,
-    columns: list[str],
-) -> bool:
-    """Return whether a merge leaves open who sends to whom. Its columns, their order or its verb can say that."""
+def _hides_direction(verb: str, columns: list[str]) -> bool:
+    """Return whether a merge leaves open who sends to whom. The names of its columns or its verb can say that."""
     if len(columns) != 2 or not {*columns} <= tables.UNDIRECTED:
         return False
-    first, second = columns
-    order = [*map(tables.column, record)]
-    as_we_write_it = order.index(verb_column) < order.index(first) and second in tables.ITEM.split()
-    means_send = {*stems(verb)} & {*VERBS["SEND"].split()}
-    return not as_we_write_it and not means_send
+    return {*stems(verb)}.isdisjoint(VERBS["SEND"].split())

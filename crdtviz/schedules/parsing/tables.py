@@ -1,17 +1,18 @@
 """Find the columns of a table, or the keys of a JSON object, that hold the parts of an event."""
 
 import csv
+import math
 import re
 from collections.abc import Mapping, Sequence
 from typing import Any
 
 from ...base.errors import ScheduleError
-from .forms import REPLICA
 
 Lines = Sequence[tuple[int, str]]  # each with its number
 
 SEPARATORS = ",;\t|"
 # The names that columns and JSON keys have elsewhere. Where an event needs several, the first that is there counts.
+REPLICA = "replica device node actor who client user peer site machine host"
 EVENT = "event kind action operation op type method command"
 ITEM = "element item key name thing object note title field record document file row task entry what value"
 COLUMNS = {
@@ -36,6 +37,7 @@ UNDIRECTED = {*REPLICA.split(), *ITEM.split()}  # these do not say whether a rep
 _NUMBERING = "# no nr step seq"
 HARMLESS = f"{COLUMNS['timestamp']} {REPLICA} {_NUMBERING} n number index line comment".split()
 _REMARKS = "notes comments description remark remarks".split()  # columns that hold free text
+NO_VALUE = ("-", "NaN")  # what people and programs write into a cell that a row does not need
 IDENTIFIER = re.compile(r"(?i:(?:^|[^a-z])(?:uu)?id)$|[a-z]I[dD]$")  # id, request_id, requestId
 ALL_IS_WELL = {*"ok okay success successful succeeded done complete completed passed info debug".split()}
 FAILURES = {  # whole words that say that a step did not happen
@@ -61,7 +63,7 @@ def column(name: Any) -> str:
 def may_matter(name: str, value: Any) -> bool:
     """Return whether a value that an event does not use may change its meaning, as `status: failed` does."""
     written = str(value).lower()
-    if column(name).lower().rstrip(".") in HARMLESS or written in ALL_IS_WELL:
+    if is_blank(value) or column(name).lower().rstrip(".") in HARMLESS or written in ALL_IS_WELL:
         return False
     letters = re.sub(r"[^a-z]", "", name.lower())
     if letters in _REMARKS:
@@ -70,6 +72,11 @@ def may_matter(name: str, value: Any) -> bool:
         if re.fullmatch(names, letters) and re.fullmatch(values, written):
             return False
     return column(name) in KNOWN_COLUMNS or not IDENTIFIER.search(name)
+
+
+def is_blank(value: Any) -> bool:
+    """Return whether a value stands for an empty cell. Where an item or a letter is needed, it can still be one."""
+    return value in NO_VALUE or (isinstance(value, float) and math.isnan(value))
 
 
 def _reports_a_failure(remark: str) -> bool:

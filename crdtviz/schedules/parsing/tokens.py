@@ -26,8 +26,10 @@ NO_ARROW = r"(?=\s)(?!\s*-+>)"  # in `1 -> 2`, the 1 is a replica, not the numbe
 # The logger in a line such as `INFO:root:ana adds milk`. Unless it has a default name, it may be a replica.
 # In `INFO:error:`, the second word is not a logger, but a MARK of its own.
 LOGGER = r"(?:root|__main__|(?!error|warn)(?P<logger>[^\W\d][\w.-]*)):(?=\S)"
+# The logger in `app - INFO - ana adds milk`, the format of Python's logging cookbook
+_DASHED_LOGGER = r"(?:root|__main__|(?P<dashed>[^\W\d][\w.-]*)) -(?= (?-i:DEBUG|INFO|WARNING|ERROR|CRITICAL) - )"
 MARK = re.compile(  # what can stand before an event: a bullet, a number, a word of a log
-    rf"(?:[>|*•●○◦▪–—]+|[+$-]+(?!\d)|\[[ xX✓]?\]|\(?\d+[.):](?!\d)|step\s+\d+[.:)]?|\d+{NO_ARROW}"
+    rf"(?:{_DASHED_LOGGER}|[>|*•●○◦▪–—]+|[+$-]+(?!\d)|\[[ xX✓]?\]|\(?\d+[.):](?!\d)|step\s+\d+[.:)]?|\d+{NO_ARROW}"
     rf"|(?:then|next|finally|on),?{NO_ARROW}|\[\s*\d+\.\d+\]"
     rf"|\[?(?:debug|info|notice|(?-i:TRACE)|(?P<trouble>warn(?:ing)?|error|(?-i:CRITICAL|FATAL)))"
     rf"(?:\]:?|:(?:{LOGGER})?|{NO_ARROW}))\s*",
@@ -35,8 +37,9 @@ MARK = re.compile(  # what can stand before an event: a bullet, a number, a word
 )
 _LABEL = re.compile(r"(?:step\s+|\()?0?(\d{1,9})[.):]?\s*", re.IGNORECASE)  # a MARK that numbers its line
 TICK = re.compile(r"\[?[tT](\d{1,9})\]?[,:]?\s+")  # a time such as `t1`, unless that is the replica
-# A MARK that cannot be a name: a bullet, a log level in capitals, or a label such as `info:root:`
-_NO_NAME = re.compile(r"\W.*\s|[A-Z]{4}.*|[a-zA-Z]+:\S*")
+# A MARK that cannot be a name: a bullet, a log level in capitals, or a logger, as in `info:root:` and `app - `
+_NO_NAME = re.compile(r"\W.*\s|[A-Z]{4}.*|[a-zA-Z]+:\S*|.* - ")
+LEVELS = {"TRACE", "DEBUG", "INFO", "NOTICE", "WARN", "WARNING", "ERROR", "CRITICAL", "FATAL"}
 EMPHASIS = re.compile(r"""("[^"]*"|`[^`]*`|(?<!\w)'[^']*')|(?<![\w*])(\*\*?)([^\s*](?:[^*]*[^\s*])?)\2(?![\w*])""")
 WRAPPED = re.compile(r"""`+([^`]*)`+|"([^"]*)"|\(([^()]*)\)|\[([^\[\]]*)\]""")  # a whole line
 TAGGED = re.compile(r"[\[<]([^\[\]<>]+)[\]>]:?\s+")  # [phone] add milk
@@ -112,7 +115,7 @@ def undecorated(line: str) -> Line:
             time = found[1]
         else:
             trouble = found["trouble"] or trouble
-            logger = found["logger"] or logger
+            logger = found["logger"] or found["dashed"] or logger
         if number := _LABEL.fullmatch(found[0]):
             label = number[1]
         if not _NO_NAME.fullmatch(found[0]):

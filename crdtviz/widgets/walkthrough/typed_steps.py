@@ -62,9 +62,9 @@ def read_steps(
     earlier: the steps before an edit. Examples in messages can have their names.
     """
     reading = _parse(steps, family)
-    events = check_events(reading.parsed, None, family.events, earlier=earlier)
+    check_events(reading.parsed, None, family.events, earlier=earlier)
     names = taking_part(reading.parsed.events, known, family.events, accepted)
-    events, replicas = read_schedule(events, names, family.events)
+    events, replicas = read_schedule(reading.parsed.events, names, family.events)
     check_picture(events, replicas)
     return Typed(events, replicas, reading.unsettled)
 

@@ -190,3 +190,8 @@ def test_a_set_without_tombstones_has_nothing_to_purge(tmp_path, capsys):
     (tmp_path / "steps.txt").write_text("a adds x\na purges\na removes x\na -> b\nb purges", encoding="utf-8")
     assert main(["run", "tombstone_gc", "crdtviz.models.variants:PlainSet", str(tmp_path / "steps.txt")]) == 0
     assert "5. b tries to purge" in capsys.readouterr().out
+
+
+@pytest.mark.parametrize("words", ["a character at 1", "a letter at position 1", "a char from index 1"])
+def test_a_character_is_one_character(words):
+    assert read(f"ana deletes {words}", "text") == read("delete ana 1", "text")

@@ -154,7 +154,7 @@ def test_an_update_that_failed_to_do_something_sets_no_key():
 
 def test_two_devices_with_one_name_cannot_merge():
     with pytest.raises(ScheduleError, match="event 3.*two replicas"):
-        Player("or_set", f"{START}my phone -> your phone")
+        Player("or_set", f"{START}phone -> the phone")
 
 
 def test_a_warning_about_a_name_does_not_hide_a_later_guess():
@@ -246,7 +246,7 @@ def test_a_note_is_no_remark_because_it_can_be_an_item():
         ("or_set", "add at milk\nmerge at phone"),
         ("or_set", f"{START}phone syncs laptop:"),
         ("or_set", "add phone milk\nadd laptop tea\nphone -> server"),
-        ("or_set", "op,device,item\nadd,phone,milk\nsync,phone,server"),
+        ("or_set", "op,device,item\nadd,phone,milk\npush,phone,server"),
         ("or_set", "device,op,item\nphone,add,milk"),
         ("or_set", f"{START}add laptop eggs\nserver deletes milk"),
         ("lww_map", show_schedule([("set", "a", word, word, 5) for word in ("to", "as", "=", "at")])),

@@ -62,7 +62,7 @@ def test_every_form_reads_back(form):
         "phone adds milk; tablet merges phone's copy; tablet removes milk.",
         "My test\n\nTime,Device,Action,Item\n10:05,phone,Add,milk\n10:06,phone,Push,tablet\n10:07,tablet,Remove,milk",
         "op;from;to;key\nadd;phone;;milk\nmerge;phone;tablet;\nrem;tablet;;milk",
-        "|action|who|what|\n|---|---|---|\n| add | phone | milk |\n| merge | phone | tablet |\n| rem | tablet | milk |",
+        "|action|who|what|\n|---|---|---|\n| add | phone | milk |\n| send | phone | tablet |\n| rem | tablet | milk |",
         '[{"type": "ADD", "device": "phone", "item": "milk"}, {"type": "sync", "from": "phone", "to": "tablet"}, '
         '{"type": "delete", "device": "tablet", "item": "milk"}]',
         '{"events": [["add", "phone", "milk"], ["sync", "phone", "tablet"], ["rem", "tablet", "milk"]]}',

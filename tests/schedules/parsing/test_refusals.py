@@ -114,7 +114,7 @@ def examples(message, family):
         ("or_set", "a removes x from cart", "rem"),
         ("or_set", "add a x 5", "add"),
         ("or_set", "a -> b over wifi", "merge"),
-        ("or_set", "R receives only C's update", "add"),
+        ("or_set", "R receives only ana's update", "add"),
         ("or_set", "a increments score", "add"),
         ("or_set", "a leaves", "add"),
         ("mv_register", "a sets colour to red", "write"),
