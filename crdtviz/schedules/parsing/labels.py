@@ -8,54 +8,67 @@ from collections.abc import Callable
 
 from .tokens import ARROWS
 
+type _KindOf = Callable[[str], str | None]  # returns the kind of event that a verb stands for
+
 LABEL = re.compile(r"[A-HJ-Z]|\d\d?")
 LABELLED = re.compile(rf"\b(?P<noun>[^\W\d_]{{2,}}) (?:{LABEL.pattern})\b")
 _ARROW = "|".join(ARROWS.values())
-_BEFORE_A_REPLICA = re.compile(rf"(?:{_ARROW}|\b(?:to|into|onto|from|on)) ?$")
-_NEXT_ARROW = re.compile(rf" ?(?:{_ARROW})")
-_NEXT_WORD = re.compile(r" (\w+)")
+_BEFORE = re.compile(rf"(?:{_ARROW}|\w+)(?= ?$)")
+_AFTER = re.compile(rf" ?({_ARROW}|'s\b|\w+)")
 _NEXT_NAME = re.compile(rf"(?: to| into| from)? {LABELLED.pattern}")
-_CONTEXT = 12  # so many characters in front of a name are looked at
+_PREPOSITIONS = ("to", "into", "onto", "from", "on")
+_LONGEST_VERB = 15
 
 
 def possible_nouns(text: str) -> set[str]:
-    """Return the words of a text that are followed by something like a label, in lower case."""
-    return {name["noun"].lower() for name in LABELLED.finditer(text)}
+    """Return the words of a text that may have a label, in lower case."""
+    nouns = set()
+    for name in LABELLED.finditer(text):
+        before, after = _neighbours(name)
+        begins_an_item = name[0].islower() and before and after not in ("", "at", "by", *_PREPOSITIONS)
+        if not begins_an_item:  # as in `add ana 2 eggs`
+            nouns.add(name["noun"].lower())
+    return nouns
 
 
-def certain_nouns(text: str, is_verb: Callable[[str], object], has_times: bool) -> set[str]:
-    """Return the `possible_nouns` that begin the name of a replica in at least one place of a text.
+def certain_nouns(text: str, kind_of: _KindOf, has_times: bool) -> set[str]:
+    """Return the words that have a label in at least one place of a text, in lower case.
 
     has_times: whether the steps of the data type have times. A number at the end of a step may then be one.
     """
     nouns = set()
     for name in LABELLED.finditer(text):
-        if is_verb(name["noun"]):
+        if kind_of(name["noun"]):
             continue
-        if _acts(name, is_verb) or _looks_like_a_name(name, has_times):
+        if _acts(name, kind_of) or _looks_like_a_name(name, has_times):
             nouns.add(name["noun"].lower())
     return nouns
 
 
-def _acts(name: re.Match[str], is_verb: Callable[[str], object]) -> bool:
-    """Return whether what follows a name shows that it is a replica."""
-    text, end = name.string, name.end()
-    if _NEXT_ARROW.match(text, end):  # node 1 -> server
+def _neighbours(name: re.Match[str]) -> tuple[str, str]:
+    """Return the word or arrow before a name, and the one after it. Where there is none, return ""."""
+    text, (start, end) = name.string, name.span()
+    before = _BEFORE.search(text[max(start - _LONGEST_VERB, 0) : start])
+    after = _AFTER.match(text, end)
+    return before[0] if before else "", after[1] if after else ""
+
+
+def _acts(name: re.Match[str], kind_of: _KindOf) -> bool:
+    """Return whether its place shows that a name is that of a replica."""
+    before, after = _neighbours(name)
+    if re.fullmatch(_ARROW, after) or kind_of(after):  # node 1 -> server, node 1 adds milk
         return True
-    word = _NEXT_WORD.match(text, end)
-    if word and is_verb(word[1]):  # node 1 adds milk
+    if kind_of(before) == "merge" and after.isalpha() and after != "at":  # merge node 1 server
         return True
-    other = _NEXT_NAME.match(text, end)
-    return other is not None and other["noun"] == name["noun"]  # merge node 1 node 2
+    other = _NEXT_NAME.match(name.string, name.end())
+    return other is not None and other["noun"] == name["noun"]  # ack node A node B
 
 
 def _looks_like_a_name(name: re.Match[str], has_times: bool) -> bool:
     """Return whether a name is like `Phone A`, `node 1's` or `-> PC 1`, and unlike `only C's` or `-> ben 5`."""
-    text, (start, end) = name.string, name.span()
+    before, after = _neighbours(name)
     has_capital = not name["noun"].islower()
     if name[0][-1].isalpha():
         return has_capital
-    if text.startswith("'s", end):
-        return True
-    before = text[max(start - _CONTEXT, 0) : start]
-    return has_capital and not has_times and bool(_BEFORE_A_REPLICA.search(before))
+    is_object = before in _PREPOSITIONS or bool(re.fullmatch(_ARROW, before))
+    return after == "'s" or (is_object and has_capital and not has_times)

@@ -187,6 +187,7 @@ def test_the_order_of_named_columns_makes_no_difference(verb, other):
     [
         ("or_set", "{0} adds tea\n{0} -> {1}\n{1} removes tea", "add {0} tea\nmerge {0} {1}\nrem {1} tea"),
         ("or_set", "add {0} tea\nmerge {0} {1}", "add {0} tea\nmerge {0} {1}"),
+        ("or_set", "add {0} tea\nmerge {0} hub\nhub -> {1}", "add {0} tea\nmerge {0} hub\nmerge hub {1}"),
         ("or_set", "add tea on {0}; {1} merges {0}'s copy", "add {0} tea\nmerge {0} {1}"),
         (
             "or_set",
