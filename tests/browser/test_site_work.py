@@ -2,6 +2,7 @@
 
 import json
 import os
+import re
 import shutil
 import subprocess
 import sys
@@ -13,6 +14,7 @@ import nbformat
 import pytest
 from playwright.sync_api import expect
 
+from crdtviz import FAMILIES
 from tests import REPOSITORY, says
 from tests.browser.servers import PLAIN_HOST, python_server
 from tests.browser.site import EXERCISE, READY, RENDERED
@@ -24,6 +26,8 @@ from tools.site.browser_python import TOOLS
 pytestmark = pytest.mark.slow
 
 LESSON = "01_lww_element_set.ipynb"
+PLAYGROUND = "06_playground.ipynb"
+CHOSEN = "document.querySelector('[name=guess]:checked')?.closest('label').innerText"
 MODEL = "jupyterapp.shell.currentWidget.context.model"
 SOURCES = f"{MODEL}.toJSON().cells.map(cell => cell.source).join()"
 BAR = "document.getElementById('lesson-bar').innerText"
@@ -398,13 +402,169 @@ def test_after_a_reload_an_accepted_name_takes_part_and_any_other_is_asked_about
         expect(button).to_be_visible()
         open_controls()
         expect(button).to_be_visible()
-        student.wait(f"JSON.stringify({MODEL}.toJSON()).includes('unconfirmed')")
         page.wait_for_timeout(1000)  # in which the page would have accepted the name
         button.click()
         expect(steps).to_have_count(3)
         open_controls()
         expect(steps).to_have_count(3)
         expect(button).to_be_hidden()
+
+
+def playground_of(page):
+    return page.locator(".jp-CodeCell").filter(has=page.locator(".cm-content", has_text=re.compile(r"Playground\(\)")))
+
+
+def wait_until_saved(student, text):
+    student.wait(f"!{MODEL}.dirty && JSON.stringify({MODEL}.toJSON().cells.map(c => c.metadata)).includes('{text}')")
+
+
+@pytest.mark.everyday
+def test_a_playground_gets_its_data_type_back_after_a_reload_or_a_stop_and_changed_code_wins(chromium, address):
+    with closing(Chromium(chromium)) as window:
+        student, page = Student(window, address), window.page
+        cell = playground_of(page)
+        field, kind = cell.locator("textarea"), cell.get_by_label("Data type", exact=True).locator("option:checked")
+
+        def run():
+            cell.locator(".run-cell").click()
+            expect(field).to_be_visible(timeout=120_000)
+
+        student.open(PLAYGROUND)
+        run()
+        cell.get_by_text("Data type, public reports").click()
+        cell.get_by_label("Data type", exact=True).select_option(label=FAMILIES["or_set"].title)
+        cell.get_by_role("button", name="New schedule").click()
+        expect(field).to_have_value("")
+        cell.get_by_title("ben adds milk").click()
+        wait_until_saved(student, "add ben milk")
+        student.open(PLAYGROUND)
+        run()
+        expect(field).to_have_value("add ben milk")
+        expect(cell.locator("[name=step]")).to_have_count(2)
+
+        former = field.element_handle()
+        window.run("document.querySelector('#lesson-now button').click()")  # Stop, which shows only during a long run
+        student.see("Python was stopped")
+        student.wait("document.getElementById('lesson-now').hidden")
+        run()
+        former.wait_for_element_state("hidden")
+        expect(field).to_have_value("add ben milk")
+
+        student.open(PLAYGROUND)
+        cell.locator(".cm-content").fill('from crdtviz import Playground\nPlayground("counter")  # not Playground()')
+        run()
+        expect(field).to_have_value(re.compile("increment"))
+        page.wait_for_timeout(1000)  # in which the page gives the saved steps to Python
+        expect(field).to_have_value(re.compile("increment"))
+        cell.get_by_role("button", name="Undo").click()
+        expect(field).to_have_value("add ben milk")
+        cell.get_by_text("Data type, public reports").click()
+        expect(kind).to_have_text(FAMILIES["or_set"].title)
+
+
+def test_a_story_that_was_changed_in_the_code_wins_over_saved_steps(chromium, address):
+    code = 'from crdtviz import Walkthrough\nWalkthrough("or_set", "add ana {}", ["ana", "ben"])'
+    with closing(Chromium(chromium)) as window:
+        student, page = Student(window, address), window.page
+        cell = page.locator(EXERCISE).first
+        field = cell.get_by_role("textbox", name="Steps")
+
+        def run(item):
+            student.open()
+            cell.locator(".cm-content").fill(code.format(item))
+            cell.locator(".run-cell").click()
+            expect(field).to_be_editable(timeout=120_000)
+
+        run("tea")
+        field.fill("add ana tea; ana -> ben")
+        field.press("Enter")
+        wait_until_saved(student, "ana -> ben")
+        run("jam")
+        page.wait_for_timeout(3000)  # in which the page gives the saved steps to Python, and would miss its answer
+        expect(field).to_have_value("add ana jam")
+        expect(cell.locator(".crdtviz-live [name=step], .crdtviz-refused")).to_have_count(0)
+        run("tea")
+        expect(field).to_have_value("add ana tea; ana -> ben")
+
+
+WALKTHROUGH = f"""[...{MODEL}.cells].find(cell => cell.sharedModel.getSource().includes("Walkthrough("))"""
+
+
+@pytest.mark.parametrize("window", BOTH_BROWSERS, indirect=True)
+def test_a_picture_whose_cell_has_not_finished_is_still_there_after_a_reload(window, without_python):
+    student = Student(window, without_python)
+    student.open()
+    student.tap("What if", ".views button")
+    student.wait(f"{WALKTHROUGH}.outputs.length == 0 && !{MODEL}.dirty")
+    student.add(FIRST, "mine")
+    student.open()
+    student.see("Workshop mine")
+    student.tap("What if", ".views button")
+
+
+def test_an_output_from_a_file_is_not_trusted_because_its_cell_has_begun_to_run(chromium, without_python, tmp_path):
+    file = Path(shutil.copy(REPOSITORY / "notebooks" / LESSON, tmp_path))
+    add_scripts(file)
+    with closing(Chromium(chromium)) as window:
+        student = Student(window, without_python)
+        student.open()
+        student.choose(file)
+        student.see("from your file")
+        student.wait_for_lesson()
+        cell = window.page.locator(EXERCISE).first
+        cell.locator(".run-cell").click()
+        expect(cell.get_by_text("a stored result")).to_have_count(0)
+        student.add(SECOND, "more")
+        student.open()
+        expect(cell.get_by_text("a stored result")).to_have_count(1)
+        assert not window.run("window.hasRun")
+
+
+@pytest.mark.parametrize("window", BOTH_BROWSERS, indirect=True)
+def test_chosen_answers_go_into_the_copy_of_a_reset_and_come_back_with_it(window, without_python):
+    student = Student(window, without_python)
+    student.open()
+    student.tap("nobody", ".jp-Notebook label")
+    window.run("void (window.confirm = () => true)")
+    student.tap("Reset lesson")
+    student.see("My copy 1")
+    student.wait_for_lesson()
+    assert not window.run(CHOSEN)
+    student.tap("My copy 1")
+    student.see("Use as the lesson")
+    assert "nobody" in student.wait(CHOSEN)
+    student.tap("Use as the lesson")
+    student.see("Your copy is now the lesson")
+    assert "nobody" in student.wait(CHOSEN)
+
+
+# Stores work as release 0.16.0 did: steps without their origin, and answers in localStorage.
+AS_IN_0_16 = """async ([lesson, steps]) => {
+  const { withFiles } = await import("./live/storage.js");
+  const content = await (await fetch(`live/files/${lesson}`)).json();
+  for (const cell of content.cells) if (cell.id in steps) cell.metadata.schedule = steps[cell.id];
+  await withFiles(async files => files.put(lesson, content));
+  const question = content.cells.find(cell => JSON.stringify(cell.outputs ?? "").includes("Show answer"));
+  const key = `answers in ${location.pathname}live/notebooks/index.html?path=${lesson}`;
+  localStorage.setItem(key, JSON.stringify([`${question.id} 1`]));
+}"""
+
+
+@pytest.mark.everyday
+def test_steps_and_answers_that_release_0_16_has_saved_come_back(chromium, address):
+    steps = {"cell-12": "add kim tea at 1; kim -> ana", "cell-14": '[["add", "ana", "milk", 1]]'}
+    with closing(Chromium(chromium)) as window:
+        student, page = Student(window, address), window.page
+        window.goto(address)
+        page.evaluate(AS_IN_0_16, [LESSON, steps])
+        for _ in range(2):  # the first visit converts them
+            student.open()
+            student.wait(CHOSEN)
+            student.wait(f"!{MODEL}.dirty")
+        student.tap("What if", ".views button")
+        expect(page.locator(".crdtviz-live [name=step]")).to_have_count(3, timeout=120_000)
+        page.locator(".jp-CodeCell:has-text('BreakIt(') .run-cell").click()
+        student.see("1 step, and every screen is right")
 
 
 def test_answers_that_are_chosen_in_two_tabs_all_stay(student):

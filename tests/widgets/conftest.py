@@ -27,8 +27,8 @@ def run_cell(monkeypatch):
     """Create playgrounds, or other panels, as if a cell ran in JupyterLab."""
     runs = count()
 
-    def run(*arguments, cell="of a playground", panel=Playground):
-        asked = {"header": {"msg_id": str(next(runs))}, "metadata": {"cellId": cell}}
+    def run(*arguments, cell="of a playground", panel=Playground, code=""):
+        asked = {"header": {"msg_id": str(next(runs))}, "metadata": {"cellId": cell}, "content": {"code": code}}
         monkeypatch.setattr("IPython.get_ipython", lambda: SimpleNamespace(parent_header=asked))
         return [panel(*each) for each in arguments]
 

@@ -25,12 +25,13 @@ from ...search.hunt import hunt
 from ...search.replay import check_copies
 from ...search.trial import Subject
 from ...search.user_classes import check_class
-from ...types import FAMILIES, Family, find
+from ...types import FAMILIES, Family, find, name_of_type
 from ...types.family import Version
 from ...user_code.guard import Case, Outcome, guarded
 from ...user_code.limits import TAP_SECONDS
 from ..shared.own_code import run_versions
 from ..shared.panel import AGAIN, Panel, paragraphs, touchable
+from ..shared.saved_steps import Saved, SavedSteps
 from ..shared.solved import solved
 from .phones import Phones, instructions
 
@@ -133,10 +134,9 @@ class BreakIt(Panel):
         # A new kernel knows of no earlier win. If the cell had the mark, panel.js enters its steps here, or "".
         self._won_before = w.Text("unknown", layout={"display": "none"})
         self._won_before.observe(lambda change: self._keep_win(change["new"]), "value")
-        self._steps = w.Textarea(layout={"display": "none"})  # the web site saves them, and enters them again
-        self._steps.observe(self._restore, "value")
+        self._saved = SavedSteps([name_of_type(data_type), [*replicas], [*elements], law], self._restore)
         floor = w.HBox([self.phones, beside]).add_class("floor")
-        hidden = self._mark, self._won_before, self._steps
+        hidden = self._mark, self._won_before, self._saved
         super().__init__([floor, self.page, *hidden])
         touchable(self)
         self._arguments = data_type, made.__name__, [*replicas], [*elements], law
@@ -145,6 +145,7 @@ class BreakIt(Panel):
         if self.former and self.former[0] == self._arguments:
             _, past, self._win = self.former
         self.go(past)
+        self._saved.show(json.dumps(past), is_own=bool(past))  # a new game must not replace the saved one
 
     def _ipython_display_(self) -> None:
         """Show the game, and keep the mark if it was won before."""
@@ -165,12 +166,12 @@ class BreakIt(Panel):
             self.below.publish(AGAIN + mark)
             self._mark.value = mark
 
-    def _restore(self, change: dict) -> None:
-        """Play the steps that the web site has saved, unless they do not fit this game."""
-        if change["new"] != json.dumps(self.past):
+    def _restore(self, saved: Saved) -> None:
+        """Play the steps that the web site has saved, unless they are from another game."""
+        if saved.has_same_code and saved.steps != json.dumps(self.past):
             family, _, replicas = self.case
             with suppress(ScheduleError):
-                self.go(Trace(family, "fixed", change["new"], replicas).schedule)
+                self.go(Trace(family, "fixed", saved.steps, replicas).schedule)
 
     def append(self, event: Event) -> None:
         """Add the event that was tapped to the schedule, and show it."""
@@ -181,7 +182,7 @@ class BreakIt(Panel):
         check_picture(past, ())
         self.past = past
         self.keeps = self._arguments, past, self._win
-        self._steps.value = json.dumps(past)
+        self._saved.show(json.dumps(past), is_own=True)
         self.show()
 
     def show(self) -> None:

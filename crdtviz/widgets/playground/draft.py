@@ -3,11 +3,11 @@
 from collections.abc import Sequence
 from typing import Any, NamedTuple
 
-from ...runs.merge_notation import without_arrows
+from ...runs.merge_notation import with_arrows, without_arrows
 from ...schedules.events import Event
 from ...schedules.parsing.formats import split_words
 from ...types import Family, find
-from .edits import read
+from .edits import read, translate
 
 
 class Draft(NamedTuple):
@@ -36,6 +36,15 @@ class Draft(NamedTuple):
         """The schedule as the user last changed it. A translation to another data type may have left out its times."""
         before, after = self.translation
         return before if self.text == after else self.text
+
+    def among(self, kinds: Sequence[str], default: str) -> Draft:
+        """Return the draft for a playground with some data types. If its own is not among them, translate it."""
+        if self.kind in kinds:
+            return self._replace(report="")
+        family = find(default)
+        text = translate(self.original, family)
+        story = with_arrows(text, family)
+        return self._replace(kind=default, report="", story=story, translation=(self.original, text))
 
     def listed(self) -> list[str]:
         """Return the `names`, which are separated by commas or, if there are none, by spaces."""

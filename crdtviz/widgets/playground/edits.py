@@ -6,7 +6,7 @@ from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
 from ...base.errors import ScheduleError
-from ...base.words import isolate, series, short
+from ...base.words import amount, isolate, series, short
 from ...runs.merge_notation import own_or_typed
 from ...schedules.events import EVENTS, REPLICA_ROLES, Event, with_common
 from ...schedules.parsing.formats import (
@@ -225,24 +225,34 @@ def read(text: str, replicas: Sequence[str], family: Family) -> tuple[list[Event
     if not replicas:
         raise Mismatch("Nobody takes part", "write a name under “Who takes part”, for example ana")
     events = _certain(text, family).parsed.events
-    problems = []
+    problems: list[ScheduleError] = []
+    misfits = {}  # the kinds of the events that need another data type, by their step
     listed = events[:EVENTS] if isinstance(events, list) else []  # `read_schedule` reports anything else
     names = {} if is_json(text) else present_names(listed, family.events, replicas)
     for step, event in enumerate(listed, 1):
+        kind = kind_of(event)
+        if kind and kind not in with_common(family.events):
+            misfits[step] = kind
+            continue
         try:
-            check_fit(event, step, family)
             check_event(event, step, None, family.events, names=names)
         except ScheduleError as error:
             problems.append(error)
+    if misfits:
+        problems.insert(0, _mismatch(misfits, family))
     refuse(problems)
     return read_schedule(events, taking_part(listed, replicas, family.events), family.events)
 
 
-def check_fit(event: Any, step: int, family: Family) -> None:
-    """Raise Mismatch if a step needs another data type."""
-    kind = kind_of(event)
-    if kind and kind not in with_common(family.events):
-        remedy = f"use {series([*family.events], 'or')} instead, or choose another data type"
-        if titles := [one.title for one in FAMILIES.values() if kind in one.events]:
-            remedy += f", such as “{titles[0]}”"
-        raise Mismatch(f"Step {step} uses {short(kind)}, which this data type does not have", remedy)
+def _mismatch(kinds: Mapping[int, str], family: Family) -> Mismatch:
+    """Return one error for all steps that need another data type, given the kinds of their events."""
+    first, *others = kinds
+    subject = f"Step {first} uses"
+    if others:
+        subject = f"Step {first} and {amount(len(others), 'later step')} use"
+    used = list(dict.fromkeys(kinds.values()))
+    remedy = f"use {series([*family.events], 'or')} instead, or choose another data type"
+    if titles := [one.title for one in FAMILIES.values() if used[0] in one.events]:
+        remedy += f", such as “{titles[0]}”"
+    events = series([short(kind) for kind in used[: len(GRAMMAR)]])  # in JSON, each step can have another word
+    return Mismatch(f"{subject} {events}, which this data type does not have", remedy)

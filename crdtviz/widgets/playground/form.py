@@ -71,11 +71,10 @@ class Form(Panel):
     def simple_form(self) -> list[w.Widget]:
         """Return the parts of a simple playground. It has the other controls too, but does not show them."""
         settings = self.kind, self.report, self.names
-        self.unseen = *settings, self.new_item, self.graph, self.new_names
-        self.story.layout.display = "none"  # the web site saves the steps from it
+        self.unseen = *settings, self.new_item, self.graph, self.new_names, self.story
         bar = self._bar(*self.buttons)
         stage = self.stage([bar, self.says]).add_class("simple")
-        return [stage, self.page, self.story]
+        return [stage, self.page]
 
     def _bar(self, *labels: str) -> w.HBox:
         """Return a row with those of these buttons that the playground has."""

@@ -27,14 +27,15 @@ from ...search.hunt import hunt
 from ...search.judge import Judge
 from ...search.shrink import endless, shrink
 from ...search.stopping import SLOW
-from ...types import FAMILIES, Family, find
+from ...types import FAMILIES, Family, find, name_of_type
 from ...types.roles import gone
 from ...user_code import limits
 from ...user_code.guard import Outcome, guarded
 from ..games.break_it import check_own_class, play
 from ..games.phones import Phones
 from ..shared.own_code import run_versions
-from ..shared.panel import close, mark_example, paragraphs
+from ..shared.panel import close, paragraphs
+from ..shared.saved_steps import Saved, SavedSteps
 from ..walkthrough.typed_steps import shifted
 from .draft import Draft
 from .edits import as_json, left_out, misread, named_in, rename, replicas_in, tidied, translate
@@ -73,6 +74,11 @@ def _default_replicas(schedule: str | Sequence[Event], family: Family) -> Sequen
     return names
 
 
+def _name_of(kind: str | Family) -> str:
+    """Return the name of a data type, or "" for one that the user has defined."""
+    return kind if isinstance(kind, str) else name_of_type(kind)
+
+
 def without_find(found: Found) -> str:
     """Describe a search that has found no counterexample. The long list of what it has tried is folded."""
     if found.outcome is not Outcome.PASSED:
@@ -96,12 +102,12 @@ class _Work(NamedTuple):
             return draft
         return None
 
-    def past_for(self, kind: str) -> History:
+    def past_for(self, kinds: Sequence[str], default: str) -> History:
         """Return the history without its examples, for a playground that may be limited to another data type."""
         past = History()
         for draft in self.past:
             if draft.text not in self.examples:
-                past.add(draft._replace(kind=kind, report=""))
+                past.add(draft.among(kinds, default))
         return past
 
 
@@ -175,9 +181,12 @@ class Playground(Form):
         self.past = History()  # of drafts
         self.examples: set[str] = set()  # schedules that a hunt found, not the user
         self.good, self.busy = True, False  # whether the draft is valid; whether an action is running
-        self.create_controls([kind] if data_type else [*FAMILIES, kind])
+        self._kinds = [kind] if data_type else [*FAMILIES, kind]
+        self.create_controls(self._kinds)
         self.create_buttons()
-        super().__init__(self.simple_form() if simple else self.full_form())
+        self._saved = SavedSteps([_name_of(kind), schedule, replicas], self._restore)
+        form = self.simple_form() if simple else self.full_form()
+        super().__init__([*form, self._saved])
         self.begin(schedule, (schedule, replicas, simple), (kind, data_type))
 
     def create_controls(self, kinds: Sequence[str]) -> None:
@@ -219,7 +228,7 @@ class Playground(Form):
         is_same = isinstance(former, _Work) and former.arguments == arguments
         continues = is_same and former.types == types
         if isinstance(former, _Work) and not continues:
-            self.past = former.past_for(self.draft.kind)
+            self.past = former.past_for(self._kinds, self.draft.kind)
         if continues:
             self.past = former.past
             self.examples = former.examples
@@ -234,6 +243,7 @@ class Playground(Form):
         else:
             self.perform(self.example)
         self.keeps = _Work(arguments, types, self.start, self.past, self.examples)
+        self._show_to_site(is_own=self.keeps.built() is not None)
 
     def _take_over(self, built: Draft) -> None:
         """Translate a schedule from another data type. If it does not fit, show an example; Undo brings it back."""
@@ -243,6 +253,25 @@ class Playground(Form):
             self.perform(self.example)
         elif self._evidence:
             self.perform(self.search_again)
+
+    def _show_to_site(self, is_own: bool) -> None:
+        draft = self.draft
+        is_example = self.text in self.examples or bool(draft.report)
+        settings = {"kind": _name_of(draft.kind), "names": draft.names, "replicas": draft.replicas}
+        self._saved.show(draft.story, is_own and not is_example, **settings)
+
+    def _restore(self, saved: Saved) -> None:
+        """Show the schedule that the web site has saved. If the code has changed, only Undo leads to it."""
+        draft = self.draft._replace(story=saved.steps, **saved.settings)
+        draft = draft.among(self._kinds, self.draft.kind)
+        if saved.has_same_code:
+            self.draft = draft
+            self.perform(self.write)
+            if saved.accepts_names and self.new_names.question.names:
+                self.new_names.click()
+        elif all(earlier.text != draft.text for earlier in self.past):
+            self.past.add(draft)
+            self.past.add(self.draft)
 
     # The draft, and how it is shown
 
@@ -282,7 +311,7 @@ class Playground(Form):
                     problem = error
             self.good = problem is None
             self.new_names.answer_to(problem)
-            mark_example(self.story, self.text in self.examples or bool(self.draft.report))
+            self._show_to_site(is_own=True)
             for control, field in zip(self.controls, SHOWN):
                 control.value = getattr(self.draft, field)
         finally:

@@ -67,7 +67,7 @@ class Panel(w.VBox):
 
     below: Result | None = None
     made: dict[tuple[str, str], _Panels] = {}  # by cell and run
-    kept: dict[str, list] = {}  # by cell: the `keeps` of its previous run's panels
+    kept: dict[str, list] = {}  # by cell: the `keeps` of its panels in earlier runs
     keeps: Any = None
     former: Any = None
     unseen: Sequence[w.Widget] = ()  # widgets that are not among its children, and must be closed with it
@@ -80,11 +80,13 @@ class Panel(w.VBox):
         if cell := request.get("metadata", {}).get("cellId"):
             now = cell, request["header"]["msg_id"]
             for past in [run for run in self.made if run[0] == cell and run != now]:
-                self.kept[cell] = [panel.keeps for panel in self.made[past]]
+                passed_on = [panel.keeps for panel in self.made[past]]
+                self.kept.setdefault(cell, [])[: len(passed_on)] = passed_on  # a stopped run has fewer panels
                 for panel in self.made.pop(past):
                     close(panel)
             panels = self.made.setdefault(now, [])
             self.former = next(iter(self.kept.get(cell, [])[len(panels) :]), None)
+            self.keeps = self.former  # in case the run is stopped before this panel is complete
             panels.append(self)
 
     def __repr__(self) -> str:
@@ -111,14 +113,6 @@ class Panel(w.VBox):
 def touchable(box: w.Box) -> w.Box:
     """Give a box the classes that the style of the phones needs, and return it."""
     return box.add_class("crdtviz").add_class(SCOPE).add_class("touch")
-
-
-def mark_example(field: w.Textarea, is_example: bool) -> None:
-    """Tell the web site whether the next text of a field is an example. It saves only the user's own schedules."""
-    if is_example:
-        field.add_class("crdtviz-example")
-    else:
-        field.remove_class("crdtviz-example")
 
 
 def without_formulas(widget: w.DOMWidget) -> w.DOMWidget:

@@ -21,12 +21,13 @@ from ...runs.trace import Trace
 from ...schedules.parsing.refusals import how_to_write
 from ...schedules.parsing.samples import present_names
 from ...schedules.reading import check_replicas
-from ...types import Family, find
+from ...types import Family, find, name_of_type
 from ...types.family import THREE, Version, Versions, labelled_versions
 from ...user_code.guard import Case, users_call
 from ..shared.new_names import NewNamesButton
 from ..shared.own_code import kept_counterexample, run_versions
-from ..shared.panel import STYLE, Panel, mark_example, paragraphs
+from ..shared.panel import STYLE, Panel, paragraphs
+from ..shared.saved_steps import Saved, SavedSteps
 from .examples import Example, example, further_example, published_examples
 from .menu import PROMPT, REMOVE, menu_entries, with_step, without_last_step
 from .typed_steps import as_sentence, possible_outsiders, read_steps, reset_remarks, shifted
@@ -100,6 +101,7 @@ class Walkthrough(Panel):
 
         self._examples = self._offered_examples(scene, replicas, examples or {})
         self._busy = True  # whether a control is being changed by this class, and not by the user
+        self._saved = SavedSteps([name_of_type(self._family), events, replicas], self._restore_saved_steps)
         self._build_panel()
         remark = self._restore_own_steps() or INSTRUCTIONS
         self._update_controls([remark], refused=False)
@@ -158,7 +160,7 @@ class Walkthrough(Panel):
         self._receipt = w.HTML().add_class("crdtviz-receipt")
         choices = w.HBox([self.example, *self.shown.values()])
         editing = w.HBox([self.steps, self.then])
-        return [choices, editing, self._receipt, self.says, self.new_names]
+        return [choices, editing, self._receipt, self.says, self.new_names, self._saved]
 
     def _restore_own_steps(self) -> str:
         """Offer again what the reader typed before the cell ran, and say so; unless the cell has other steps now."""
@@ -173,6 +175,21 @@ class Walkthrough(Panel):
         if labels := self._labels_of_edits():
             return f"To get your edits back, choose “{labels[0]}” under “Example”. {_ON_SAVING}"
         return ""
+
+    def _restore_saved_steps(self, saved: Saved) -> None:
+        """Show the steps that the web site has saved, unless the code has changed."""
+        if not saved.has_same_code:
+            self._acknowledge()
+            return
+        first, *_ = self._examples.values()
+        self._examples[EDITED] = first._replace(steps=saved.steps, **saved.settings)
+        self._perform(self._load_own_steps, None)
+        if saved.accepts_names and self.new_names.question.names:
+            self.new_names.click()
+
+    def _load_own_steps(self) -> list[str]:
+        self.example.value = EDITED
+        return self._draw()
 
     def _labels_of_edits(self) -> list[str]:
         """Return the labels of the examples that the reader has typed, unless they have the steps of the first one."""
@@ -214,12 +231,17 @@ class Walkthrough(Panel):
         _set_options(self.example, list(self._examples), self.example.value)
         entries = menu_entries(self.steps.value, self._run, self._elements)
         _set_options(self.then, entries, PROMPT)
+        chosen = self._chosen
+        settings = {"replicas": chosen.replicas, "clocks": chosen.clocks, "accepted": chosen.accepted}
+        self._saved.show(chosen.steps, self.example.value == EDITED, **settings)
+        self._acknowledge()
+
+    def _acknowledge(self) -> None:
         self._receipt.value = RECEIPT.format(self._answers, self.steps.value)
         self._answers += 1
 
     def _load(self) -> list[str]:
         """Show the chosen example before its first step."""
-        mark_example(self.steps, self.example.value != EDITED)
         return self._draw(end=False)
 
     def _tick(self) -> list[str]:
@@ -228,7 +250,6 @@ class Walkthrough(Panel):
 
     def _edit(self) -> list[str]:
         """Keep what was typed as an example of its own, and show how it ends."""
-        mark_example(self.steps, False)
         replaced = self._examples[EDITED]
         self._examples[EDITED] = self._chosen._replace(steps=self.steps.value, remark="")
         kept = ""

@@ -86,10 +86,10 @@ def test_the_playground_shows_each_bad_line_once_and_as_text():
     assert "<b>" not in page and "<i>" not in page and "ana adds <b>tea</b>" in unescape(page)
 
 
-def test_the_playground_names_all_steps_that_do_not_fit():
+def test_the_playground_names_all_events_that_do_not_fit():
     playground = Playground("or_set", "add ana tea")
     playground.story.value = "set ana tea\nadd ana tea\nwrite ana tea\nadd ben"
-    assert says(unescape(playground.says.value), f"1 … set … 3 … write … {FAMILIES['mv_register'].title} … 4")
+    assert says(unescape(playground.says.value), f"1 … set … write … {FAMILIES['lww_map'].title} … 4")
 
 
 @pytest.mark.slow

@@ -2,7 +2,6 @@
 
 import ipywidgets.widgets.widget as live
 import pytest
-from ipywidgets import Textarea
 
 from crdtviz.base.errors import ScheduleError
 from crdtviz.records.cases import RECORDS
@@ -66,20 +65,6 @@ def test_running_the_cell_again_keeps_the_steps_unless_it_is_another_game(run_ce
     play(run(defined_again, ["ana", "ben"]), "ana merges ben's copy")
     assert says(run(Forgetful, ["ana", "ben"]).says.value, "✓ … 4 steps")
     assert run(Forgetful, ["ana", "cleo"]).past == []
-
-
-def test_saved_steps_are_played_again_unless_they_do_not_fit():
-    def game(*replicas):
-        return BreakIt("or_set", "broken", replicas, ["seaweed"])
-
-    def field(panel):
-        (hidden,) = [child for child in panel.children if isinstance(child, Textarea)]
-        return hidden
-
-    played, same, other = game("ana", "ben"), game("ana", "ben"), game("kim", "lee")
-    play(played, "ana adds seaweed", "ben merges ana's copy")
-    field(same).value = field(other).value = field(played).value
-    assert same.past == played.past and other.past == []
 
 
 def test_a_fault_that_no_screen_shows():

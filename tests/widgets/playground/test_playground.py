@@ -4,6 +4,7 @@ import html
 import json
 import re
 from base64 import b64decode
+from functools import partial
 
 import ipywidgets.widgets.widget as live
 import pytest
@@ -301,6 +302,40 @@ def test_undo_after_a_class_of_another_data_type_gives_a_schedule_that_runs(run_
         (ground,) = run_cell((version,), cell="of a set, a counter and a set")
     press(ground, "Undo")
     assert ground.good and ground.story.value == "add ana tea"
+
+
+def test_undo_after_a_class_of_another_data_type_translates_the_steps_or_gives_one_sentence(run_cell):
+    (ground,) = run_cell((), cell="of times, a set and a counter")
+    ground.story.value = "add ana tea 1\nrem ana tea 2\nadd ben jam 3"
+    ground.story.value = "add ana tea 1"
+    (ground,) = run_cell((Forgetful,), cell="of times, a set and a counter")
+    while "jam" not in ground.story.value:
+        press(ground, "Undo")
+    assert ground.good and ground.story.value == "add ana tea\nrem ana tea\nadd ben jam"
+    (ground,) = run_cell((find("counter").versions["broken"],), cell="of times, a set and a counter")
+    while "jam" not in ground.story.value:
+        press(ground, "Undo")
+    assert not ground.good and ground.says.value.count("✗") == 1
+
+
+@pytest.mark.parametrize("first", [(), (Forgetful,)], ids=["after our versions", "after the class"])
+def test_a_stop_during_the_search_loses_neither_the_schedule_nor_undo(run_cell, request, monkeypatch, first):
+    def stop(*_):
+        raise KeyboardInterrupt
+
+    run = partial(run_cell, cell=request.node.name)
+    ground, second = run(first, ("or_set", "add ana tea"))
+    ground.kind.value = "or_set"
+    for story in ("add ana tea", "add ana jam"):
+        ground.story.value = story
+    second.story.value = "add ben rice"
+    for _ in range(2):
+        with monkeypatch.context() as patch, pytest.raises(KeyboardInterrupt):
+            patch.setattr("crdtviz.search.judge.Judge.verdict", stop)
+            run((Forgetful,), ("or_set", "add ana tea"))
+    ground, second = run((Forgetful,), ("or_set", "add ana tea"))
+    assert (ground.story.value, second.story.value) == ("add ana jam", "add ben rice")
+    assert "add ana tea" in undone(ground)
 
 
 def test_running_a_cell_again_leaves_no_widgets_or_states_behind(run_cell):

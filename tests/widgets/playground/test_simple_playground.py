@@ -18,6 +18,9 @@ START = [("add", "ana", "milk"), ("merge", "ana", "ben")]
 
 
 def parts(widget):
+    """Yield a widget and those inside it, unless they are hidden."""
+    if widget.layout.display == "none":
+        return
     yield widget
     for child in getattr(widget, "children", ()):
         yield from parts(child)
@@ -27,8 +30,7 @@ def parts(widget):
 def test_the_simple_form_has_only_phones_two_buttons_and_the_comparison(family):
     ground = Playground(family, simple=True)
     others = [part for part in parts(ground) if part not in ground.phones.taps.values()]
-    shown = [part for part in others if part.layout.display != "none"]
-    controls = [part for part in shown if not isinstance(part, (w.Box, w.HTML, w.Label))]
+    controls = [part for part in others if not isinstance(part, (w.Box, w.HTML, w.Label))]
     assert [control.description for control in controls] == ["Undo", "Start again"]
     assert ground.good and ground.page in others
     assert all(version in ground.page.value for version in ("broken", "attempt", "fixed"))

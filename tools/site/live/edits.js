@@ -14,7 +14,9 @@ const PARTS = {
     write: (model, source) => model.sharedModel.setSource(source),
   },
   schedule: inMetadata("schedule"), // see schedules.js
-  unconfirmed: inMetadata("unconfirmed"), // likewise
+  origin: inMetadata("origin"), // likewise
+  unconfirmed: inMetadata("unconfirmed"), // likewise, but only from earlier releases
+  answers: inMetadata("answers"), // see answers.js
   solved: inMetadata("solved"), // see progress.js
   outputs: {
     read: cell => cell.outputs ?? null,

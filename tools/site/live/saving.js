@@ -20,11 +20,23 @@ let isLeaving = false; // from then on, this page saves nothing
 let timer;
 let queue = Promise.resolve();
 
+// The lesson as it is saved. Running a cell removes its outputs, so the former ones stay until it has finished.
+export function currentContent() {
+  const content = model.toJSON();
+  for (const cell of content.cells) {
+    const former = known.content.cells.find(({ id }) => id == cell.id);
+    if (!former?.outputs?.length || cell.execution_count !== null) continue;
+    cell.outputs = former.outputs;
+    cell.metadata = { ...cell.metadata, trusted: former.metadata.trusted };
+  }
+  return content;
+}
+
 // A page that is closed cannot wait for the database. It leaves its last edits in localStorage, for the next page.
 function leaveUnsaved() {
   saves.dispatchEvent(new Event("leaving"));
   if (!model.dirty || isLeaving) return;
-  const edits = editsBetween(known.content, model.toJSON()).filter(edit => isTyped(edit) || edit.part == "unconfirmed");
+  const edits = editsBetween(known.content, model.toJSON()).filter(edit => edit.part != "outputs");
   if (!edits.length) return;
   const earlier = JSON.parse(localStorage.getItem(UNSAVED) ?? "[]");
   localStorage.setItem(UNSAVED, JSON.stringify([...earlier, ...edits]));
@@ -37,7 +49,7 @@ function takeUnsaved() {
   localStorage.removeItem(UNSAVED);
   const replaced = [];
   for (const edit of edits) {
-    if (isTyped(edit) && clashes(edit)) replaced.push(model.toJSON());
+    if (isTyped(edit) && clashes(edit)) replaced.push(currentContent());
     applyEdit(edit);
   }
   return replaced;
@@ -66,7 +78,7 @@ async function exchangeWith(files) {
   if (!hasChanged) return {};
   let copy;
   for (const content of leftOver) copy = await files.addCopy(ORIGINAL, content);
-  const content = model.toJSON();
+  const content = currentContent();
   hasChanged = false;
   return { copy, written: { content, time: files.put(LESSON, content, stored) } };
 }

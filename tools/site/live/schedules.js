@@ -1,66 +1,63 @@
-// A schedule that the learner has built in a playground, a walkthrough or a game is saved with the lesson. A widget keeps
-// it only as long as Python runs, so it is entered again when the field first appears on a page, or another tab has
-// changed it. A widget that is only tapped has a hidden field.
-//
-// A widget asks before it accepts new names. That question is answered for a saved schedule, unless it is "unconfirmed".
-import { notebook } from "./lesson.js";
+// The steps that the learner has built in a playground, a walkthrough or a game are saved in the metadata of its cell:
+// their text as "schedule", and their code and data type as "origin". A widget keeps them only as long as Python runs,
+// so it gets them again after a reload or a stop, or if another tab has changed them. It uses them only if its code is
+// the same: see saved_steps.py.
+import { context, notebook } from "./lesson.js";
 import { saves } from "./saving.js";
 
-const FIELD = ".jp-OutputArea .widget-textarea textarea";
-const EXAMPLE = ".crdtviz-example *"; // looking at an example does not replace the learner's schedule: see panel.py
-const cellOf = field => notebook.widgets.find(cell => cell.node.contains(field)).model;
-const entered = new Map(); // by cell: the schedule that its field has got on this page
-const seen = new WeakMap(); // by field: its text when it appeared, or when it was last saved or entered
-const typedInto = new WeakSet(); // the fields whose text Python has not seen yet
-const unconfirmed = new WeakSet(); // the cells that this page has marked as such
-const ANSWER_TIME = 1000; // milliseconds
+const FIELDS = ".crdtviz-saved";
+const cellOf = node => notebook.widgets.find(cell => cell.node.contains(node)).model;
+const seen = new WeakMap(); // by the fields of a widget: what they showed at the last look
+const given = new Map(); // by `nameOf` a widget: the saved steps that it has already
 
-const newNamesButtonOf = field => field.closest(".crdtviz-panel")?.querySelector(".crdtviz-new-names");
+const nameOf = (cell, { kernel, origin }) => JSON.stringify([kernel, cell.id, origin.code, origin.start]);
 
-// Only a change is saved. Otherwise, two tabs that differ would overwrite each other forever.
-function markIfUnconfirmed(field) {
-  const isUnconfirmed = typedInto.has(field) || newNamesButtonOf(field)?.style.display == "";
-  const cell = cellOf(field);
-  if (isUnconfirmed == unconfirmed.has(cell)) return;
-  if (isUnconfirmed) unconfirmed.add(cell);
-  else unconfirmed.delete(cell);
-  cell.setMetadata("unconfirmed", isUnconfirmed || undefined);
+function savedIn(cell) {
+  const { schedule, origin, unconfirmed } = cell.metadata;
+  return schedule && origin ? JSON.stringify({ steps: schedule, origin, unconfirmed }) : "";
 }
 
-function keep(field) {
-  const cell = cellOf(field);
-  seen.set(field, field.value);
-  entered.set(cell, field.value);
-  cell.setMetadata("schedule", field.value);
+function keep(cell, shown) {
+  cell.setMetadata("schedule", shown.steps);
+  cell.setMetadata("origin", shown.origin);
+  cell.deleteMetadata("unconfirmed");
+  given.set(nameOf(cell, shown), savedIn(cell));
 }
 
-function enter(field) {
-  const cell = cellOf(field);
-  const schedule = cell.getMetadata("schedule");
-  if (!schedule || schedule == entered.get(cell)) return;
-  seen.set(field, schedule);
-  entered.set(cell, schedule);
-  field.value = schedule;
-  field.dispatchEvent(new Event("change", { bubbles: true }));
-  if (!cell.getMetadata("unconfirmed")) newNamesButtonOf(field)?.click();
+function exchangeWith(fields) {
+  const [output, input] = fields.querySelectorAll("input");
+  if (!output?.value || !input) return; // they are still being drawn
+  const cell = cellOf(fields);
+  const shown = JSON.parse(output.value);
+  if (shown.isEdit && output.value != seen.get(fields)) keep(cell, shown);
+  seen.set(fields, output.value);
+  const saved = savedIn(cell);
+  if (!saved || saved == given.get(nameOf(cell, shown))) return;
+  given.set(nameOf(cell, shown), saved);
+  input.value = saved;
+  input.dispatchEvent(new Event("change", { bubbles: true }));
 }
 
-// There is no event for a change that Python makes, as it does after a tap or a choice in a menu.
-function lookAtFields() {
-  for (const field of notebook.node.querySelectorAll(FIELD)) {
-    if (!seen.has(field)) seen.set(field, field.value);
-    if (field.value != seen.get(field) && !field.matches(EXAMPLE)) keep(field);
-    else enter(field);
-    if (!field.matches(EXAMPLE)) markIfUnconfirmed(field);
+// Release 0.16.0 and earlier ones saved no origin. Their steps belong to the code that was saved with them.
+function addOrigin(cell) {
+  if (cell.getMetadata("schedule") && !cell.getMetadata("origin")) {
+    cell.setMetadata("origin", { code: cell.sharedModel.getSource() });
   }
 }
 
+// There is no event for a change that Python makes, as it does after a tap or a choice in a menu.
+function lookAtWidgets() {
+  for (const cell of context.model.cells) addOrigin(cell);
+  notebook.node.querySelectorAll(FIELDS).forEach(exchangeWith);
+}
+
+// Python sees a text only when it is complete.
 notebook.node.addEventListener("input", ({ target }) => {
-  if (!target.matches(FIELD)) return;
-  typedInto.add(target);
-  markIfUnconfirmed(target);
-  keep(target);
+  const fields = target.matches("textarea") && target.closest(".crdtviz-panel")?.querySelector(FIELDS);
+  if (!fields) return;
+  const { value } = fields.querySelector("input");
+  seen.set(fields, value);
+  keep(cellOf(fields), { ...JSON.parse(value), steps: target.value });
 });
-notebook.node.addEventListener("focusout", ({ target }) => setTimeout(() => typedInto.delete(target), ANSWER_TIME));
-setInterval(lookAtFields, 300);
-saves.addEventListener("leaving", lookAtFields);
+setInterval(lookAtWidgets, 300);
+saves.addEventListener("leaving", lookAtWidgets);

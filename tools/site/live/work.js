@@ -5,7 +5,7 @@ import { download } from "./files.js";
 import { bar, context, element, HERE, link, say } from "./lesson.js";
 import { chooseLesson } from "./open_file.js";
 import { remember, rememberProgress } from "./progress.js";
-import { beforeLeaving, saves } from "./saving.js";
+import { beforeLeaving, currentContent, saves } from "./saving.js";
 import { copyName, copyNumber, whyNotStored, withFiles } from "./storage.js";
 
 const NEWS = {
@@ -31,7 +31,7 @@ function button(label, action) {
 
 // What is on the screen, even if it could not be saved. Only the site protects cells from being changed by mistake.
 function downloadLesson() {
-  const content = structuredClone(context.model.toJSON());
+  const content = structuredClone(currentContent());
   for (const { metadata } of content.cells) {
     delete metadata.editable;
     delete metadata.deletable;
@@ -58,7 +58,7 @@ async function askToReset() {
 
 async function useCopy() {
   await context.save();
-  const content = context.model.toJSON();
+  const content = currentContent();
   const copy = await beforeLeaving(async files => {
     const number = await files.replace(ORIGINAL, content);
     files.remove(LESSON);
