@@ -6,7 +6,7 @@ from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
 from ...base.errors import ScheduleError
-from ...base.words import amount, isolate, series, short
+from ...base.words import isolate, series, short
 from ...runs.merge_notation import own_or_typed
 from ...schedules.events import EVENTS, REPLICA_ROLES, Event, with_common
 from ...schedules.parsing.formats import (
@@ -249,7 +249,7 @@ def _mismatch(kinds: Mapping[int, str], family: Family) -> Mismatch:
     first, *others = kinds
     subject = f"Step {first} uses"
     if others:
-        subject = f"Step {first} and {amount(len(others), 'later step')} use"
+        subject = f"{len(kinds)} steps, beginning with step {first}, use"
     used = list(dict.fromkeys(kinds.values()))
     remedy = f"use {series([*family.events], 'or')} instead, or choose another data type"
     if titles := [one.title for one in FAMILIES.values() if used[0] in one.events]:
