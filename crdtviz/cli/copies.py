@@ -126,7 +126,8 @@ def _renew(target: Path, lesson: Any) -> Iterator[str]:
     """Write a lesson into a file, and sign it. Keep what was there before, and yield the messages."""
     content = _content(lesson)
     backup = target.with_name(f".~{target.name}")  # from an interrupted save; Jupyter's next save would delete it
-    formers = {path.read_bytes() for path in (target, backup) if path.exists()} - {content}
+    formers = {path.read_bytes() for path in (target, backup) if path.exists()}
+    formers.discard(content)
     for former in sorted(formers):
         _keep(former, target.parent / _SHELF / target.name)
     _write(target, content)
@@ -141,7 +142,8 @@ def _keep(content: bytes, path: Path) -> None:
     conftest = path.with_name("conftest.py")
     if not os.path.lexists(conftest):
         _write(conftest, _CONFTEST)
-    if any(other.is_file() and other.read_bytes() == content for other in path.parent.glob(f"{path.stem}*")):
+    kept = filter(Path.is_file, path.parent.glob(f"{path.stem}*"))
+    if any(other.read_bytes() == content for other in kept):
         return
     numbered = (path.with_stem(f"{path.stem} ({number})") for number in count(1))
     free = next(other for other in numbered if not os.path.lexists(other))

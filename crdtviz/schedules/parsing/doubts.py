@@ -370,6 +370,7 @@ class Names:
         self.merging = {use.name for use in in_merges if not self._is_got_item(use)}
         self.own_steps = {mention.step.where for mention in mentions if mention.step.own}
         self.confirmed = {name for name, uses in self.replicas.items() if confirm_each_other(uses)}
+        self._incomplete = {name for name, uses in self.replicas.items() if _may_lack_its_label(uses)}
 
     def doubt(self, mention: Mention) -> tuple[str, bool]:
         """Return why a word may not be meant as a name, or ""; and whether that reading is still the natural one."""
@@ -417,7 +418,7 @@ class Names:
                 return f"may be the same replica as {short(noun)}", False
             if noun.lower() in VAGUE | _ADVERBS:  # later A adds milk
                 return "does not look like a name", False
-        if _may_lack_its_label(self.replicas[name]):
+        if name in self._incomplete:
             return 'may be only a part of the name, because its amount has no "by"', False
         if name in self.confirmed:
             return "", True

@@ -9,7 +9,7 @@ from typing import Any
 from ...base.errors import ScheduleError, is_integer
 from ...base.words import short
 from ..events import COUNT_ROLES, EVENTS, REPLICA_ROLES, AmbiguousMerge, Grammar, keyed, with_common
-from ..writing import LINKS
+from ..writing import LINKS, WHOSE
 from . import tables
 from .amounts import is_delete
 from .dates import Calendar
@@ -137,14 +137,14 @@ class Reader:
     def _after_tick(self, text: str, time: str) -> list[Step]:
         """Read what follows a time such as `t1`. In `t1: add oat milk`, the replica can also be t1, and not oat."""
         steps = self.row_or_sentences(text, time)
-        verb, _, rest = text.partition(" ")
-        if not steps or not self.kind(verb):
+        words = [token for token in tokens_of(text) if token.keyword not in (*WHOSE, ":")]
+        if not steps or not self.kind(words[0].keyword):
             return steps
-        first = steps[0]
-        names = [part for part in first.event[1:3] if isinstance(part, str)]
-        if len(names) < 2 or not first.trust or not rest.startswith(" ".join(names)):
-            return steps  # the replica is not the first of two words without quotes
-        return [first._replace(trust=[Trust.UNLIKELY, *first.trust[1:]]), *steps[1:]]
+        first, *others = steps
+        without_quotes = [token.text for token in words[1:3] if token.sort == "word"]
+        if len(without_quotes) == 2 and without_quotes == first.event[1:3]:
+            first = first._replace(trust=[Trust.UNLIKELY, *first.trust[1:]])
+        return [first, *others]
 
     def row_or_sentences(self, text: str, time: str) -> list[Step]:
         """Read a line without its decoration. One that begins with a verb is a row if it can be."""
@@ -179,8 +179,10 @@ class Reader:
                 first = [Token(cells[0])]
             others = [Token(cell, "quoted" if f'"{cell}"' in text else "word") for cell in cells[1:]]
             row = [*first, *others]
-            while not (steps := self.by_form(row, time)) and tables.is_blank(row[-1].text) and row[1:]:
+            steps = self.by_form(row, time)
+            while not steps and row and tables.is_blank(row[-1].text):
                 row.pop()
+                steps = self.by_form(row, time)
             if steps:
                 return steps
         return []
@@ -414,7 +416,8 @@ def _with_doubt_about_ack(step: Step) -> Step:
     """Return `door.ack(phone)` with a doubt: in English the door acknowledges, but in our model the phone does."""
     if step.kind != "ack" or len(step.event) != 3:
         return step
-    caller, other = (Name(*pair).advice for pair in zip(step.event[1:], step.trust))
+    names = map(Name, step.event[1:], step.trust)
+    caller, other = (name.advice for name in names)
     remedy = f"write ack {other} {caller} for that, or else ack {caller} {other}"
     doubt = f"in our Python class, this call means that {other} acknowledges; {remedy}"
     return step._replace(doubt=doubt)
