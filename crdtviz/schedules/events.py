@@ -22,6 +22,7 @@ COMMON: Grammar = {  # the events that every data type has
 }
 COUNT_ROLES = {"timestamp": 0, "number": 1, "step sent": 0, "text position": 0}  # role -> the smallest integer allowed
 REPLICA_ROLES = ("replica", "source", "destination", "leaver", "device")
+PARTY_ROLES = (*REPLICA_ROLES, "outsider")  # all who can take part in an event
 BETWEEN_EVENTS = re.compile(r";|\n(?=[^\n;,:]+:)")  # in the text of a grammar
 
 
@@ -80,6 +81,11 @@ def replica_arguments(events: object, grammar: Grammar) -> Iterator[tuple[int, s
 def keyed(roles: Iterable[str]) -> bool:
     """Return whether an event with these arguments sets the value of an element, as in a map."""
     return {"element", "value"} <= {*roles}
+
+
+def has_times(grammar: Grammar) -> bool:
+    """Return whether any event of a data type has a timestamp."""
+    return any("timestamp" in roles for roles in grammar.values())
 
 
 def event_place(number: int, line: int = 0, *, sentence: str = "") -> Place:

@@ -13,6 +13,7 @@ from typing import Any, NamedTuple
 from ...base.words import short
 from ..events import (
     NAMES,
+    PARTY_ROLES,
     REPLICA_ROLES,
     AmbiguousMerge,
     Grammar,
@@ -211,13 +212,15 @@ def _swapped(steps: Sequence[Step], names: Names) -> Iterator[Doubt]:
 def _turned(change: Step) -> str:
     """Return a change such as `add milk ana` with its two names the other way round."""
     kind, item, replica, *rest = change.event
-    parts = [in_advice(part) if isinstance(part, str) else str(part) for part in (replica, item, *rest)]
-    return " ".join([kind, *parts])
+    words = [kind]
+    for part in (replica, item, *rest):
+        words.append(in_advice(part) if isinstance(part, str) else str(part))
+    return " ".join(words)
 
 
 def _confused(mentions: Sequence[Mention]) -> Iterator[Doubt]:
-    """Yield a doubt where it matters that `my` or `'s` is not part of a name, as with `my key` and `her key`."""
-    first: dict[tuple[str, str], str] = {}  # how each name was written first, by its sort and that name
+    """Yield a doubt if two names become one without a word such as `my`, or without their `'s`."""
+    first: dict[tuple[str, str], str] = {}  # the first spelling of each name, by its `_identity`
     for mention in mentions:
         first.setdefault(_identity(mention.role, mention.name), _as_written(mention.name))
     reported = set()
@@ -240,7 +243,7 @@ def _confused(mentions: Sequence[Mention]) -> Iterator[Doubt]:
 
 def _identity(role: str, name: str) -> tuple[str, str]:
     """Return what two mentions have in common if they can be taken for the same replica or the same item."""
-    if role in REPLICA_ROLES or role == "outsider":
+    if role in PARTY_ROLES:
         return "replica", name.lower()
     return role.split()[-1], name
 
@@ -253,7 +256,7 @@ def _as_written(name: str) -> str:
 
 
 def _lacks_its_ending(name: str, step: Step) -> bool:
-    """Return whether a name is all that was read of a word such as `mom's`, as in `sync mom's to server`."""
+    """Return whether a step has dropped the `'s` of a name, as `sync mom's to server` does."""
     if f"{name}'s" in step.event:
         return False
     return bool(re.search(rf"\b{re.escape(name)}'s(?! (?:{STATE})\b)", step.text))
@@ -306,8 +309,10 @@ def mentions_of(step: Step, grammar: Grammar) -> Iterator[Mention]:
 
 def doubt_about(step: Step, why: str, replica: str = "", natural: bool = False) -> Doubt:
     """Say how a step can be read, and why that may be wrong."""
-    kind, *arguments = [quoted(word) if " " in word else word for word in map(str, step.event)]
-    event = " -> ".join(arguments) if kind == "merge" else " ".join([kind, *arguments])
+    words = []
+    for word in map(str, step.event):
+        words.append(quoted(word) if " " in word else word)
+    event = " -> ".join(words[1:]) if step.kind == "merge" else " ".join(words)
     written = short(step.text) if step.text else "this"
     verb = "was" if natural else "could be"
     reason = f"{written} {verb} read as {short(event)}, but {why}"

@@ -14,7 +14,7 @@ from itertools import pairwise
 from string import punctuation
 from typing import NamedTuple
 
-from ..events import COUNT_ROLES, REPLICA_ROLES, Shortened, keyed
+from ..events import COUNT_ROLES, PARTY_ROLES, Shortened, keyed
 from ..writing import LINKS, SAYS, WHOSE, in_advice
 from .amounts import COUNTING, NUMBER, is_delete
 from .labels import LABEL
@@ -212,7 +212,12 @@ class Sentence:
     nouns: the words that can have a label, as in `Phone A`, each with the trust in such a name.
     """
 
-    def __init__(self, tokens: Sequence[Token], kinds: Sequence[str | None], nouns: Mapping[str, Trust]):
+    def __init__(
+        self,
+        tokens: Sequence[Token],
+        kinds: Sequence[str | None],
+        nouns: Mapping[str, Trust],
+    ):
         self.tokens, self.kinds = [*tokens, END], kinds
         self.nouns = nouns
         self.keywords = [token.keyword for token in self.tokens]
@@ -251,7 +256,7 @@ class Sentence:
 
     def names(self, form: Form, part: int, role: str, at: int) -> Iterator[tuple[Name, int]]:
         """Yield each name that can begin at a token, with the place of the token after it."""
-        if role in REPLICA_ROLES or role == "outsider":
+        if role in PARTY_ROLES:
             trust = Trust.CLEAR if form.parts[part].endswith("!") else Trust.GUESS if part else Trust.ACTOR
             if form.parts[part].endswith("?") or self._is_second_verb(at):
                 trust = Trust.UNLIKELY
@@ -273,7 +278,11 @@ class Sentence:
             if role != "value" and self.is_article(at):
                 yield from self._shortened(at, self.items(at + 1, LINKS))
 
-    def _shortened(self, at: int, names: Iterator[tuple[Name, int]]) -> Iterator[tuple[Name, int]]:
+    def _shortened(
+        self,
+        at: int,
+        names: Iterator[tuple[Name, int]],
+    ) -> Iterator[tuple[Name, int]]:
         """Yield some names that follow a word such as `my`, and let them remember that word."""
         for name, after in names:
             text = Shortened(name.text)
@@ -317,9 +326,11 @@ class Sentence:
             if trust == Trust.CLEAR and self.keywords[at + 2] in STATE.split("|"):  # to ana's list
                 yield name, at + 3
         if token.keyword in self.nouns and following.sort == "word" and LABEL.fullmatch(following.text):
-            is_subject = at == 0 and len(self.kinds) > 2
-            least = trust if is_subject else Trust.UNLIKELY
-            yield Name(joined([token, following]), max(self.nouns[token.keyword], least)), at + 2
+            labelled = joined([token, following])
+            label_trust = self.nouns[token.keyword]
+            if at == 0 and len(self.kinds) > 2:  # it is the subject of its sentence
+                label_trust = max(label_trust, trust)
+            yield Name(labelled, label_trust), at + 2
 
     def before_colon(self, trust: Trust) -> Iterator[tuple[Name, int]]:
         """Yield the replica that stands before a colon. It can have several words, as in `my old phone: add milk`."""

@@ -1,6 +1,6 @@
 """Find the replicas whose names are a word and a label, such as `Phone A` and `node 1`.
 
-Any word can have a label. But in `add ana 2 eggs` and `ana -> ben 5`, the number is not one, so its place decides.
+Any word can have a label. But in `add ana 2 eggs` and `ana -> ben 5`, the number is no label, so its place decides.
 """
 
 import re
@@ -13,11 +13,11 @@ type _KindOf = Callable[[str], str | None]  # returns the kind of event that a v
 LABEL = re.compile(r"[A-HJ-Z]|\d\d?")
 LABELLED = re.compile(rf"\b(?P<noun>[^\W\d_]{{2,}}) (?:{LABEL.pattern})\b")
 _ARROW = "|".join(ARROWS.values())
-_BEFORE = re.compile(rf"(?:{_ARROW}|\w+)(?= ?$)")
+_BEFORE = re.compile(rf"(?:{_ARROW}|\w+)(?= ?\Z)")
 _AFTER = re.compile(rf" ?({_ARROW}|'s\b|\w+)")
 _NEXT_NAME = re.compile(rf"(?: to| into| from)? {LABELLED.pattern}")
-_PREPOSITIONS = ("to", "into", "onto", "from", "on")
-_LONGEST_VERB = 15
+_BEFORE_AN_OBJECT = ("to", "into", "onto", "from", "on")
+_LONGEST_VERB = 15  # so many characters before a name are searched for its neighbour
 
 
 def possible_nouns(text: str) -> set[str]:
@@ -25,7 +25,7 @@ def possible_nouns(text: str) -> set[str]:
     nouns = set()
     for name in LABELLED.finditer(text):
         before, after = _neighbours(name)
-        begins_an_item = name[0].islower() and before and after not in ("", "at", "by", *_PREPOSITIONS)
+        begins_an_item = name[0].islower() and before and after not in ("", "at", "by", *_BEFORE_AN_OBJECT)
         if not begins_an_item:  # as in `add ana 2 eggs`
             nouns.add(name["noun"].lower())
     return nouns
@@ -70,5 +70,5 @@ def _looks_like_a_name(name: re.Match[str], has_times: bool) -> bool:
     has_capital = not name["noun"].islower()
     if name[0][-1].isalpha():
         return has_capital
-    is_object = before in _PREPOSITIONS or bool(re.fullmatch(_ARROW, before))
+    is_object = before in _BEFORE_AN_OBJECT or bool(re.fullmatch(_ARROW, before))
     return after == "'s" or (is_object and has_capital and not has_times)

@@ -8,7 +8,7 @@ from typing import Any
 
 from ...base.errors import ScheduleError, is_integer
 from ...base.words import short
-from ..events import COUNT_ROLES, EVENTS, REPLICA_ROLES, AmbiguousMerge, Grammar, keyed, with_common
+from ..events import COUNT_ROLES, EVENTS, REPLICA_ROLES, AmbiguousMerge, Grammar, has_times, keyed, with_common
 from ..writing import LINKS, WHOSE
 from . import tables
 from .amounts import is_delete
@@ -39,7 +39,7 @@ MERGE_CALL = re.compile(rf"\s*(?:{'|'.join(SYNONYMS['merge'].split())})\s*\(", r
 class Reader:
     """A reader of the lines or records of one text, for the events of one data type.
 
-    text: all lines, because it depends on them how a date or a name such as `node 1` is read.
+    text: all lines, because the other lines decide how a date or a name such as `node 1` is read.
 
     `used` and `skipped` collect the steps of the text for `doubts`.
     """
@@ -55,8 +55,8 @@ class Reader:
             if kind in self.grammar:
                 self.verbs = dict.fromkeys(SYNONYMS[kind].split(), kind) | self.verbs
         self.has_positions = any("text position" in roles for roles in grammar.values())
-        has_times = any("timestamp" in roles for roles in grammar.values())
-        self.nouns = dict.fromkeys(certain_nouns(text, self.kind, has_times), Trust.CLEAR)
+        nouns = certain_nouns(text, self.kind, has_times(grammar))
+        self.nouns = dict.fromkeys(nouns, Trust.CLEAR)
 
     def kind(self, word: Any) -> str | None:
         """Return the kind of event that a word means, for example `rem` for `Deleted`."""

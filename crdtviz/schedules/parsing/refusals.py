@@ -9,7 +9,7 @@ from contextlib import suppress
 
 from ...base.errors import ScheduleError, located
 from ...base.words import amount, short
-from ..events import Grammar, with_common
+from ..events import Grammar, has_times, with_common
 from .doubts import Doubt
 from .phrases import Reader
 from .samples import NamesByRole, sample_step
@@ -106,11 +106,10 @@ def not_understood(code: str, reader: Reader) -> ScheduleError:
 def left_out(words: Sequence[str], events: Grammar) -> str:
     """If the words of a line ask for something that a model leaves out, say so, and what to do; or return ""."""
     line = " ".join(words)
-    has_times = any("timestamp" in roles for roles in events.values())
-    if has_times and CLOCK.search(line):
+    if has_times(events) and CLOCK.search(line):
         advice = "put # before the line, and use --clocks phone=+1h (in Python, clocks=)"
         return f"a wrong clock is not a step: {advice}, or write the times that this clock shows into the steps"
-    if not has_times and (CLOCK.search(line) or SET_CLOCK.search(line)):
+    if not has_times(events) and (CLOCK.search(line) or SET_CLOCK.search(line)):
         return "this data type has no clocks; leave the step out, or use --clocks with a data type such as lww_map"
     if "write" in events and "rem" not in events and REMOVE.match(line):
         return "a register has no remove; write a new value, which replaces those that its writer has seen"

@@ -58,4 +58,7 @@ def present_names(
 
 def _suits_an_example(name: str, events: Grammar) -> bool:
     """Return whether a name is short, and is read as a name in every example."""
-    return bool(_SHORT_AND_PLAIN.fullmatch(name)) and name.lower() not in {*NO_NAMES, *PREPOSITIONS, *events, "time"}
+    keywords = {*NO_NAMES, *PREPOSITIONS, *events, "time"}
+    if name.lower() in keywords:
+        return False
+    return bool(_SHORT_AND_PLAIN.fullmatch(name))

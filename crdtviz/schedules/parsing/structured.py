@@ -6,7 +6,7 @@ from typing import Any
 
 from ...base.errors import ScheduleError
 from ...base.words import listed
-from ..events import COUNT_ROLES, REPLICA_ROLES
+from ..events import COUNT_ROLES, PARTY_ROLES
 from . import tables
 from .amounts import COUNTING, is_delete
 from .doubts import Step
@@ -79,7 +79,7 @@ class _Cells:
         arguments, columns = [], []
         for role in roles:
             noun = role.split()[-1]
-            is_text = role not in (*REPLICA_ROLES, "outsider", *COUNT_ROLES)
+            is_text = role not in (*PARTY_ROLES, *COUNT_ROLES)
             column, value = self.take(tables.COLUMNS.get(noun, role), is_text)
             if type(value) in (int, float, bool) and role not in COUNT_ROLES:
                 value = json.dumps(value)  # a name or an element is text

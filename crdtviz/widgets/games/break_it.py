@@ -134,7 +134,8 @@ class BreakIt(Panel):
         # A new kernel knows of no earlier win. If the cell had the mark, panel.js enters its steps here, or "".
         self._won_before = w.Text("unknown", layout={"display": "none"})
         self._won_before.observe(lambda change: self._keep_win(change["new"]), "value")
-        self._saved = SavedSteps([name_of_type(data_type), [*replicas], [*elements], law], self._restore)
+        start = [name_of_type(data_type), [*replicas], [*elements], law]
+        self._saved = SavedSteps(start, self._restore)
         floor = w.HBox([self.phones, beside]).add_class("floor")
         hidden = self._mark, self._won_before, self._saved
         super().__init__([floor, self.page, *hidden])

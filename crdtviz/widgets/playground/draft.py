@@ -38,13 +38,14 @@ class Draft(NamedTuple):
         return before if self.text == after else self.text
 
     def among(self, kinds: Sequence[str], default: str) -> Draft:
-        """Return the draft for a playground with some data types. If its own is not among them, translate it."""
+        """Return the draft for a playground that offers `kinds`. If it lacks this one, translate to the `default`."""
         if self.kind in kinds:
             return self._replace(report="")
         family = find(default)
         text = translate(self.original, family)
         story = with_arrows(text, family)
-        return self._replace(kind=default, report="", story=story, translation=(self.original, text))
+        translation = self.original, text
+        return self._replace(kind=default, report="", story=story, translation=translation)
 
     def listed(self) -> list[str]:
         """Return the `names`, which are separated by commas or, if there are none, by spaces."""

@@ -251,8 +251,11 @@ def _mismatch(kinds: Mapping[int, str], family: Family) -> Mismatch:
     if others:
         subject = f"{len(kinds)} steps, beginning with step {first}, use"
     used = list(dict.fromkeys(kinds.values()))
+    del used[len(GRAMMAR) :]  # JSON can have a different unknown word in each step
     remedy = f"use {series([*family.events], 'or')} instead, or choose another data type"
-    if titles := [one.title for one in FAMILIES.values() if used[0] in one.events]:
-        remedy += f", such as “{titles[0]}”"
-    events = series([short(kind) for kind in used[: len(GRAMMAR)]])  # in JSON, each step can have another word
+    for other in FAMILIES.values():
+        if used[0] in other.events:
+            remedy += f", such as “{other.title}”"
+            break
+    events = series([short(kind) for kind in used])
     return Mismatch(f"{subject} {events}, which this data type does not have", remedy)

@@ -74,11 +74,6 @@ def _default_replicas(schedule: str | Sequence[Event], family: Family) -> Sequen
     return names
 
 
-def _name_of(kind: str | Family) -> str:
-    """Return the name of a data type, or "" for one that the user has defined."""
-    return kind if isinstance(kind, str) else name_of_type(kind)
-
-
 def without_find(found: Found) -> str:
     """Describe a search that has found no counterexample. The long list of what it has tried is folded."""
     if found.outcome is not Outcome.PASSED:
@@ -184,7 +179,7 @@ class Playground(Form):
         self._kinds = [kind] if data_type else [*FAMILIES, kind]
         self.create_controls(self._kinds)
         self.create_buttons()
-        self._saved = SavedSteps([_name_of(kind), schedule, replicas], self._restore)
+        self._saved = SavedSteps([name_of_type(find(kind)), schedule, replicas], self._restore)
         form = self.simple_form() if simple else self.full_form()
         super().__init__([*form, self._saved])
         self.begin(schedule, (schedule, replicas, simple), (kind, data_type))
@@ -257,7 +252,7 @@ class Playground(Form):
     def _show_to_site(self, is_own: bool) -> None:
         draft = self.draft
         is_example = self.text in self.examples or bool(draft.report)
-        settings = {"kind": _name_of(draft.kind), "names": draft.names, "replicas": draft.replicas}
+        settings = {"kind": name_of_type(draft.family), "names": draft.names, "replicas": draft.replicas}
         self._saved.show(draft.story, is_own and not is_example, **settings)
 
     def _restore(self, saved: Saved) -> None:

@@ -81,7 +81,8 @@ class Panel(w.VBox):
             now = cell, request["header"]["msg_id"]
             for past in [run for run in self.made if run[0] == cell and run != now]:
                 passed_on = [panel.keeps for panel in self.made[past]]
-                self.kept.setdefault(cell, [])[: len(passed_on)] = passed_on  # a stopped run has fewer panels
+                not_reached = self.kept.get(cell, [])[len(passed_on) :]  # by a run that was stopped
+                self.kept[cell] = passed_on + not_reached
                 for panel in self.made.pop(past):
                     close(panel)
             panels = self.made.setdefault(now, [])

@@ -14,7 +14,7 @@ import ipywidgets as w
 
 from .panel import cell_request
 
-_KERNEL = uuid4().hex  # by this, the site knows which panels have got their steps already
+_KERNEL = uuid4().hex  # tells the site when Python has restarted, so that the panels need their steps again
 
 
 class Saved(NamedTuple):
@@ -29,7 +29,7 @@ class Saved(NamedTuple):
 class SavedSteps(w.Box):
     """Two hidden fields: one in which a panel shows its steps to the site, and one in which it gets saved ones.
 
-    arguments: those of the panel that decide how it starts. They can come from other cells.
+    arguments: the panel's arguments that decide how it starts. They can be defined in other cells.
     restore: the function that gets saved steps.
     """
 

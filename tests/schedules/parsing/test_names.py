@@ -241,6 +241,10 @@ def test_a_number_that_can_be_a_label_or_an_amount_is_refused(text):
     assert read(re.sub(r" (\d)", r" by \1", text), "counter")[0]
 
 
+def test_the_last_word_of_a_line_makes_no_label_in_the_next_one():
+    assert says(refusal("ana adds sync\nben 2 pulls from ana\nadd ben 5 eggs"), "line 3 … not understood")
+
+
 def test_a_final_s_is_not_dropped_if_it_belongs_to_another_replica():
     start = "mom adds tea\nmom's adds jam\n"
     assert says(refusal(f"{start}sync mom's to hub"), "line 3 … mom's … arrow")

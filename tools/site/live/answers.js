@@ -1,5 +1,5 @@
 // The answers to a lesson's questions are saved in the metadata of their cells, so its copies have them too.
-import { HERE, context, notebook, pause } from "./lesson.js";
+import { HERE, cellOf, context, notebook, pause } from "./lesson.js";
 import "./saving.js";
 
 // all but the steps and the bar of a player, the widgets of a walkthrough, and the fields for schedules.js
@@ -15,7 +15,7 @@ function keep(cell, chosen) {
 
 // Only the inputs that have changed are stored, because another tab may have answered other questions.
 function store(node, hasChanged) {
-  const cell = notebook.widgets.find(cell => cell.node.contains(node));
+  const cell = cellOf(node);
   if (!cell) return;
   const chosen = chosenIn(cell);
   for (const [place, input] of inputsOf(cell).entries()) {
@@ -47,7 +47,7 @@ async function takeFormerAnswers() {
   await context.save(); // it also takes over the last answers of a page that was closed
   localStorage.removeItem(key);
 }
-await takeFormerAnswers().catch(() => {}); // saving.js says so
+await takeFormerAnswers().catch(() => {}); // saving.js reports a failure
 
 const shown = new WeakSet();
 for (let times = 0; times < 20; times++, await pause(100)) {

@@ -1,6 +1,6 @@
 // The cells: a ▶ for each, and links that lead to the right place.
 import { REPLACED } from "./address.js";
-import { HERE, app, bar, context, notebook, open, pause, session, until } from "./lesson.js";
+import { HERE, app, bar, cellOf, context, notebook, open, pause, session, until } from "./lesson.js";
 
 const buttons = new Map(); // by cell
 
@@ -50,7 +50,7 @@ function scrollToResult(cell) {
 notebook.node.addEventListener("click", event => {
   if (!event.target.matches("[data-commandlinker-command='notebook:run-cell']")) return;
   event.stopPropagation();
-  run(notebook.widgets.find(cell => cell.node.contains(event.target)));
+  run(cellOf(event.target));
 });
 
 // How many cells run or wait. Their buttons show it.

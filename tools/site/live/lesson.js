@@ -42,6 +42,7 @@ export const app = await until(() => window.jupyterapp);
 await app.restored;
 const panel = await until(() => app.shell.currentWidget?.context && app.shell.currentWidget);
 export const { context, content: notebook, sessionContext: session } = panel;
+export const cellOf = node => notebook.widgets.find(cell => cell.node.contains(node));
 await context.ready;
 
 for (const part of [app.shell.top, app.shell.menu, panel.toolbar]) part.hide(); // only the lesson

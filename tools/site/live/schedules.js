@@ -2,11 +2,10 @@
 // their text as "schedule", and their code and data type as "origin". A widget keeps them only as long as Python runs,
 // so it gets them again after a reload or a stop, or if another tab has changed them. It uses them only if its code is
 // the same: see saved_steps.py.
-import { context, notebook } from "./lesson.js";
+import { cellOf, context, notebook } from "./lesson.js";
 import { saves } from "./saving.js";
 
 const FIELDS = ".crdtviz-saved";
-const cellOf = node => notebook.widgets.find(cell => cell.node.contains(node)).model;
 const seen = new WeakMap(); // by the fields of a widget: what they showed at the last look
 const given = new Map(); // by `nameOf` a widget: the saved steps that it has already
 
@@ -27,7 +26,7 @@ function keep(cell, shown) {
 function exchangeWith(fields) {
   const [output, input] = fields.querySelectorAll("input");
   if (!output?.value || !input) return; // they are still being drawn
-  const cell = cellOf(fields);
+  const cell = cellOf(fields).model;
   const shown = JSON.parse(output.value);
   if (shown.isEdit && output.value != seen.get(fields)) keep(cell, shown);
   seen.set(fields, output.value);
@@ -57,7 +56,7 @@ notebook.node.addEventListener("input", ({ target }) => {
   if (!fields) return;
   const { value } = fields.querySelector("input");
   seen.set(fields, value);
-  keep(cellOf(fields), { ...JSON.parse(value), steps: target.value });
+  keep(cellOf(fields).model, { ...JSON.parse(value), steps: target.value });
 });
 setInterval(lookAtWidgets, 300);
 saves.addEventListener("leaving", lookAtWidgets);
