@@ -239,4 +239,15 @@ def same_data(key: str, one: Any, other: Any, family: Family) -> bool:
         return True
     if isinstance(one, Sized) and isinstance(other, Sized) and len(one) != len(other):
         return False  # and there is no need to write them as text, which is slow
+    if key in family.unordered and type(one) is type(other) is list:
+        one, other = _without(one, other), _without(other, one)
     return attribute_text(key, one, family) == attribute_text(key, other, family)
+
+
+def _without(entries: list, others: list) -> list:
+    """Return the entries that are left if each of the others cancels an equal one."""
+    rest = entries.copy()
+    for other in others:
+        if other in rest:
+            rest.remove(other)
+    return rest
