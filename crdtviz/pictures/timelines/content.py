@@ -2,6 +2,7 @@
 
 from collections import Counter
 from collections.abc import Iterator, Sequence
+from functools import cache
 from itertools import groupby
 from typing import Any
 
@@ -97,6 +98,7 @@ class Timeline:
             for row, (name, colour) in enumerate(replica_colours(traces[0].replicas).items(), 2)
         }
         self.lost = lost_deltas(traces[0])
+        self._turned_wrong = cache(_turned_wrong)  # each lane asks for it
 
     def column(self, k: int) -> dict[str, Any]:
         """Return column k of the timeline: event k or, for 0, the start. Templates and figures read these keys.
@@ -156,7 +158,7 @@ class Timeline:
         """Return for each version "wrong" if event k makes a screen wrong, "fault" if it is only at fault, else ""."""
         flags = []
         for trace in self.traces:
-            turned_wrong = _turned_wrong(trace, k)
+            turned_wrong = self._turned_wrong(trace, k)
             if name in turned_wrong:
                 flags.append("wrong")
             elif here and self.faults and not turned_wrong and k in blamed_steps(trace):
