@@ -1,6 +1,7 @@
 """Settings for all tests."""
 
 import gc
+import sys
 import time
 from functools import cache
 from importlib.util import find_spec
@@ -118,6 +119,18 @@ def shared_exams(monkeypatch, exams):
 def limit_memory(monkeypatch):
     """A function that sets how many bytes a search may use."""
     return lambda size: monkeypatch.setattr("crdtviz.search.exhaustive.MEMORY", size)
+
+
+@pytest.fixture
+def as_svg(monkeypatch):
+    """A function that calls `timeline` or `draw_merge_graph` as on the web site, and returns the cell's output."""
+
+    def output(draw, *arguments, **options):
+        with monkeypatch.context() as site:
+            site.setitem(sys.modules, "matplotlib", None)
+            return draw(*arguments, **options)._repr_mimebundle_()
+
+    return output
 
 
 @pytest.fixture

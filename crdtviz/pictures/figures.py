@@ -1,30 +1,28 @@
-"""Pictures for slides and papers: timelines and merge graphs, drawn with matplotlib."""
+"""Pictures for slides and papers: timelines and merge graphs, drawn with matplotlib or, without it, as SVG."""
 
-from base64 import b64encode
+from importlib.util import find_spec
 from pathlib import Path
-from typing import Any, Literal
+from typing import TYPE_CHECKING, Any, Literal, cast
 
 from ..base.errors import ScheduleError
 from ..base.words import short
 from ..runs.states import states
 from ..types.family import Versions
-from ..user_code.browser import loading
 from .arguments import Traces, figure_traces
 from .graphs.drawing import why_not_drawn
 from .graphs.focus import figure_graphs
-from .graphs.sheet import Sheet
-from .timelines.content import alt_text
+from .graphs.sheet import GraphSheet
+from .primitives.sheet import Sheet
+from .timelines.plain_figure import PlainSheet
 from .timelines.states_figure import TimelineSheet
 
-with loading("matplotlib", "from crdtviz.pictures.figures import timeline"):
-    from matplotlib.axes import Axes
-    from matplotlib.figure import Figure
+if TYPE_CHECKING:
+    import matplotlib.axes
+    import matplotlib.figure
 
-    from .primitives.canvas import DATES, SCREEN_DPI, aspect_of, canvas, image, note_own_artists, notebook_png
-    from .primitives.painter import paint
-    from .timelines.plain_figure import draw
-
-PER_INCH = 80  # the units of a merge graph; its text then has about the size of a notebook's
+# An alias is not evaluated, so `help` and `inspect` can show it without matplotlib.
+type Axes = matplotlib.axes.Axes
+type Figure = matplotlib.figure.Figure
 
 
 def timeline(
@@ -70,20 +68,20 @@ def timeline(
 
     A notebook shows a new figure only if the call is the last line of its cell. Anywhere else, as in a loop, write
     `display(timeline(story))`. pyplot does not know that figure: for `plt.show` or `plt.savefig`, pass `ax=plt.gca()`.
+    Without matplotlib, as on the web site, the result is the same picture as SVG, which a notebook can only show.
 
     Returns the Axes; `get_label()` is its alt text, unless you have given it a label. Raises ScheduleError for more
     than 100 events or 8 replicas, and for a picture that is too large for a figure, as it can be with very long names.
     """
     checked = figure_traces(traces, ax, versions)
-    if states:
-        sheet = TimelineSheet(checked, states, captions=captions, aspect=aspect_of(ax))
-        return _draw_sheet(sheet, ax)
-    axes = draw(checked, (), ax, captions=captions)
-    _finish(axes, alt_text(checked))
-    if not ax:
-        width = axes.bbox.width / axes.figure.dpi * SCREEN_DPI
-        _show_as_png(axes, width, dpi=200)
-    return axes
+    if not states:
+        return _draw(PlainSheet(checked, captions=captions), ax)
+    aspect = None
+    if ax is not None:
+        from .primitives.canvas import aspect_of
+
+        aspect = aspect_of(ax)
+    return _draw(TimelineSheet(checked, states, captions=captions, aspect=aspect), ax)
 
 
 def draw_merge_graph(
@@ -124,41 +122,19 @@ def draw_merge_graph(
     graphs = figure_graphs(traces, step)
     if message := why_not_drawn(graphs):
         letters = states(traces[0]) if len(graphs) == 1 and graphs[0].exact else []
-        ax = draw(traces, letters, ax, note=message, captions=captions)
-        _finish(ax, message)
-        return ax
-    return _draw_sheet(Sheet(graphs, step=step, captions=captions), ax)
+        return _draw(PlainSheet(traces, letters, note=message, captions=captions), ax)
+    return _draw(GraphSheet(graphs, step=step, captions=captions), ax)
 
 
-def _draw_sheet(sheet: Sheet | TimelineSheet, ax: Axes | None) -> Axes:
-    axes, scale = canvas(ax, sheet.width, sheet.height, PER_INCH)
-    paint(axes, sheet.shapes, scale)
-    _finish(axes, sheet.alt)
-    if not ax:
-        _show_as_png(axes, sheet.width * sheet.zoom, dpi=144)
-    return axes
+def _draw(sheet: Sheet, ax: Axes | None) -> Axes:
+    """Draw with matplotlib if it is there now. A browser may load it at any time, or never."""
+    if ax is None and not find_spec("matplotlib"):
+        from .player.figure import SvgFigure
 
+        return cast(Axes, SvgFigure(sheet))
+    from .primitives.canvas import draw
 
-def _finish(ax: Axes, alt: str) -> None:
-    """Note what a picture consists of, and make its alt text the label of the Axes, unless the caller has set one."""
-    note_own_artists(ax)
-    if ax.get_label() in ("", vars(ax).get("_alt_text")):
-        ax.set_label(alt)
-        vars(ax)["_alt_text"] = alt
-
-
-def _show_as_png(ax: Axes, width: float, dpi: int) -> None:
-    """Let a notebook show a figure as a PNG that is `width` pixels wide, with its label as alt text."""
-
-    def output(**_: object) -> tuple[dict, dict]:
-        figure: Any = ax.figure
-        png = notebook_png(figure, dpi)
-        alt = ax.get_label()
-        data = {"image/png": b64encode(png).decode(), "text/plain": alt}
-        metadata = {"image/png": {"width": round(width), "alt": alt}}
-        return data, metadata
-
-    vars(ax)["_repr_mimebundle_"] = output
+    return draw(sheet, ax)
 
 
 def save(picture: Axes | Figure, file: str | Path) -> None:
@@ -172,6 +148,8 @@ def save(picture: Axes | Figure, file: str | Path) -> None:
 
     A PNG has 200 dots per inch, or fewer if it would have more than 100 million pixels, or 65,000 on one side.
     """
+    from .primitives.canvas import DATES, image
+
     if not hasattr(picture, "figure"):
         remedy = "pass what timeline or draw_merge_graph returns, or use a Player's save_html"
         raise ScheduleError(f"{short(picture)} is not a figure; {remedy}")

@@ -61,7 +61,8 @@ def test_a_class_from_a_cell_is_listed(page, lab):
 
 
 PRICES = r"""from crdtviz import *
-from crdtviz.pictures.player.graph import GraphFigure
+from crdtviz.pictures.player.figure import SvgFigure
+from crdtviz.pictures.timelines.plain_figure import PlainSheet
 text = r"$5 or $6 \(a\) \[b\]"
 steps = [("write", "ana", "$5"), ("write", "$b$", "$6"), ("merge", "ana", "$b$"), ("write", "$b$", text)]
 asked = {"question": text, "options": [(text, f"Correct: {text}")]}
@@ -71,7 +72,7 @@ def tag(self, replica, element, counter):
 OUTPUTS = [
     'Player("mv_register", steps, ask=asked)',
     'Walkthrough("mv_register", steps, versions={text: "fixed"})',
-    'GraphFigure(Trace("mv_register", "fixed", steps))',
+    'SvgFigure(PlainSheet([Trace("mv_register", "fixed", steps)]))',
     'Playground("mv_register", steps)',
     'BreakIt("or_set", "broken", ["$a$", "ben"], [text])',
     'Workshop("or_set", tag)',

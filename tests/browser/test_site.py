@@ -24,6 +24,7 @@ from tests.notebooks.designs import NumberedRemoves, OwnTombstones
 from tests.notebooks.invited import INVITED, changed_cell
 from tests.notebooks.lessons import COUNTER, TEXT, solution
 from tests.notebooks.saved import saved_playground
+from tests.pictures.painted import words_in
 from tools.shared.links import LESSONS
 
 pytestmark = pytest.mark.slow
@@ -340,21 +341,15 @@ class TestInOneRunningLesson:
         figure.wait_for()
         expect(figure.locator("svg")).to_contain_text(f"{change.step}. ")
 
-    def test_the_timeline_of_a_design_has_the_same_texts_as_the_figure(self, running):
+    @pytest.mark.parametrize("states", [True, False])
+    def test_the_timeline_of_a_design_has_the_same_texts_as_the_figure(self, running, states):
         steps = "add a x; a -> c; rem a x; a -> b; b -> c"
-        imports = "from crdtviz import Trace, timeline; from crdtviz.models import OrFixed"
-        call = f"timeline(Trace('or_set', OwnTombstones, {steps!r}), states=True)"
+        imports = "from crdtviz import Trace, save, timeline; from crdtviz.models import OrFixed"
+        call = f"timeline(Trace('or_set', OwnTombstones, {steps!r}), states={states})"
         running.run(SPARE, f"{imports}\n{inspect.getsource(OwnTombstones)}\n{call}")
-        expected = timeline(Trace("or_set", OwnTombstones, steps), states=True)
+        expected = timeline(Trace("or_set", OwnTombstones, steps), states=states)
         figure = running.window.page.get_by_role("img", name="run by OwnTombstones")
-        expect(figure.locator("text")).to_have_text([text.get_text() for text in expected.texts])
-
-    def test_a_timeline_without_states_is_drawn_as_a_player(self, running):
-        change = INVITED["02_or_set"]
-        running.run(SPARE, changed_cell("02_or_set").replace(", states=True", ""))
-        player = running.window.page.locator(".jp-mod-active .crdtviz").filter(has_text=change.sentence)
-        player.locator("[name=step]").nth(change.step).check(force=True)
-        expect(player).to_contain_text(change.sentence, use_inner_text=True)
+        expect(figure.locator("text")).to_have_text(words_in(expected))
 
     def test_the_table_of_acknowledgements_follows_its_controls(self, running):
         running.run(SPARE, "from crdtviz import Acknowledgements; Acknowledgements()")

@@ -86,7 +86,7 @@ def test_timelines_do_not_need_networkx():
 
 
 def test_in_a_browser_the_advice_on_loading_matplotlib_is_an_import_that_works():
-    code = "import sys, crdtviz; sys.platform = 'emscripten'; sys.modules['matplotlib'] = None; crdtviz.save"
+    code = "import sys, crdtviz; sys.platform = 'emscripten'; sys.modules['matplotlib'] = None; crdtviz.save(0, '')"
     done = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, timeout=60)
     _, line, _ = done.stderr.splitlines()[-1].split("`")
     exec(line, {})

@@ -22,13 +22,18 @@ from tests.project.requirements import pinned_versions
 
 SET_UP = """
 from crdtviz import Trace, draw_merge_graph, timeline
-from crdtviz.pictures import figures
-from crdtviz.pictures.primitives import painter
+from crdtviz.pictures.primitives import canvas, painter
 trace = Trace("or_set", "fixed", "add ana milk; ana -> ben", ["ana", "ben"])
 """
 DRAWINGS = ["timeline(trace, states=True)", "draw_merge_graph(trace)"]
-NO_ARROWS = "painter.paint_arrow = lambda *_: None"
-NO_PNG = "figures.notebook_png = lambda *_: b''"
+NO_ARROW = """
+all_shapes = painter.Picture.__init__
+def without_an_arrow(picture, shapes):
+    first = next(shape for shape in shapes if isinstance(shape, painter.Arrow))
+    all_shapes(picture, [shape for shape in shapes if shape is not first])
+painter.Picture.__init__ = without_an_arrow"""
+BLANK = "painter.Picture.draw = lambda *_: None"
+NO_PNG = "canvas._notebook_png = lambda *_: b''"
 OTHER_STEPS = 'trace = Trace("or_set", "fixed", "add ana tea", ["ana", "ben"])'
 FILES = {"stored.png", "new.png", "difference.png"}
 NOTE = "Pixels were not compared"
@@ -142,12 +147,12 @@ class TestReplay:
         monkeypatch.setenv("JUPYTER_PATH", str(tmp_path))
         notebook = with_fault(stored, "")
         notebook.metadata.kernelspec.name = "conda-env-course-py"
-        notebook.cells[2].source = NO_ARROWS + "\n" + notebook.cells[2].source
+        notebook.cells[2].source = NO_ARROW + "\n" + notebook.cells[2].source
         notebook.cells.append(new_code_cell(f"import os\nassert ('MY_KERNEL' in os.environ) == {bool(options)}"))
         report = replay(tmp_path, notebook, options=options).stdout
         assert "1 failed, 3 passed" in report and "A figure looks different" in report
 
-    @pytest.mark.parametrize("fault", [NO_ARROWS, OTHER_STEPS], ids=["missing arrows", "other steps"])
+    @pytest.mark.parametrize("fault", [NO_ARROW, BLANK, OTHER_STEPS], ids=["missing arrow", "blank", "other steps"])
     def test_a_wrong_figure_fails_and_leaves_three_pictures_until_it_is_fixed(self, stored, tmp_path, fault):
         report = replay(tmp_path, with_fault(stored, fault)).stdout
         assert "2 failed" in report
@@ -166,7 +171,7 @@ class TestReplay:
         assert says(replay(tmp_path, notebook).stdout, f"{DRAWINGS[1]} … 1 failed")
 
     def test_with_another_or_an_unknown_matplotlib_only_texts_are_compared(self, stored, tmp_path):
-        older = with_fault(stored, NO_ARROWS)
+        older = with_fault(stored, NO_ARROW)
         older.metadata[DRAWN_WITH] = "matplotlib 3.0.0"
         unknown = with_fault(stored, OTHER_STEPS)
         del unknown.metadata[DRAWN_WITH]

@@ -4,7 +4,7 @@ import pytest
 
 from crdtviz import Player, Trace
 from crdtviz.pictures.graphs.focus import figure_graphs
-from crdtviz.pictures.graphs.sheet import Sheet
+from crdtviz.pictures.graphs.sheet import GraphSheet
 from crdtviz.pictures.player.transfers import transfer
 from crdtviz.pictures.primitives.shapes import Text
 from crdtviz.pictures.timelines.states_content import StateTimeline
@@ -34,7 +34,7 @@ def test_a_figure_says_when_a_screen_was_wrong(family, version, steps, when):
     trace = Trace(family, version, steps)
     assert not trace.wrong(-1)
     for step in None, len(trace):
-        text = drawn_text(Sheet(figure_graphs(trace, step), step=step))
+        text = drawn_text(GraphSheet(figure_graphs([trace], step), step=step))
         assert says(text, when) and "✓" not in text
     assert says(StateTimeline([trace]).alt_text(), when)
 
@@ -48,7 +48,7 @@ def test_a_player_says_when_a_screen_was_wrong(family, version, steps, when, exp
 
 
 def test_the_legend_has_no_step_at_fault_if_none_is_known():
-    sheet = Sheet(figure_graphs(Trace("lww_element_set", OnePair, TIE), None))
+    sheet = GraphSheet(figure_graphs([Trace("lww_element_set", OnePair, TIE)], None))
     assert "fault" not in drawn_text(sheet)
 
 

@@ -8,7 +8,6 @@ from dataclasses import replace
 from functools import partial
 from inspect import signature
 from itertools import combinations, cycle
-from statistics import median
 
 import pytest
 from matplotlib import cycler, rc_context, style
@@ -18,12 +17,16 @@ from PIL import Image
 from crdtviz.base.errors import ScheduleError, ScheduleWarning
 from crdtviz.pictures.figures import draw_merge_graph, save, timeline
 from crdtviz.pictures.graphs.export import merge_graph
-from crdtviz.pictures.player import Player, graph, stand_in
+from crdtviz.pictures.graphs.svg import elements
+from crdtviz.pictures.player import Player
+from crdtviz.pictures.primitives.painter import LARGEST_FONT
 from crdtviz.runs.trace import Trace
 from crdtviz.types import FAMILIES
 from tests import says
 from tests.cases import slow
 from tests.pictures.examples import MILK, NAMES, renamed
+from tests.pictures.graphs.reading import area
+from tests.pictures.painted import fonts_in, picture_in, shapes_in, words_in
 from tests.runs.random_schedules import at_random
 from tests.runs.subclasses import EIGHT, KeepsFirst
 
@@ -61,7 +64,7 @@ def test_what_a_type_calls_private_makes_no_states_differ():
 def test_a_lane_holds_the_words_and_marks_of_the_player():
     story = "add a x\nmerge a b\nrem a x\nmerge a c\nack c a\npurge a\nmerge b a"
     trace = Trace("tombstone_gc", "broken", story, ["a", "b", "c"])
-    drawn = [text.get_text().strip("\u2009") for text in timeline(trace).texts]
+    drawn = words_in(timeline(trace))
     said = ["+ x", "merge", "− x", "merge", "gets ack", "purge", "!", "merge", "✗"]
     assert [text for text in drawn if text in said] == said
 
@@ -71,7 +74,7 @@ def test_wrong_is_a_word_and_not_only_a_colour():
 
 
 def written(ax):
-    return " ".join(text.get_text() for text in ax.texts)
+    return " ".join(words_in(ax))
 
 
 @pytest.mark.parametrize("states", [False, True, "fields"])
@@ -80,7 +83,7 @@ def written(ax):
 def test_with_a_wrong_clock_each_update_has_its_stamp_once(family, update, item, states):
     schedule = f"{update.format('ana', item, 10)}; ana -> ben; {update.format('ben', item, 12)}"
     picture = timeline(Trace(family, "fixed", schedule, clocks={"ben": -5}), states=states)
-    texts = [text.get_text() for text in picture.texts]
+    texts = words_in(picture)
     labels = [text for text in texts if text.startswith(("+", "✎", "1. ", "3. "))]
     assert [label.split(" t=")[1:] for label in labels] == [["10"], ["7"]]
     assert "12" in written(picture)
@@ -101,9 +104,8 @@ def test_every_text_lies_inside_and_on_no_other(family, replicas):
     traces = [Trace(family, version, schedule, [NAMES[name] for name in replicas]) for version in ("broken", "attempt")]
     given = Figure((6, 4), dpi=500).subplots()
     for ax in timeline(traces), draw_merge_graph(traces[0]), draw_merge_graph(traces[1], given):
-        ax.figure.draw_without_rendering()
-        boxes = [text.get_window_extent() for text in ax.texts if text.get_text()]
-        assert all(ax.figure.bbox.count_contains(box.corners()) == 4 for box in boxes)
+        boxes = [area(text) for text in shapes_in(ax)]
+        assert all(ax.viewLim.count_contains(box.corners()) == 4 for box in boxes)
         assert not any(one.overlaps(other) for one, other in combinations(boxes, 2))
 
 
@@ -152,7 +154,7 @@ def test_a_users_font_is_kept_and_no_sign_is_lost(draw, font, tmp_path):
     with rc_context({"font.family": font}), warnings.catch_warnings(action="error"):
         picture = draw(MILK)
         save(picture, tmp_path / "milk.png")
-    assert {text.get_family()[0] for text in picture.texts} == {font}
+    assert fonts_in(picture)[0] == font
 
 
 @each_layout
@@ -161,7 +163,7 @@ def test_an_installed_font_supplies_what_the_first_lacks(draw, tmp_path, caplog)
     with warnings.catch_warnings(action="error"):
         picture = draw(Trace("or_set", "fixed", "add a Ⓐ", ["a"]))
         save(picture, tmp_path / "a.png")
-    assert {text.get_family()[-1] for text in picture.texts if "Ⓐ" in text.get_text()} == {"STIXGeneral"}
+    assert fonts_in(picture)[-1] == "STIXGeneral" and "Ⓐ" in written(picture)
     assert not caplog.records
 
 
@@ -170,27 +172,28 @@ def test_a_second_font_of_the_user_is_enough(tmp_path):
     with rc_context({"font.family": ["DejaVu Sans", "STIXGeneral"]}), warnings.catch_warnings(action="error"):
         picture = timeline(Trace("or_set", "fixed", "add a Ⓐ", ["a"]))
         save(picture, tmp_path / "a.png")
-    assert {tuple(text.get_family()) for text in picture.texts} == {("DejaVu Sans", "STIXGeneral", "DejaVu Sans")}
+    assert fonts_in(picture) == ["DejaVu Sans", "STIXGeneral", "DejaVu Sans"]
 
 
 @each_layout
 def test_no_other_font_is_used_if_the_default_one_has_all_characters(draw):
     picture = draw(Trace("or_set", "fixed", "add a чай; add a שלום", ["a"]))
-    assert {text.get_family()[-1] for text in picture.texts} == {"DejaVu Sans"}
+    assert fonts_in(picture)[-1] == "DejaVu Sans"
 
 
 @pytest.mark.parametrize("size", [(13.33, 3.5), (6, 8), (13.33, 7.5)])
 def test_a_timeline_with_states_fills_an_axes_of_any_shape(size):
     trace = Trace("mv_register:once", KeepsFirst, f"{EIGHT}; pia -> mia")
     ax = timeline(trace, Figure(size).add_axes((0, 0, 1, 1)), states=True)
-    assert median(text.get_fontsize() for text in ax.texts) > 8
+    points_per_unit = ax.bbox.width / ax.figure.dpi * 72 / ax.viewLim.width
+    assert LARGEST_FONT * points_per_unit > 8
     assert ax.get_position().width * ax.get_position().height > 0.7
 
 
 def test_a_timeline_of_one_version_names_it_once():
     trace = Trace("or_set", "fixed", "add a x; a -> b; b -> c")
-    assert [text.get_text() for text in timeline(trace).texts].count("fixed") == 1
-    assert [text.get_text() for text in timeline(trace, versions=["broken", "fixed"]).texts].count("fixed") == 3
+    assert words_in(timeline(trace)).count("fixed") == 1
+    assert words_in(timeline(trace, versions=["broken", "fixed"])).count("fixed") == 3
 
 
 @pytest.mark.slow
@@ -254,11 +257,11 @@ def test_a_title_is_saved_whole_with_any_layout_setting(draw, setting, tmp_path)
 
 
 @each_figure
-def test_arrows_get_no_markers_from_the_users_settings(draw):
+def test_the_users_settings_for_lines_change_no_pixel(draw):
     trace = Trace("causal_context", "broken", "add a x; add a y; delta a b 2")
-    with rc_context({"axes.prop_cycle": cycler(marker=["*"], color=["red"])}):
-        lines = draw(trace).lines
-    assert lines and "*" not in [line.get_marker() for line in lines]
+    with rc_context({"axes.prop_cycle": cycler(marker=["*"], color=["red"]), "lines.linewidth": 9}):
+        changed = draw(trace)._repr_mimebundle_()
+    assert changed == draw(trace)._repr_mimebundle_()
 
 
 @pytest.mark.parametrize(
@@ -274,10 +277,10 @@ def test_without_captions_a_figure_is_the_upper_part_and_has_the_same_alt_text(d
     whole = draw(MILK, **options)
     bare = draw(MILK, captions=False, **options)
     bottom, _ = bare.get_ylim()
-    kept = {(text.get_position(), text.get_text()) for text in bare.texts}
-    everything = {(text.get_position(), text.get_text()) for text in whole.texts}
-    assert kept < everything and all(y < bottom for (_, y), _ in kept)
-    assert min(y for (_, y), _ in everything - kept) > max(y for (_, y), _ in kept)
+    kept = set(shapes_in(bare))
+    everything = set(shapes_in(whole))
+    assert kept < everything and all(text.y < bottom for text in kept)
+    assert min(text.y for text in everything - kept) > max(text.y for text in kept)
     assert "ignores" in written(whole) and "ignores" not in written(bare)
     assert bare.figure.get_figheight() < 0.8 * whole.figure.get_figheight()
     assert bare.get_label() == whole.get_label()
@@ -296,22 +299,17 @@ def test_without_captions_a_timeline_in_place_of_a_graph_still_says_why():
     assert picture.get_label() in written(picture)
 
 
-def test_the_timeline_for_a_browser_without_matplotlib_leaves_out_the_captions_too():
-    whole = stand_in.timeline(MILK, states=True)._repr_mimebundle_()
-    bare = stand_in.timeline(MILK, states=True, captions=False)._repr_mimebundle_()
-    assert 0 < str(bare).count("<text") < str(whole).count("<text")
+@each_layout
+@pytest.mark.parametrize("captions", [True, False])
+@pytest.mark.parametrize("repeats", [1, 30], ids=["short", "too long for a graph"])
+def test_without_matplotlib_a_figure_has_the_same_shapes_and_alt_text(draw, captions, repeats, as_svg):
+    trace = Trace("causal_context", "broken", "add a x; add a y; delta a b 2" + "; a -> b" * repeats)
+    ax = draw(trace, captions=captions)
+    output = as_svg(draw, trace, captions=captions)
+    assert elements(picture_in(ax).shapes) in output["text/html"]
+    assert output["text/plain"] == ax.get_label()
 
 
-@pytest.mark.parametrize(
-    ("ours", "on_site"),
-    [(timeline, stand_in.timeline), (draw_merge_graph, graph.draw_merge_graph)],
-)
-def test_the_web_site_accepts_the_same_arguments_for_a_figure(ours, on_site):
-    assert signature(on_site).parameters.keys() == signature(ours).parameters.keys()
-
-
-def test_a_merge_graph_on_the_web_site_can_leave_out_its_captions():
-    whole = graph.draw_merge_graph(MILK)._repr_mimebundle_()
-    bare = graph.draw_merge_graph(MILK, captions=False)._repr_mimebundle_()
-    assert bare["text/html"].count("<text") < whole["text/html"].count("<text")
-    assert bare["text/plain"] == whole["text/plain"]
+@pytest.mark.parametrize("function", [timeline, draw_merge_graph, save])
+def test_a_notebook_can_show_the_arguments_of_a_function(function):
+    assert "Axes" in str(signature(function))

@@ -1,7 +1,6 @@
 """Pictures of messages that arrive late, twice or never."""
 
 import pytest
-from matplotlib.text import Annotation
 
 from crdtviz import FAMILIES, Player, Trace, merge_graph
 from crdtviz.pictures.figures import timeline
@@ -9,8 +8,10 @@ from crdtviz.pictures.graphs.captions import captions, shape
 from crdtviz.pictures.graphs.model import StateGraph
 from crdtviz.pictures.in_transit import lost_deltas
 from crdtviz.pictures.player.transfers import transfer
+from crdtviz.pictures.primitives.shapes import Arrow
 from crdtviz.pictures.timelines.content import Timeline
 from tests import says
+from tests.pictures.painted import shapes_in
 from tests.runs.random_histories import NAMES, random_history
 
 UNSAFE = "add a x; merge a b; rem a x; merge a b; ack b a; deliver b a 2; purge a"  # and no screen is wrong
@@ -33,10 +34,11 @@ def test_a_delta_is_lost_if_it_leaves_a_gap_and_never_arrives(then, lost):
 
 def test_a_figure_slants_only_what_left_earlier_and_names_what_is_lost():
     ax = timeline(Trace("causal_context", "fixed", "add a x; add a y; delta a b 2; merge a b; deliver b a 0", NAMES))
-    x = {text.get_text(): text.get_position()[0] for text in ax.texts}
-    ends = [point[0] for text in ax.texts if isinstance(text, Annotation) for point in (text.xyann, text.xy)]
+    x = {text.text: text.x for text in shapes_in(ax)}
+    arrows = [arrow.points for arrow in shapes_in(ax, Arrow) if arrow.style == "message"]
+    ends = [point[0] for points in arrows for point in (points[0], points[-1])]
     assert ends == pytest.approx([x[step] for step in "234405"], abs=3)
-    assert x["1"] < x["lost"] < x["2"]
+    assert x["1"] < x["× lost"] < x["2"]
 
 
 def test_a_wire_carries_the_old_state():

@@ -2,7 +2,6 @@
 
 import copy
 import pickle
-import sys
 from dataclasses import dataclass, field
 from itertools import count
 from random import Random
@@ -10,7 +9,6 @@ from uuid import uuid4
 
 import pytest
 
-import crdtviz
 from crdtviz import (
     FAMILIES,
     Player,
@@ -160,15 +158,6 @@ def test_the_alt_text_has_what_the_timeline_shows():
     _, first, _, third, fourth = data["text/plain"].splitlines()
     assert says(first, "ana adds pills … ben … lost")
     assert says(third, "ben shows food … fault") and says(fourth, "ana shows food … wrong")
-
-
-def test_a_browser_without_matplotlib_shows_the_player_with_the_same_text(monkeypatch):
-    story = lost_delta()
-    text = timeline(story).get_label()
-    monkeypatch.setattr(sys, "platform", "emscripten")
-    monkeypatch.setattr(crdtviz, "find_spec", lambda name: None)
-    player = crdtviz.timeline(story)
-    assert isinstance(player, Player) and player._repr_mimebundle_()["text/plain"] == text
 
 
 # Calls

@@ -12,6 +12,7 @@ from crdtviz.user_code.copies import Freezer
 from tests import says
 from tests.homework.marks import marks_of
 from tests.homework.mocks import RIGHT, notebook
+from tests.pictures.painted import words_in
 
 
 def _changed(before="", **replacements):
@@ -106,7 +107,7 @@ def test_a_count_without_the_name_of_the_replica_gets_the_same_counterexample_as
 
 def test_a_timeline_shows_how_far_a_count_has_come(tmp_path):
     trace = Trace("or_set", _loaded(SOURCES["count"], tmp_path), "add ana milk; add ana eggs")
-    texts = [text.get_text() for text in timeline(trace, states=True).texts]
+    texts = words_in(timeline(trace, states=True))
     assert says(" ".join(texts), "count(2) … count(3)")
 
 

@@ -11,6 +11,7 @@ from crdtviz.models import OrBroken, OrFixed
 from crdtviz.runs.possible import first_schedule
 from crdtviz.types import KNOWN, find
 from tests import says
+from tests.pictures.painted import words_in
 
 STEPS = "add ana milk; add ben eggs; rem ana milk; ana -> ben"
 TRACE = Trace("or_set", "broken", STEPS)
@@ -90,7 +91,7 @@ def test_a_solved_exercise_does_not_refer_to_our_lesson(name, rule):
 @pytest.mark.parametrize("draw", [crdtviz.timeline, crdtviz.draw_merge_graph])
 def test_a_figure_of_a_player_has_its_labels(draw):
     player = Player("or_set", STEPS, versions={"before": "broken", "after": "fixed"})
-    assert says(" ".join(text.get_text() for text in draw(player).texts), "before … after")
+    assert says(" ".join(words_in(draw(player))), "before … after")
     assert player.traces[0].name == "broken"
 
 
@@ -184,7 +185,7 @@ def test_the_cause_says_where_a_tag_was_removed_concurrently():
 
 def test_the_last_step_of_a_merge_graph_does_not_hide_an_earlier_one():
     ax = crdtviz.draw_merge_graph(Trace("or_set", generation, CONCURRENT_REMOVE))
-    assert {"3", "5"} <= {text.get_text().partition(":")[0] for text in ax.texts}
+    assert {"3", "5"} <= {text.partition(":")[0] for text in words_in(ax)}
 
 
 @pytest.mark.parametrize(

@@ -3,11 +3,9 @@
 from html import unescape
 
 import pytest
-from matplotlib.figure import Figure
 
-from crdtviz import BreakIt, Exercise, Player, Playground, Quiz, ScheduleError, Trace
+from crdtviz import BreakIt, Exercise, Player, Playground, Quiz, ScheduleError
 from crdtviz.pictures.arguments import STEPS
-from crdtviz.pictures.player.graph import draw_merge_graph
 from tests import says
 from tests.cases import everyday
 
@@ -69,12 +67,6 @@ def test_results_of_numpy_are_judged():
     assert Exercise("covers", lambda a, b: entries(a, b).all()).solved
     assert says(Exercise("covers", lambda a, b: np.False_).reason, "returned False … should return True")
     assert says(str(Exercise("covers", entries).report), "ndarray … True or False")
-
-
-def test_the_merge_graph_of_the_site_takes_an_ax():
-    trace, ax = Trace("or_set", "fixed", "add a x", ["a"]), Figure().subplots()
-    assert draw_merge_graph(trace, ax=ax) is ax and ax.patches
-    assert "<svg" in draw_merge_graph(trace, None, step=1)._repr_mimebundle_()["text/html"]
 
 
 def test_a_page_without_phones_has_no_style_for_them():

@@ -35,8 +35,8 @@ def import_as_a_lesson_does() -> None:
     import_module("IPython").InteractiveShell.instance()
     package = import_module("crdtviz")
     for name in package.__all__:
-        if name != "save":  # it needs matplotlib, which the site does not have
-            getattr(package, name)
+        getattr(package, name)
+    import_module("crdtviz.pictures.player.figure")  # only a call imports it
 
 
 def compiled(source: bytes, path: str) -> bytes:

@@ -5,7 +5,7 @@ from typing import NamedTuple
 
 from ...base.errors import ScheduleError, is_integer
 from ...base.words import short
-from ..arguments import Traces, one_schedule
+from ...runs.trace import Trace
 from .model import StateGraph
 
 Moment = tuple[int, str]  # a number of steps and a replica; in each version, it stands for the state of that replica
@@ -22,9 +22,8 @@ class Focus(NamedTuple):
         return sorted({graph.places[k][name] for k, name in self.moments})
 
 
-def figure_graphs(given: Traces, step: int | None) -> list[StateGraph]:
+def figure_graphs(traces: Sequence[Trace], step: int | None) -> list[StateGraph]:
     """Return the graphs for a figure. Raises ScheduleError unless `step` is None or a step of the schedule."""
-    traces = one_schedule(given)
     last = len(traces[0])
     if step is not None:
         if last == 0:

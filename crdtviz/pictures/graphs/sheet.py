@@ -4,26 +4,25 @@ from collections.abc import Sequence
 
 from ...base.words import amount
 from ...schedules.writing import plot, sentence
-from ..primitives.shapes import LEADING, PARAGRAPH_LEADING, Rect, Shape, Text, extent, moved, paragraph, text_width
+from ..primitives.shapes import LEADING, PARAGRAPH_LEADING, Rect, Text, extent, moved, paragraph, text_width
+from ..primitives.sheet import MARGIN, Sheet
 from .captions import limitation
 from .comparison import Comparison
 from .drawing import Drawing
 from .legend import legend, legend_shapes
 from .model import StateGraph
 
-MARGIN, NARROWEST = 10, 260  # wide enough for the longest piece of a word
-ZOOM, STEP_ZOOM = 1.2, 1.4  # pixels for each unit, in a notebook: for whole graphs, and for one step
+NARROWEST = 260  # wide enough for the longest piece of a word
+STEP_ZOOM = 1.4  # a figure of one step is smaller, so a notebook enlarges it more
 SIGNS = {"good": "✓", "soon": "!", "bad": "✗"}
 
 
-class Sheet:
-    """The `shapes` of a figure, its `width` and `height`, and `alt`, a text that can take its place.
+class GraphSheet(Sheet):
+    """A column for each graph.
 
     step: the only step to draw, below a title. By default, the graphs have all steps.
     captions: whether to draw the captions and the legend.
     """
-
-    x, y = 0, 0  # its top left corner
 
     def __init__(
         self,
@@ -34,9 +33,8 @@ class Sheet:
     ):
         schedule = graphs[0].trace.schedule
         self._has_captions = captions
-        self.shapes: list[Shape] = []
+        self.shapes = []
         self.comparison = Comparison(graphs, step=step)
-        self.zoom = STEP_ZOOM if step else ZOOM
         self.said = [f"Merge graph of this schedule: {plot(schedule)}."]
         titles = [text_width(f"{graph.trace.name} ✗", True) for graph in graphs]
         width = max(self.comparison.width, NARROWEST, *titles)
@@ -44,6 +42,7 @@ class Sheet:
         room = self.width - 2 * MARGIN
         top = MARGIN
         if step:
+            self.zoom = STEP_ZOOM
             title = f"Step {step}: {sentence(schedule[step - 1])}"
             self.said.append(f"It shows only one step. {title}.")
             top = self.add_title(title, room)

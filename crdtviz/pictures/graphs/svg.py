@@ -1,4 +1,4 @@
-"""Write the shapes of a merge graph as SVG inside a page. Their styles are classes of templates/plot.css."""
+"""Write shapes as SVG inside a page. Their styles are classes of templates/plot.css."""
 
 from collections.abc import Iterable, Iterator
 from functools import cache

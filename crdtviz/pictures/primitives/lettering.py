@@ -3,16 +3,17 @@
 import logging
 import re
 import unicodedata
+from collections.abc import Iterable
 from functools import cache
 from itertools import groupby
 from typing import Any
 
 from matplotlib import get_cachedir, rcParams
 from matplotlib.font_manager import FontProperties, findfont, get_font, get_font_names
-from matplotlib.textpath import text_to_path
 
 from ...base.errors import warn
-from ...base.words import short
+from ...base.words import isolate, short
+from .shapes import Text
 
 UNUSABLE = re.compile("Last ?Resort|Color Emoji|Blank")  # these fonts have only boxes, or nothing that can be drawn
 MOST_NAMED = 10  # of the replaced words, in a warning
@@ -21,27 +22,28 @@ MOST_NAMED = 10  # of the replaced words, in a warning
 class Lettering:
     """The texts of one picture. A word that no font has gets a number, so that different names look different."""
 
-    def __init__(self) -> None:
+    def __init__(self, texts: Iterable[str]) -> None:
         self._families = [*rcParams["font.family"], "DejaVu Sans"]  # it has signs such as ✓ that others lack
         self._placeholders: dict[str, str] = {}
         self._is_drawable = cache(self._find_font)
-        self.width = cache(self._width)  # a timeline repeats most of its lines
+        self._drawn = {text: self._replaced(text) for text in dict.fromkeys(texts)}
+        self.font = FontProperties(family=self._families, size=1, weight="normal")
+        self.bold_font = FontProperties(family=self._families, size=1, weight="bold")
+        self._warn_of_placeholders()
 
-    def prepared(
-        self,
-        text: str,
-        size: float,
-        weight: Any = None,
-    ) -> tuple[str, FontProperties]:
-        """Return a text as it is drawn, and its font."""
+    def prepared(self, shape: Text) -> tuple[str, FontProperties]:
+        """Return a text as it is drawn, and its font, which has the size 1."""
+        font = self.bold_font if "bold" in shape.style else self.font
+        return self._drawn[shape.text], font
+
+    def _replaced(self, text: str) -> str:
         drawn = ""
-        for is_drawable, characters in groupby(text, self._is_drawable):
+        for has_font, characters in groupby(isolate(text), self._is_drawable):
             word = "".join(characters)
-            drawn += word if is_drawable else self._placeholder(word)
-        return drawn, FontProperties(family=[*self._families], size=size, weight=weight)
+            drawn += word if has_font else self._placeholder(word)
+        return drawn
 
-    def warn_of_placeholders(self) -> None:
-        """Say which words were replaced, if any."""
+    def _warn_of_placeholders(self) -> None:
         if not self._placeholders:
             return
         pairs = [f"{placeholder} for {short(word)}" for word, placeholder in self._placeholders.items()]
@@ -52,18 +54,13 @@ class Lettering:
             f".html page instead, or install a font, delete fontlist-*.json in {get_cachedir()} and restart Python"
         )
 
-    def _width(self, text: str, size: float, weight: str) -> float:
-        """Return the width of a line of text, in points."""
-        drawn, font = self.prepared(text, size, weight)
-        return text_to_path.get_text_width_height_descent(drawn, font, False)[0]
-
     def _placeholder(self, word: str) -> str:
         number = len(self._placeholders) + 1
         return self._placeholders.setdefault(word, f"⟨{number}⟩")
 
     def _find_font(self, character: str) -> bool:
         """Return whether a character can be drawn. If that takes another installed font, use that one from now on."""
-        if character == "\n" or unicodedata.category(character) == "Cf":  # these only control the layout
+        if unicodedata.category(character) == "Cf":  # these only control the layout
             return True
         if any(_has(family, character) for family in self._families):
             return True

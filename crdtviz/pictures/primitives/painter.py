@@ -1,112 +1,209 @@
-"""Draw the shapes of a merge graph with matplotlib."""
+"""One matplotlib artist that paints all shapes of a sheet. An artist for each shape would be much slower."""
 
-from collections.abc import Sequence
-from typing import Any
+from collections.abc import Iterator, Sequence
+from functools import cache, lru_cache
+from typing import Any, NamedTuple
 
+import numpy
 from matplotlib.artist import Artist
-from matplotlib.axes import Axes
-from matplotlib.colors import to_rgb
-from matplotlib.patches import FancyBboxPatch, Polygon
+from matplotlib.backend_bases import GraphicsContextBase, RendererBase
+from matplotlib.backends.backend_agg import RendererAgg
+from matplotlib.colors import to_hex, to_rgb, to_rgba
+from matplotlib.font_manager import FontProperties, findfont
+from matplotlib.patches import BoxStyle
+from matplotlib.path import Path
+from matplotlib.textpath import text_to_path
+from matplotlib.transforms import Affine2D
 
-from ...base.words import isolate
 from .colours import RIGHT, WRONG
 from .lettering import Lettering
 from .shapes import FONT, Arrow, Rect, Shape, Text
 
-INK, GREY, PALE = "#1b1b1b", "#5b5b5b", "#e9ebee"
+
+class Look(NamedTuple):
+    """How a path is painted. The lengths of dashes and gaps are multiples of the width of the line."""
+
+    fill: str = ""
+    line: str = ""
+    width: float = 0
+    dashes: tuple[float, ...] = ()
+
+
+INK, GREY, PALE, PINK = "#1b1b1b", "#5b5b5b", "#e9ebee", "#f6e4e3"
 INKS = {"light": "white", "wrong": WRONG, "right": RIGHT, "quiet": GREY}
-DASHES = 0, (3, 2)
-RECTS: dict[str, tuple] = {  # style -> fill, border, its width, its dashes
-    "state": ("white", "#8a8a8a", 1, "-"),
-    "state held": ("white", INK, 2, "-"),
-    "state goal": ("white", RIGHT, 3, "-"),
-    "missed": ("white", RIGHT, 1.5, DASHES),
-    "departed": ("white", GREY, 1, DASHES),
-    "fault": (WRONG, "none", 0, "-"),
-    "ground": ("white", "none", 0, "-"),
-    "wrong": ("none", WRONG, 2, "-"),
-    "lacking": ("none", WRONG, 1.5, DASHES),
-    "chip": (INK, "none", 0, "-"),
-    "chip absent": ("none", GREY, 1, DASHES),
-    "zone vector": (PALE, "none", 0, "-"),
-    "zone cloud": ("none", "#8a8a8a", 1, "-"),
-    "changed": ("#dde9f6", "none", 0, "-"),
-    "strike": (INK, "none", 0, "-"),
-    "divider": ("#d9dce0", "none", 0, "-"),
+DASHES, DOTS = (3, 2), (1, 1.65)
+RECTS = {
+    "state": Look("white", "#8a8a8a", 1),
+    "state held": Look("white", INK, 2),
+    "state goal": Look("white", RIGHT, 3),
+    "missed": Look("white", RIGHT, 1.5, DASHES),
+    "departed": Look("white", GREY, 1, DASHES),
+    "fault": Look(WRONG),
+    "ground": Look("white"),
+    "wrong": Look("", WRONG, 2),
+    "lacking": Look("", WRONG, 1.5, DASHES),
+    "chip": Look(INK),
+    "chip absent": Look("", GREY, 1, DASHES),
+    "zone vector": Look(PALE),
+    "zone cloud": Look("", "#8a8a8a", 1),
+    "changed": Look("#dde9f6"),
+    "strike": Look(INK),
+    "divider": Look("#d9dce0"),
+    "view": Look("#f1f1f1"),
+    "view mistaken": Look(PINK),
+    "view mistaken framed": Look(PINK, WRONG, 1),
 }
-ARROWS: dict[str, tuple] = {  # style -> colour, if not that of a replica; width; dashes
-    "past": (GREY, 1.5, "-"),
-    "now": (GREY, 2.5, "-"),
-    "fault": (WRONG, 2.5, "-"),
-    "missed": (RIGHT, 1.5, DASHES),
-    "dotted": (GREY, 1.5, ":"),
+ARROWS = {  # a replica's colour takes the place of that of the line
+    "past": Look("", GREY, 1.5),
+    "now": Look("", GREY, 2.5),
+    "fault": Look("", WRONG, 2.5),
+    "missed": Look("", RIGHT, 1.5, DASHES),
+    "dotted": Look("", GREY, 1.5, DOTS),
+    "message": Look("", INK, 1.4),
+    "message dotted": Look("", INK, 1.4, (2, 1.5)),
 }
+LARGEST_FONT = 0.87 * FONT  # matplotlib's usual font is wider than the one that `text_width` assumes
 
 
-def dark(colour: str) -> list[float]:
+@cache
+def dark(colour: str) -> str:
     """Return a replica's colour, dark enough for white text."""
-    light = sum(share * part**2.2 for share, part in zip((0.21, 0.72, 0.07), to_rgb(colour)))
-    return [part * min(1, 0.17 / light) ** 0.45 for part in to_rgb(colour)]
+    parts = numpy.array(to_rgb(colour))
+    light = numpy.dot((0.21, 0.72, 0.07), parts**2.2)
+    return to_hex(tuple(parts * min(1, 0.17 / light) ** 0.45))
 
 
-def paint(ax: Axes, shapes: Sequence[Shape], scale: float) -> None:
-    """Draw shapes on an Axes on which one unit is `scale` points."""
-    lettering = Lettering()
-    for shape in shapes:
-        if isinstance(shape, Text):
-            paint_text(ax, shape, scale, lettering)
-        elif isinstance(shape, Rect):
-            paint_rect(ax, shape, scale)
-        else:
-            paint_arrow(ax, shape, scale)
-    lettering.warn_of_placeholders()
+class Picture(Artist):
+    """Some shapes in the coordinates of an Axes. Their lines and texts grow and shrink with it."""
+
+    def __init__(self, shapes: Sequence[Shape]) -> None:
+        super().__init__()
+        self.shapes = shapes
+        self.lettering = Lettering(shape.text for shape in shapes if isinstance(shape, Text))
+        self.set_in_layout(False)
+
+    def colours(self) -> set[str]:
+        """Return the colours of its areas, and of most texts."""
+        fills = {_look_of(shape).fill for shape in self.shapes if isinstance(shape, Rect)}
+        return (fills - {""}) | {"white", INK, GREY}
+
+    def draw(self, renderer: RendererBase) -> None:
+        """Paint the shapes in their order."""
+        has_one_pixel = renderer.get_canvas_width_height() == (1, 1)  # see `image` in canvas.py
+        if has_one_pixel or not self.get_visible():
+            return
+        context = renderer.new_gc()
+        context.set_clip_rectangle(self.get_clip_box())
+        pen = _Pen(renderer, context, Affine2D(self.get_transform().get_matrix()), self.lettering)
+        write = pen.fill_letters if isinstance(renderer, RendererAgg) else pen.write
+        for shape in self.shapes:
+            if isinstance(shape, Text):
+                write(shape)
+            elif isinstance(shape, Rect):
+                pen.paint(_outline_of(shape), _look_of(shape))
+            else:
+                for path, look in _line_and_head(shape):
+                    pen.paint(path, look)
+        context.restore()
 
 
-def paint_text(ax: Axes, shape: Text, scale: float, lettering: Lettering) -> None:
-    """Draw a line of text, smaller if the font is wider than the layout expects."""
-    weight: Any = "bold" if "bold" in shape.style else "normal"
-    text, font = lettering.prepared(isolate(shape.text), FONT, weight)
-    natural = lettering.width(text, FONT, weight)
-    room = 0.94 * shape.width  # at a low resolution, letters are rounded up to whole pixels
-    size = FONT * scale * min(0.87, room / max(natural, 1))
-    ink: Any = INKS.get(shape.style.removeprefix("bold").strip(), INK)
-    if shape.colour:
-        ink = dark(shape.colour)
-    written = ax.text(shape.x, shape.baseline, text, parse_math=False, usetex=False)
-    written.set(family=font.get_family(), size=size, weight=weight, color=ink)
-    written.set_in_layout(False)  # it is inside the picture, so saving need not measure it again
-    _share_clip_box(ax, written)
+class _Pen:
+    """Paints paths and texts during one drawing."""
+
+    def __init__(
+        self,
+        renderer: RendererBase,
+        context: GraphicsContextBase,
+        to_pixels: Affine2D,
+        lettering: Lettering,
+    ) -> None:
+        self._renderer: Any = renderer
+        self._context = context
+        self._to_pixels = to_pixels
+        self._lettering = lettering
+        self._font_file = findfont(lettering.font)
+        self._measure = cache(text_to_path.get_text_width_height_descent)  # a timeline repeats most of its texts
+        self._pixels = to_pixels.get_matrix()[0, 0]  # in one unit
+        self._points = self._pixels / renderer.points_to_pixels(1.0)
+
+    def paint(self, path: Path, look: Look) -> None:
+        """Fill a path, draw its line, or both."""
+        self._use(look)
+        fill = to_rgba(look.fill) if look.fill else None
+        self._renderer.draw_path(self._context, path, self._to_pixels, fill)
+
+    def write(self, shape: Text) -> None:
+        """Write a line as real text, as a PDF needs it."""
+        text, font = self._lettering.prepared(shape)
+        width, *_ = self._measure(text, font, False)
+        x, y = self._to_pixels.transform((shape.x, shape.baseline))
+        if self._renderer.flipy():
+            _, height = self._renderer.get_canvas_width_height()
+            y = height - y
+        font = font.copy()
+        font.set_size(_font_size(shape, width) * self._points)
+        self._use(Look(_ink_of(shape)))
+        self._renderer.draw_text(self._context, x, y, text, font, 0)
+
+    def fill_letters(self, shape: Text) -> None:
+        """Fill the outlines of a line of text. In an image, that is much faster than `write`."""
+        text, font = self._lettering.prepared(shape)
+        letters, width = _letters(text, font, self._font_file)
+        x, y = self._to_pixels.transform((shape.x, shape.baseline))
+        size = _font_size(shape, width) * self._pixels
+        place = Affine2D.from_values(size, 0, 0, size, round(x), round(y))
+        self._context.set_linewidth(0)
+        self._context.set_snap(False)  # it would distort letters that have only straight lines
+        self._renderer.draw_path(self._context, letters, place, to_rgba(_ink_of(shape)))
+        self._context.set_snap(None)
+
+    def _use(self, look: Look) -> None:
+        width = look.width * self._points
+        dashes = [width * length for length in look.dashes]
+        self._context.set_foreground(look.line or look.fill)
+        self._context.set_linewidth(width)
+        self._context.set_dashes(0, dashes or None)
 
 
-def paint_rect(ax: Axes, shape: Rect, scale: float) -> None:
-    """Draw a box, a part of it, or a token."""
-    fill: Any
-    if shape.style in ("token", "cell"):
-        fill, border, width, dashes = dark(shape.colour), "none", 0, "-"
-    elif shape.style == "cell zero":
-        fill, border, width, dashes = "none", shape.colour, 1, "-"
-    else:
-        fill, border, width, dashes = RECTS[shape.style]
-    corners = f"round,pad=0,rounding_size={min(shape.radius, shape.width / 2)}"
-    patch = FancyBboxPatch((shape.x, shape.y), shape.width, shape.height, corners)
-    patch.set(fc=fill, ec=border, zorder=2)
-    patch.set(lw=width * scale, ls=dashes)
-    ax.add_artist(patch)
-    _share_clip_box(ax, patch)
+@lru_cache(maxsize=1000)
+def _letters(text: str, font: FontProperties, _file: str) -> tuple[Path, float]:
+    """Return the outlines of a text and their width. The file tells fonts apart that are both called "sans-serif"."""
+    corners, codes = text_to_path.get_text_path(font, text)
+    points = numpy.array(corners) / text_to_path.FONT_SCALE
+    return Path(points, codes), points[:, 0].max(initial=0)
 
 
-def paint_arrow(ax: Axes, shape: Arrow, scale: float) -> None:
-    """Draw an arrow."""
-    line, head = shape.parts()
-    colour, width, dashes = ARROWS[shape.style]
-    colour = shape.colour or colour
-    xs, ys = zip(*line)
-    width *= scale
-    (drawn,) = ax.plot(xs, ys, color=colour, zorder=1)
-    drawn.set(lw=width, ls=dashes, marker="")
-    ax.add_artist(Polygon(head, fc=colour, lw=0, zorder=1))
+def _font_size(text: Text, width: float) -> float:
+    """Return the size for a text that has a width at size 1. It is smaller if the layout has left too little room."""
+    room = 0.96 * text.width  # so that it does not touch an outline around it
+    if width * LARGEST_FONT <= room:
+        return LARGEST_FONT
+    return room / width
 
 
-def _share_clip_box(ax: Axes, artist: Artist) -> None:
-    """matplotlib gives each artist its own copy of this box. The copies would take half of a figure's memory."""
-    artist.set_clip_box(ax.bbox)
+def _ink_of(text: Text) -> str:
+    if text.colour:
+        return dark(text.colour)
+    return INKS.get(text.style.removeprefix("bold").strip(), INK)
+
+
+def _look_of(rect: Rect) -> Look:
+    if rect.style in ("token", "cell"):
+        return Look(dark(rect.colour))
+    if rect.style == "cell zero":
+        return Look("", rect.colour, 1)
+    return RECTS[rect.style]
+
+
+def _outline_of(rect: Rect) -> Path:
+    radius = min(rect.radius, rect.width / 2, rect.height / 2)
+    corners = BoxStyle.Round(0, radius) if radius else BoxStyle.Square(0)  # only a square one is aligned with pixels
+    return corners(rect.x, rect.y, rect.width, rect.height, 1)
+
+
+def _line_and_head(arrow: Arrow) -> Iterator[tuple[Path, Look]]:
+    line, head = arrow.parts()
+    look = ARROWS[arrow.style]
+    colour = arrow.colour or look.line
+    yield Path(line), look._replace(line=colour)
+    yield Path(head), Look(colour)

@@ -1,4 +1,4 @@
-"""The three shapes that make up a merge graph, and the width of text. All sizes are in pixels."""
+"""The three shapes that make up every figure, and the width of text. All sizes are in pixels."""
 
 import re
 import unicodedata

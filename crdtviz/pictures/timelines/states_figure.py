@@ -15,9 +15,9 @@ from ..fields.rows import GONE, Row, Table
 from ..graphs.boxes import Content, heading, words
 from ..graphs.labels import badge, evidence_lines
 from ..graphs.legend import BOX, LINE, MISSING_DATA, WRONG_DATA, Symbol, field_symbols, legend_shapes
-from ..graphs.sheet import MARGIN, ZOOM
 from ..primitives.colours import replica_colours
 from ..primitives.shapes import LEADING, Arrow, Point, Rect, Shape, Text, extent, moved, paragraph, shortened
+from ..primitives.sheet import MARGIN, Sheet
 from .states_content import EMPTY_FIELDS, Box, Card, Data, Message, StateTimeline, Step, Summary
 
 BAND_WIDTH = 760  # for the columns of a band, unless the figure has to fit an Axes
@@ -70,15 +70,12 @@ class Column:
 Wrapping = list[list[Column]]  # the columns of each band
 
 
-class TimelineSheet:
-    """The `shapes` of a figure, its `width` and `height`, and `alt`, a text that can take its place.
+class TimelineSheet(Sheet):
+    """A card for each replica that a step changes.
 
     aspect: the ratio of width to height of the area that it has to fit. It then gets the layout with the largest text:
         with more or fewer bands, and with the captions below or beside them.
     """
-
-    x, y = 0, 0  # its top left corner
-    zoom = ZOOM
 
     def __init__(
         self,
@@ -100,9 +97,7 @@ class TimelineSheet:
         if aspect:
             layouts.sort(key=lambda layout: _needed_width(layout, aspect))
         self.shapes = moved(layouts[0], MARGIN, MARGIN)
-        area = extent(self.shapes)
-        self.width = ceil(area.right) + MARGIN
-        self.height = ceil(area.bottom) + MARGIN
+        self._fit()
         self.alt = story.alt_text()
 
 

@@ -25,6 +25,7 @@ from crdtviz.pictures.replicas import field_history
 from crdtviz.pictures.timelines.states_content import StateTimeline
 from tests import says
 from tests.notebooks.designs import OneVector, OwnTombstones
+from tests.pictures.painted import words_in
 from tests.pictures.timelines.reading import Picture, nothing_is_crossed_or_overlapped
 from tests.search.libraries import Yjs
 
@@ -227,7 +228,7 @@ def test_markup_in_a_value_stays_text(markup):
     assert escape(markup) in player.html() and "<img" not in player.html()
     ax = timeline(player, states=True)
     ax.figure.draw_without_rendering()
-    assert repr(markup) in [text.get_text() for text in ax.texts]
+    assert repr(markup) in words_in(ax)
 
 
 def test_a_wrapped_value_stays_in_its_column():

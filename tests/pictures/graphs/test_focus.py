@@ -4,11 +4,11 @@ import pytest
 
 from crdtviz import FAMILIES, ScheduleError, Trace, draw_merge_graph
 from crdtviz.pictures.graphs.model import StateGraph
-from crdtviz.pictures.graphs.sheet import Sheet
-from crdtviz.pictures.player.graph import GraphFigure
+from crdtviz.pictures.graphs.sheet import GraphSheet
 from crdtviz.pictures.primitives.shapes import extent
 from tests.cases import slow_except
 from tests.pictures.graphs.examples import random_traces
+from tests.pictures.painted import words_in
 
 DIAMOND = "add a x 1; add a y 2; a -> b; rem b x 4; rem a y 5; b -> a; add b z 6"
 
@@ -18,7 +18,7 @@ def traces(family, schedule, replicas=("a", "b")):
 
 
 def sheet_of(runs, step):
-    return Sheet([StateGraph(run) for run in runs], step=step)
+    return GraphSheet([StateGraph(run) for run in runs], step=step)
 
 
 def first_steps(drawing):
@@ -52,19 +52,18 @@ def test_an_earlier_fault_is_named_but_not_drawn():
     assert not [shape for shape in drawing.picture(6) if shape.style in ("fault", "bold wrong")]
 
 
-def test_both_kinds_of_figure_name_the_step_and_have_the_same_words():
+def test_both_kinds_of_figure_name_the_step_and_have_the_same_words(as_svg):
     runs = traces("lww_element_set", DIAMOND)
-    ax, page = draw_merge_graph(runs, step=6), GraphFigure(runs, step=6)._repr_mimebundle_()
-    title = ax.texts[0].get_text()
+    ax, page = draw_merge_graph(runs, step=6), as_svg(draw_merge_graph, runs, step=6)
+    title = words_in(ax)[0]
     assert "6" in title and "a merges b" in title and title in page["text/html"]
     assert page["text/plain"] == ax.get_label()
 
 
-@pytest.mark.parametrize("draw", [draw_merge_graph, GraphFigure])
 @pytest.mark.parametrize("step", [0, -1, 8, 2.0, "3", True])
-def test_a_step_that_does_not_exist_is_rejected(draw, step):
+def test_a_step_that_does_not_exist_is_rejected(step):
     with pytest.raises(ScheduleError, match="from 1 to 7"):
-        draw(traces("lww_element_set", DIAMOND), step=step)
+        draw_merge_graph(traces("lww_element_set", DIAMOND), step=step)
 
 
 @pytest.mark.parametrize("family", FAMILIES)
@@ -72,7 +71,7 @@ def test_a_step_that_does_not_exist_is_rejected(draw, step):
 def test_any_step_can_be_drawn_with_a_caption_for_each_version(family, seed):
     graphs = [StateGraph(run) for run in random_traces(family, seed)]
     for k in range(1, len(graphs[0].trace) + 1):
-        sheet = Sheet(graphs, step=k)
+        sheet = GraphSheet(graphs, step=k)
         whole = extent(sheet.shapes)
         assert whole.x >= 0 and whole.right <= sheet.width and whole.bottom <= sheet.height
         for drawing in sheet.comparison.drawings:

@@ -6,7 +6,6 @@ from typing import NamedTuple
 
 import numpy as np
 import pytest
-from matplotlib.backends.backend_agg import FigureCanvasAgg
 from matplotlib.path import Path
 
 from crdtviz import FAMILIES, Player, draw_merge_graph
@@ -16,6 +15,7 @@ from tests.notebooks.lessons import LESSONS, WITH_VERSIONS
 from tests.notebooks.pictures import player_of
 from tests.pictures.graphs.examples import CROWDED, OWN_CLASSES, PlainSet, compared, random_drawings
 from tests.pictures.graphs.reading import area, styled, texts
+from tests.pictures.painted import picture_in, pixels_of, shapes_in
 
 NUMBER = re.compile(r"(\d+)([!✗:]|$)")
 NEXT_TO = 30  # pixels within which a number with words could seem to mean another arrow
@@ -170,12 +170,9 @@ def test_the_comparison_of_a_lesson_has_the_words_that_explain_its_faults(number
 
 def test_matplotlib_hides_the_line_behind_a_number_on_it():
     ax = draw_merge_graph(Player("lww_element_set", "add a x 1; add b y 2; add c z 3", versions=[PlainSet]))
-    (line,) = [line for line in ax.lines if len(set(line.get_xdata().round())) == 1]
-    canvas = FigureCanvasAgg(ax.figure)
-    (number,) = [text for text in ax.texts if text.get_text() == "2"]
-    x, y = number.get_window_extent(canvas.get_renderer()).get_points().mean(axis=0)
-    assert line.get_window_extent().padded(2).contains(x, y)
-    number.set_visible(False)
-    canvas.draw()
-    pixels = np.asarray(canvas.buffer_rgba())[::-1]
-    assert [*pixels[round(y), round(x)]] == [255] * 4
+    (line,) = [arrow for arrow in shapes_in(ax, Arrow) if len({round(x) for x, _ in arrow.points}) == 1]
+    (number,) = [text for text in shapes_in(ax) if text.text == "2"]
+    middle = Rect(line.points[0][0] - 1, number.y + 5, 2, 4, "")
+    assert area(number).contains(middle.x, middle.y) and extent([line]).y < middle.y < extent([line]).bottom
+    picture_in(ax).shapes.remove(number)
+    assert pixels_of(ax, middle).min() == 255

@@ -7,10 +7,10 @@ import pytest
 
 from crdtviz import FAMILIES, Player, Trace, draw_merge_graph
 from crdtviz.pictures.graphs.legend import legend
-from crdtviz.pictures.player.graph import GraphFigure
 from crdtviz.pictures.primitives.shapes import Arrow, Rect, Text
 from tests.pictures.graphs.examples import compared, each_family, random_traces
 from tests.pictures.graphs.reading import styled
+from tests.pictures.painted import words_in
 
 # What must be in the legend exactly if it is in the picture
 LOOKS = [
@@ -70,18 +70,18 @@ def test_a_hidden_fault_has_only_the_one_mark():
     assert written(marks) == ["!"]
 
 
-def test_a_notation_of_your_own_can_have_one_sentence_as_its_legend():
+def test_a_notation_of_your_own_can_have_one_sentence_as_its_legend(as_svg):
     family = FAMILIES["or_set"]
     mine = replace(family, stores=replace(family.stores, legend="{initial} is <{name}>."))
     player = Player(mine, "add ana x", graph=True)
     assert "A is &lt;ana&gt;." in player.html()
-    assert "A is &lt;ana&gt;." in GraphFigure(player.traces)._repr_mimebundle_()["text/html"]
+    assert "A is &lt;ana&gt;." in as_svg(draw_merge_graph, player)["text/html"]
 
 
 @pytest.mark.parametrize(("step", "is_explained"), [("a -> b", True), ("b -> a", True), ("add b w", False)])
 def test_the_legend_says_which_steps_have_no_arrow(step, is_explained):
     trace = Trace("or_set", "fixed", f"add a x; add a y; {step}; add a z")
-    words = " ".join(text.get_text() for text in draw_merge_graph(trace).texts)
+    words = " ".join(words_in(draw_merge_graph(trace)))
     assert ("earlier arrows" in words) == is_explained
 
 

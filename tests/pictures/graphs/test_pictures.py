@@ -7,15 +7,12 @@ from dataclasses import replace
 from itertools import combinations
 
 import pytest
-from matplotlib.backends.backend_agg import FigureCanvasAgg
-from matplotlib.patches import FancyBboxPatch
 from matplotlib.path import Path
 from matplotlib.transforms import Bbox
 
 from crdtviz import FAMILIES, Player, Playground, Trace, Workshop, draw_merge_graph
 from crdtviz.cli.entry import main
 from crdtviz.models.variants import MvOnce
-from crdtviz.pictures.player.graph import GraphFigure
 from crdtviz.pictures.primitives.shapes import Arrow, Rect, Text
 from tests import says
 from tests.cases import slow, slow_except
@@ -32,6 +29,7 @@ from tests.pictures.graphs.examples import (
     random_traces,
 )
 from tests.pictures.graphs.reading import area, styled, written
+from tests.pictures.painted import shapes_in, words_in
 from tests.runs.random_schedules import at_random
 from tests.runs.subclasses import EIGHT, SIX, KeepsFirst
 from tests.types.flag import flag
@@ -198,30 +196,28 @@ def test_a_column_marks_one_fault_at_most_and_the_fixed_version_none(family):
 
 
 @each_family
-def test_the_same_holds_for_what_matplotlib_draws(family):
+def test_the_same_holds_for_a_whole_figure(family):
     seed = 10 * ([*FAMILIES].index(family) % 2)  # with awkward names, or with plain ones
     ax = draw_merge_graph(random_traces(family, seed))
-    ax.figure.set_dpi(200)
-    renderer = FigureCanvasAgg(ax.figure).get_renderer()  # one for all texts
-    texts = [text.get_window_extent(renderer) for text in ax.texts]
-    assert all(ax.figure.bbox.count_contains(text.corners()) == 4 for text in texts)
+    texts = [area(text) for text in shapes_in(ax)]
+    assert all(ax.viewLim.count_contains(text.corners()) == 4 for text in texts)
     assert apart(texts)
-    boxes = [box.get_bbox() for box in ax.patches if isinstance(box, FancyBboxPatch) and box.get_linewidth()]
-    assert boxes and ax.lines
-    insides = [box.padded(-0.1) for box in boxes]
-    assert not any(line.get_path().intersects_bbox(inside, False) for line in ax.lines for inside in insides)
+    boxes = [area(box) for box in shapes_in(ax, Rect) if box.style.startswith(("state", "missed", "departed"))]
+    lines = [Path(arrow.parts()[0]) for arrow in shapes_in(ax, Arrow)]
+    assert boxes and lines
+    assert not any(line.intersects_bbox(box, False) for line in lines for box in boxes)
 
 
-def test_a_page_and_a_figure_have_the_same_words():
+def test_a_page_and_a_figure_have_the_same_words(as_svg):
     ax = draw_merge_graph(MILK)
-    printed, without = [text.get_text() for text in ax.texts], GraphFigure(MILK)._repr_mimebundle_()
+    printed, without = words_in(ax), as_svg(draw_merge_graph, MILK)
     assert written(without["text/html"]) == printed and without["text/plain"] == ax.get_label()
     page = Player("lww_element_set", STORY, ["ana", "ben"], ["broken", "fixed"], graph=True).html()
     assert set() < set(written(page.split('name="step"')[-1])) < set(printed)
 
 
 def test_the_fault_and_the_wrong_replica_have_a_sign_and_not_only_a_colour():
-    broken, fixed = ([text.get_text() for text in draw_merge_graph(trace).texts] for trace in MILK)
+    broken, fixed = (words_in(draw_merge_graph(trace)) for trace in MILK)
     assert "ana ✗" in broken and "4!" in broken
     assert "ana" in fixed and "4!" not in fixed
 
@@ -249,7 +245,7 @@ def test_a_graph_that_is_too_large_gets_a_message_and_the_timeline(schedule, siz
     player = Player("or_set", schedule, ["a", "b"], "fixed", graph=True)
     (file := tmp_path / "long.txt").write_text(schedule)
     assert main(["draw", "or_set", "fixed", "--graph", "--schedule", str(file), "--out", f"{file}.svg"]) == 0
-    drawn = " ".join(text.get_text() for text in draw_merge_graph(player.traces[0]).texts)
+    drawn = " ".join(words_in(draw_merge_graph(player.traces[0])))
     assert all(says(said, f"too large … {size} … shrink") for said in (player.html(), drawn, capsys.readouterr().out))
     assert "∅" in drawn and "<svg" not in player.html()
 

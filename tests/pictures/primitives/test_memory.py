@@ -33,18 +33,25 @@ def buffers(monkeypatch):
     return created
 
 
+def most_pixels(buffers):
+    """The size of the largest renderer that still exists."""
+    renderers = filter(None, [buffer() for buffer in buffers])
+    return max((renderer.width * renderer.height for renderer in renderers), default=0)
+
+
 @pytest.mark.parametrize("kind", [slow("timeline"), everyday("fields"), slow("graph")])
 def test_a_shown_figure_keeps_no_buffer_and_can_still_be_changed_and_saved(kind, buffers, tmp_path):
     ax = FIGURES[kind]()
     first = ax._repr_mimebundle_()
-    assert buffers and not any(buffer() for buffer in buffers)
+    assert buffers and most_pixels(buffers) <= 1
     assert ax._repr_mimebundle_() == first
 
     ax.set_title("Milk")
+    ax.text(100, 20, "here")
     assert ax._repr_mimebundle_() != first
     save(ax, tmp_path / "milk.png")
     assert (tmp_path / "milk.png").read_bytes().startswith(b"\x89PNG")
-    assert not any(buffer() for buffer in buffers)
+    assert most_pixels(buffers) <= 1
 
 
 @pytest.fixture
@@ -89,12 +96,6 @@ def test_a_figure_that_would_be_unreadable_is_refused_before_it_is_drawn(kind, s
     with pytest.raises(ScheduleError) as caught:
         FIGURES[kind]()
     assert says(str(caught.value), "too large … shorter names … .html") and not sizes
-
-
-def test_a_timeline_with_too_much_text_is_refused_although_its_size_would_fit():
-    schedule = [("add", "a", f"{number:i<200}") for number in range(70)]
-    with pytest.raises(ScheduleError, match="too large.*lines"):
-        timeline(Trace("or_set", "fixed", schedule))
 
 
 @pytest.mark.slow

@@ -14,16 +14,20 @@ from crdtviz.pictures.primitives import canvas
 from tests.cases import everyday, slow
 from tests.pictures.examples import MILK
 
-FIGURES = {  # with their dots per inch
-    "timeline": (lambda: timeline(MILK), 200),
-    "states": (lambda: timeline(MILK, states=True), 144),
-    "fields": (lambda: timeline(MILK, states="fields"), 144),
-    "graph": (lambda: draw_merge_graph(MILK), 144),
+FIGURES = {
+    "timeline": lambda: timeline(MILK),
+    "states": lambda: timeline(MILK, states=True),
+    "fields": lambda: timeline(MILK, states="fields"),
+    "graph": lambda: draw_merge_graph(MILK),
 }
 
 
 def pixels(png):
     return np.asarray(Image.open(BytesIO(png)).convert("RGB"), dtype=int)
+
+
+def with_all_colours(ax):
+    return canvas.image(ax.figure, dpi=canvas.NOTEBOOK_DPI)
 
 
 def shown(ax):
@@ -33,9 +37,8 @@ def shown(ax):
 
 @pytest.mark.parametrize("kind", ["timeline", everyday("fields"), slow("states"), slow("graph")])
 def test_only_the_edges_of_shapes_change_and_only_a_little(kind):
-    draw, dpi = FIGURES[kind]
-    ax = draw()
-    small, full = shown(ax), canvas.image(ax.figure, dpi=dpi)
+    ax = FIGURES[kind]()
+    small, full = shown(ax), with_all_colours(ax)
     assert len(small) < 0.4 * len(full)
 
     original = pixels(full)
@@ -56,16 +59,14 @@ def test_a_small_pale_mark_keeps_its_colour():
 
 @pytest.mark.parametrize(("kind", "colour"), [("timeline", "yellow"), ("timeline", "grey"), ("graph", "grey")])
 def test_a_translucent_band_keeps_all_colours_as_they_are(kind, colour):
-    draw, dpi = FIGURES[kind]
-    ax = draw()
+    ax = FIGURES[kind]()
     ax.axvspan(100, 200, color=colour, alpha=0.1)
-    assert np.array_equal(pixels(shown(ax)), pixels(canvas.image(ax.figure, dpi=dpi)))
+    assert np.array_equal(pixels(shown(ax)), pixels(with_all_colours(ax)))
 
 
 def test_the_figure_of_an_axes_is_shown_in_the_same_way():
     ax = timeline(MILK)
-    png, _ = ax.figure._repr_png_()
-    assert png == shown(ax)
+    assert shown(ax.figure) == shown(ax)
 
 
 @pytest.mark.parametrize("setting", [{"savefig.transparent": True}, {"savefig.facecolor": "none"}])
@@ -83,7 +84,7 @@ def test_a_setting_for_transparent_files_does_not_change_a_title(setting, has_no
 def test_a_photograph_keeps_all_its_colours():
     ax = timeline(MILK)
     ax.figure.figimage(np.random.default_rng(1).random((150, 150, 3)), zorder=9)
-    assert np.array_equal(pixels(shown(ax)), pixels(canvas.image(ax.figure)))
+    assert np.array_equal(pixels(shown(ax)), pixels(with_all_colours(ax)))
 
 
 def test_a_figure_that_pillow_would_refuse_as_too_large_is_shown(monkeypatch):
@@ -91,4 +92,4 @@ def test_a_figure_that_pillow_would_refuse_as_too_large_is_shown(monkeypatch):
     monkeypatch.setattr(canvas, "MOST_PIXELS", 1000)
     monkeypatch.setattr(Image, "MAX_IMAGE_PIXELS", 2000)
     ax = timeline(MILK)
-    assert shown(ax) == canvas.image(ax.figure)
+    assert shown(ax) == with_all_colours(ax)

@@ -1,13 +1,11 @@
 """What a timeline with states says, when it leaves the states out, and how figures take versions."""
 
 import re
-import sys
 from dataclasses import replace
 from itertools import combinations, count
 
 import pytest
 
-import crdtviz
 from crdtviz import FAMILIES, Player, Recording, ScheduleError, ScheduleWarning, Trace, draw_merge_graph, timeline
 from crdtviz.pictures.primitives.shapes import Text
 from crdtviz.pictures.timelines.states_content import StateTimeline
@@ -15,6 +13,8 @@ from crdtviz.pictures.timelines.states_figure import TimelineSheet
 from crdtviz.runs.verdicts import wrong_views
 from tests import says
 from tests.pictures.examples import shared_milk
+from tests.pictures.painted import shapes_in, words_in
+from tests.pictures.timelines.reading import overlap
 from tests.runs.random_schedules import at_random
 
 VERSIONS = ["broken", "attempt", "fixed"]
@@ -56,11 +56,9 @@ def test_the_figure_and_its_alt_text_have_the_states_the_right_view_and_the_caus
     (cause,) = story.replay().why(4).values()
     ax = timeline(story, states=True)
     data, _ = ax._repr_mimebundle_()
-    for text in data["text/plain"], " ".join(text.get_text() for text in ax.texts):
+    for text in data["text/plain"], " ".join(words_in(ax)):
         assert says(text, f"milk … tag 1 … eggs … tag 1 … shows nothing … should show eggs … ana correctly … {cause}")
-    ax.figure.draw_without_rendering()
-    boxes = [text.get_window_extent() for text in ax.texts]
-    assert not any(one.overlaps(other) for one, other in combinations(boxes, 2))
+    assert not any(overlap(one, other) for one, other in combinations(shapes_in(ax), 2))
 
 
 def test_versions_share_a_box_where_they_agree_and_only_the_replica_that_acts_is_blamed():
@@ -172,7 +170,7 @@ def test_the_recorded_tags_are_drawn_and_not_those_of_the_replay():
     story = shared_milk(tag)
     for given, versions in (story, None), (story, [tag, "fixed"]), (story.replay(), None), (Player(story), None):
         ax = timeline(given, states=True, versions=versions)
-        for text in ax.get_label(), " ".join(text.get_text() for text in ax.texts):
+        for text in ax.get_label(), " ".join(words_in(ax)):
             assert set(re.findall(r"7\d{3}", text)) == {"7000", "7001"}
 
 
@@ -190,38 +188,27 @@ def test_a_collision_that_only_the_replay_has_is_not_blamed():
 # Versions, and the web site
 
 
-def visit_the_site(monkeypatch):
-    monkeypatch.setattr(sys, "platform", "emscripten")
-    monkeypatch.setattr(crdtviz, "find_spec", lambda name: None)
-
-
 @pytest.mark.parametrize(
     ("draw", "options"),
     [(timeline, {}), (timeline, {"states": "fields"}), (timeline, {"states": True}), (draw_merge_graph, {})],
 )
-def test_a_recording_is_drawn_with_other_versions_also_on_the_site(draw, options, monkeypatch):
+def test_a_recording_is_drawn_with_other_versions_also_on_the_site(draw, options, as_svg):
     story = shared_milk("attempt")
     traces = [Trace("or_set", version, story.schedule, ["ana", "ben"]) for version in VERSIONS]
     expected = draw(traces, **options).get_label()
     assert draw(story, versions=VERSIONS, **options).get_label() == expected
-    visit_the_site(monkeypatch)
-    figure = getattr(crdtviz, draw.__name__)(story, versions=VERSIONS, **options)
-    assert figure._repr_mimebundle_()["text/plain"] == expected
+    assert as_svg(draw, story, versions=VERSIONS, **options)["text/plain"] == expected
 
 
-@pytest.mark.parametrize("states", [True, "fields"])
-def test_the_site_draws_every_text_as_svg_and_as_text(states, monkeypatch):
+@pytest.mark.parametrize("states", [False, True, "fields"])
+def test_the_site_draws_every_text_as_svg_and_as_text(states, as_svg):
     trace = Trace("or_set", "broken", [("add", "ana", '"><script>')])
-    visit_the_site(monkeypatch)
-    page = crdtviz.timeline(trace, states=states)._repr_mimebundle_()["text/html"]
-    assert page.count("<text ") == len(texts(trace, states=states)) and "<script>" not in page
+    page = as_svg(timeline, trace, states=states)["text/html"]
+    assert page.count("<text ") == len(shapes_in(timeline(trace, states=states))) and "<script>" not in page
 
 
-@pytest.mark.parametrize("on_site", [False, True])
-@pytest.mark.parametrize("name", ["timeline", "draw_merge_graph"])
+@pytest.mark.parametrize("draw", [timeline, draw_merge_graph])
 @pytest.mark.parametrize("arguments", [{"ax": VERSIONS}, {"ax": "fixed"}, {"versions": []}, {"versions": True}])
-def test_a_wrong_way_to_name_versions_gets_the_right_one(name, arguments, on_site, monkeypatch):
-    if on_site:
-        visit_the_site(monkeypatch)
+def test_a_wrong_way_to_name_versions_gets_the_right_one(draw, arguments):
     with pytest.raises(ScheduleError, match=r"versions=\["):
-        getattr(crdtviz, name)(shared_milk("broken"), **arguments)
+        draw(shared_milk("broken"), **arguments)

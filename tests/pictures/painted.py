@@ -1,0 +1,36 @@
+"""Read what a figure has painted: its shapes, its words and its pixels."""
+
+import numpy as np
+from matplotlib.backends.backend_agg import FigureCanvasAgg
+
+from crdtviz.pictures.primitives.painter import Picture
+from crdtviz.pictures.primitives.shapes import Text
+
+
+def picture_in(ax):
+    (picture,) = [artist for artist in ax.artists if isinstance(artist, Picture)]
+    return picture
+
+
+def shapes_in(ax, kind=Text):
+    return [shape for shape in picture_in(ax).shapes if isinstance(shape, kind)]
+
+
+def words_in(ax):
+    """The lines of text as they are drawn: a word that no font has is a number."""
+    lettering = picture_in(ax).lettering
+    return [lettering.prepared(shape)[0] for shape in shapes_in(ax)]
+
+
+def fonts_in(ax):
+    return picture_in(ax).lettering.font.get_family()
+
+
+def pixels_of(ax, area):
+    """The red, green and blue of the pixels in a rectangle of the picture."""
+    canvas = FigureCanvasAgg(ax.figure)
+    canvas.draw()
+    pixels = np.asarray(canvas.buffer_rgba())[::-1, :, :3]
+    corners = [(area.x, area.y + area.height), (area.x + area.width, area.y)]
+    (left, bottom), (right, top) = ax.transData.transform(corners).round().astype(int)
+    return pixels[bottom:top, left:right]

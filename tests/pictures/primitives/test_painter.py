@@ -1,0 +1,115 @@
+"""What the one artist puts into pixels and files."""
+
+import re
+import zlib
+
+import numpy as np
+import pytest
+from matplotlib import rc_context
+from matplotlib.figure import Figure
+
+from crdtviz import Trace, draw_merge_graph, save, timeline
+from crdtviz.pictures.primitives.canvas import draw
+from crdtviz.pictures.primitives.painter import ARROWS, RECTS
+from crdtviz.pictures.primitives.shapes import Arrow, Rect, Text
+from crdtviz.pictures.primitives.sheet import Sheet
+from tests.pictures.examples import MILK
+from tests.pictures.graphs.reading import written
+from tests.pictures.painted import picture_in, pixels_of, shapes_in, words_in
+
+WHOLE = Rect(0, 0, 400, 60, "")
+
+
+def drawn(*shapes, ax=None):
+    sheet = Sheet()
+    sheet.shapes, sheet.width, sheet.height, sheet.alt = list(shapes), WHOLE.width, WHOLE.height, ""
+    return draw(sheet, ax)
+
+
+def ink(ax, area):
+    """The number of pixels in an area that are not white."""
+    return np.count_nonzero(pixels_of(ax, area).min(axis=2) < 255)
+
+
+@pytest.mark.parametrize("font", ["sans-serif", "monospace", "serif"])
+@pytest.mark.parametrize("style", ["", "bold"])
+@pytest.mark.parametrize("words", ["WWW mmm", "illicit, fill.", "✗ wrongly shows", "Ångström ygj", "שלום"])
+def test_a_text_stays_in_its_room_with_any_font(words, style, font):
+    text = Text(20, 20, words, style)
+    with rc_context({"font.family": font}):
+        ax = drawn(text)
+    room = Rect(text.x - 1, text.y - 1, text.width + 2, text.height + 2, "")
+    assert ink(ax, WHOLE) == ink(ax, room) > 0
+
+
+def test_a_font_is_not_mistaken_for_the_one_that_had_its_generic_name_before():
+    pictures = []
+    for font in "DejaVu Sans", "DejaVu Serif":
+        with rc_context({"font.sans-serif": font}):
+            pictures.append(pixels_of(drawn(Text(20, 20, "milk")), WHOLE))
+    assert not np.array_equal(*pictures)
+
+
+@pytest.mark.parametrize("words", ["", " "])
+def test_a_text_may_have_no_letters(words, tmp_path):
+    ax = drawn(Text(20, 20, words))
+    save(ax, tmp_path / "empty.pdf")
+    assert ink(ax, WHOLE) == 0
+
+
+def test_every_style_leaves_ink():
+    rects = [Rect(20, 20, 30, 20, style) for style in RECTS if style != "ground"]
+    arrows = [Arrow(((20, 20), (90, 40)), style) for style in ARROWS]
+    assert all(ink(drawn(shape), WHOLE) for shape in rects + arrows)
+
+
+def test_lines_and_texts_grow_with_their_figure():
+    shapes = Text(20, 20, "milk and eggs", "bold"), Arrow(((20, 50), (300, 50)), "now")
+    ax = drawn(*shapes, ax=Figure((10, 2)).subplots())
+    ax.figure.set_size_inches(20, 4)
+    large = drawn(*shapes, ax=Figure((20, 4)).subplots())
+    assert np.array_equal(pixels_of(ax, WHOLE), pixels_of(large, WHOLE))
+
+
+def test_a_picture_stays_inside_its_axes_when_the_user_shows_only_a_part():
+    ax = drawn(Rect(0, 0, 400, 60, "chip"), ax=Figure().subplots())
+    ax.set_xlim(100, 200)
+    assert ink(ax, Rect(110, 10, 20, 20, "")) > 0
+    assert ink(ax, Rect(202, 10, 4, 20, "")) == 0
+
+
+@pytest.mark.parametrize("figure", [timeline, draw_merge_graph])
+def test_what_a_user_adds_is_in_front(figure):
+    ax = figure(MILK)
+    text = shapes_in(ax)[-1]
+    ax.axhspan(text.y - 2, text.y + text.height + 2, color="red")
+    assert (pixels_of(ax, text) == (255, 0, 0)).all()
+
+
+def test_no_arrow_of_a_timeline_changes_the_pixels_of_a_text():
+    steps = "add b milk; add b eggs; add a tea; delta b a 2; add c jam; delta b c 2; a -> b; c -> a; deliver a c 3"
+    ax = timeline(Trace("causal_context", "broken", steps, ["a", "b", "c"]), versions=["broken", "fixed"])
+    picture = picture_in(ax)
+    insides = [Rect(text.x + 1, text.y + 2, text.width - 2, text.height - 4, "") for text in shapes_in(ax)]
+    with_arrows = [pixels_of(ax, inside) for inside in insides]
+    picture.shapes = [shape for shape in picture.shapes if not isinstance(shape, Arrow)]
+    for inside, pixels in zip(insides, with_arrows):
+        assert np.array_equal(pixels_of(ax, inside), pixels)
+
+
+def test_a_pdf_has_each_line_as_text(tmp_path):
+    ax = timeline(MILK)
+    save(ax, tmp_path / "milk.pdf")
+    streams = re.findall(rb"\nstream\n(.*?)\nendstream", (tmp_path / "milk.pdf").read_bytes(), re.DOTALL)
+    page = zlib.decompress(streams[0])
+    assert len(re.findall(rb"\bBT\b", page)) == len(shapes_in(ax))
+
+
+def test_an_svg_from_matplotlib_can_have_real_text_in_the_right_places(tmp_path):
+    ax = timeline(MILK)
+    with rc_context({"svg.fonttype": "none"}):
+        ax.figure.savefig(tmp_path / "milk.svg")
+    content = (tmp_path / "milk.svg").read_text(encoding="utf-8")
+    assert written(content) == words_in(ax)
+    tops = [float(y) for y in re.findall(r"<text [^>]*translate\(\S+ (\S+)\)", content)]
+    assert np.corrcoef(tops, [text.y for text in shapes_in(ax)])[0, 1] > 0.999
