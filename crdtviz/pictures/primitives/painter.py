@@ -29,6 +29,14 @@ class Look(NamedTuple):
     dashes: tuple[float, ...] = ()
 
 
+class _Letters(NamedTuple):
+    """The outlines of some letters as the parts of a path, and their width, for a font of size 1."""
+
+    points: numpy.ndarray
+    codes: numpy.ndarray
+    width: float
+
+
 INK, GREY, PALE, PINK = "#1b1b1b", "#5b5b5b", "#e9ebee", "#f6e4e3"
 INKS = {"light": "white", "wrong": WRONG, "right": RIGHT, "quiet": GREY}
 DASHES, DOTS = (3, 2), (1, 1.65)
@@ -63,6 +71,8 @@ ARROWS = {  # a replica's colour takes the place of that of the line
     "message dotted": Look("", INK, 1.4, (2, 1.5)),
 }
 LARGEST_FONT = 0.87 * FONT  # matplotlib's usual font is wider than the one that `text_width` assumes
+ROOM = 0.98  # the part of its width that a text may fill
+FIRST_ACCENT = "\u0300"  # all characters before it stand on their own
 
 
 @cache
@@ -95,10 +105,9 @@ class Picture(Artist):
         context = renderer.new_gc()
         context.set_clip_rectangle(self.get_clip_box())
         pen = _Pen(renderer, context, Affine2D(self.get_transform().get_matrix()), self.lettering)
-        write = pen.fill_letters if isinstance(renderer, RendererAgg) else pen.write
         for shape in self.shapes:
             if isinstance(shape, Text):
-                write(shape)
+                pen.write(shape)
             elif isinstance(shape, Rect):
                 pen.paint(_outline_of(shape), _look_of(shape))
             else:
@@ -118,11 +127,11 @@ class _Pen:
         lettering: Lettering,
     ) -> None:
         self._renderer: Any = renderer
+        self._has_pixels = isinstance(renderer, RendererAgg)
         self._context = context
         self._to_pixels = to_pixels
         self._lettering = lettering
         self._font_file = findfont(lettering.font)
-        self._measure = cache(text_to_path.get_text_width_height_descent)  # a timeline repeats most of its texts
         self._pixels = to_pixels.get_matrix()[0, 0]  # in one unit
         self._points = self._pixels / renderer.points_to_pixels(1.0)
 
@@ -133,28 +142,41 @@ class _Pen:
         self._renderer.draw_path(self._context, path, self._to_pixels, fill)
 
     def write(self, shape: Text) -> None:
-        """Write a line as real text, as a PDF needs it."""
+        """Write a line of text, smaller if the font is wider than the layout expects."""
         text, font = self._lettering.prepared(shape)
-        width, *_ = self._measure(text, font, False)
+        pieces = [_letters(piece, font, self._font_file) for piece in _pieces(text)]
+        width = sum(piece.width for piece in pieces)
+        if not width:
+            return
+        size = min(LARGEST_FONT, ROOM * shape.width / width)
         x, y = self._to_pixels.transform((shape.x, shape.baseline))
+        self._use(Look(_ink_of(shape)))
+        if self._has_pixels:
+            self._fill(pieces, x, y, size * self._pixels)
+            return
         if self._renderer.flipy():
             _, height = self._renderer.get_canvas_width_height()
             y = height - y
         font = font.copy()
-        font.set_size(_font_size(shape, width) * self._points)
-        self._use(Look(_ink_of(shape)))
-        self._renderer.draw_text(self._context, x, y, text, font, 0)
+        font.set_size(size * self._points)
+        self._renderer.draw_text(self._context, x, y, text, font, 0)  # so that a PDF has real text
 
-    def fill_letters(self, shape: Text) -> None:
-        """Fill the outlines of a line of text. In an image, that is much faster than `write`."""
-        text, font = self._lettering.prepared(shape)
-        letters, width = _letters(text, font, self._font_file)
-        x, y = self._to_pixels.transform((shape.x, shape.baseline))
-        size = _font_size(shape, width) * self._pixels
-        place = Affine2D.from_values(size, 0, 0, size, round(x), round(y))
-        self._context.set_linewidth(0)
+    def _fill(
+        self,
+        pieces: Sequence[_Letters],
+        x: float,
+        y: float,
+        size: float,
+    ) -> None:
+        """Fill outlines, which is much faster than drawing text. At whole pixels, equal letters compress well."""
+        points = []
+        for piece in pieces:
+            points.append(piece.points * size + (round(x), round(y)))
+            x += piece.width * size
+        codes = numpy.concatenate([piece.codes for piece in pieces])
+        path = Path(numpy.concatenate(points), codes)
         self._context.set_snap(False)  # it would distort letters that have only straight lines
-        self._renderer.draw_path(self._context, letters, place, to_rgba(_ink_of(shape)))
+        self._renderer.draw_path(self._context, path, Affine2D(), self._context.get_rgb())
         self._context.set_snap(None)
 
     def _use(self, look: Look) -> None:
@@ -165,20 +187,19 @@ class _Pen:
         self._context.set_dashes(0, dashes or None)
 
 
+def _pieces(text: str) -> Sequence[str]:
+    """Split a Latin text into letters. In other scripts, neighbours can change the form and the order of letters."""
+    return text if max(text, default="") < FIRST_ACCENT else [text]
+
+
 @lru_cache(maxsize=1000)
-def _letters(text: str, font: FontProperties, _file: str) -> tuple[Path, float]:
-    """Return the outlines of a text and their width. The file tells fonts apart that are both called "sans-serif"."""
+def _letters(text: str, font: FontProperties, _file: str) -> _Letters:
+    """Return the outlines of a text. The file tells fonts apart that are both called "sans-serif"."""
     corners, codes = text_to_path.get_text_path(font, text)
-    points = numpy.array(corners) / text_to_path.FONT_SCALE
-    return Path(points, codes), points[:, 0].max(initial=0)
-
-
-def _font_size(text: Text, width: float) -> float:
-    """Return the size for a text that has a width at size 1. It is smaller if the layout has left too little room."""
-    room = 0.96 * text.width  # so that it does not touch an outline around it
-    if width * LARGEST_FONT <= room:
-        return LARGEST_FONT
-    return room / width
+    # between two bars, the space around the letters counts too
+    with_text, *_ = text_to_path.get_text_width_height_descent(f"|{text}|", font, False)
+    without_text, *_ = text_to_path.get_text_width_height_descent("||", font, False)
+    return _Letters(numpy.array(corners) / text_to_path.FONT_SCALE, codes, with_text - without_text)
 
 
 def _ink_of(text: Text) -> str:
