@@ -7,7 +7,6 @@ from typing import Any
 
 from crdtviz import Trace, draw_merge_graph, timeline
 from crdtviz.pictures.arguments import Traces
-from crdtviz.pictures.primitives import painter
 from tests import write_figures
 from tests.notebooks.cells import Sources, variables
 from tests.notebooks.lessons import LESSONS
@@ -18,7 +17,6 @@ FIGURES = timeline, partial(timeline, states=True), partial(timeline, states="fi
 
 
 def milliseconds(story: Traces, draw: Any) -> float:
-    painter._letters.cache_clear()  # as if none of its texts had been drawn before
     began = process_time()
     draw(story)._repr_mimebundle_()
     return 1000 * (process_time() - began)

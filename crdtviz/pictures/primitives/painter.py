@@ -4,7 +4,6 @@ from collections.abc import Iterator, Sequence
 from functools import cache, lru_cache
 from typing import Any, NamedTuple
 
-import numpy
 from matplotlib.artist import Artist
 from matplotlib.backend_bases import GraphicsContextBase, RendererBase
 from matplotlib.backends.backend_agg import RendererAgg
@@ -30,10 +29,9 @@ class Look(NamedTuple):
 
 
 class _Letters(NamedTuple):
-    """The outlines of some letters as the parts of a path, and their width, for a font of size 1."""
+    """The outlines of some letters, and their width, for a font of size 1."""
 
-    points: numpy.ndarray
-    codes: numpy.ndarray
+    path: Path
     width: float
 
 
@@ -78,9 +76,10 @@ FIRST_ACCENT = "\u0300"  # all characters before it stand on their own
 @cache
 def dark(colour: str) -> str:
     """Return a replica's colour, dark enough for white text."""
-    parts = numpy.array(to_rgb(colour))
-    light = numpy.dot((0.21, 0.72, 0.07), parts**2.2)
-    return to_hex(tuple(parts * min(1, 0.17 / light) ** 0.45))
+    red, green, blue = to_rgb(colour)
+    light = 0.21 * red**2.2 + 0.72 * green**2.2 + 0.07 * blue**2.2
+    share = min(1, 0.17 / light) ** 0.45
+    return to_hex((red * share, green * share, blue * share))
 
 
 class Picture(Artist):
@@ -169,12 +168,12 @@ class _Pen:
         size: float,
     ) -> None:
         """Fill outlines, which is much faster than drawing text. At whole pixels, equal letters compress well."""
-        points = []
-        for piece in pieces:
-            points.append(piece.points * size + (round(x), round(y)))
-            x += piece.width * size
-        codes = numpy.concatenate([piece.codes for piece in pieces])
-        path = Path(numpy.concatenate(points), codes)
+        placed = []
+        for letters, width in pieces:
+            place = Affine2D.from_values(size, 0, 0, size, round(x), round(y))
+            placed.append(letters.transformed(place))
+            x += width * size
+        path = Path.make_compound_path(*placed)
         self._context.set_snap(False)  # it would distort letters that have only straight lines
         self._renderer.draw_path(self._context, path, Affine2D(), self._context.get_rgb())
         self._context.set_snap(None)
@@ -199,7 +198,8 @@ def _letters(text: str, font: FontProperties, _file: str) -> _Letters:
     # between two bars, the space around the letters counts too
     with_text, *_ = text_to_path.get_text_width_height_descent(f"|{text}|", font, False)
     without_text, *_ = text_to_path.get_text_width_height_descent("||", font, False)
-    return _Letters(numpy.array(corners) / text_to_path.FONT_SCALE, codes, with_text - without_text)
+    to_size_1 = Affine2D().scale(1 / text_to_path.FONT_SCALE)
+    return _Letters(Path(corners, codes).transformed(to_size_1), with_text - without_text)
 
 
 def _ink_of(text: Text) -> str:
