@@ -12,6 +12,7 @@ from typing import Any
 
 from websocket import create_connection
 
+from tests.browser.servers import stop
 from tests.browser.visitors import key_presses
 
 FIREFOX = Path(os.environ.get("FIREFOX", "/usr/bin/firefox-esr"))
@@ -90,5 +91,4 @@ class Firefox:
 
     def close(self) -> None:
         self.socket.close()
-        self.process.terminate()
-        self.process.wait(timeout=30)
+        stop(self.process)

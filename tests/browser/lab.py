@@ -17,7 +17,7 @@ from nbformat.sign import NotebookNotary
 from playwright.sync_api import BrowserContext, Locator, expect
 
 from tests.browser.accessibility import serious_findings
-from tests.browser.servers import free_port
+from tests.browser.servers import free_port, stop
 
 RESULTS = Path("test-results")
 SECOND = 1000
@@ -91,8 +91,7 @@ class Lab:
 
     def __exit__(self, *_) -> None:
         self.shutdown_kernels()
-        self.process.terminate()
-        self.process.wait(timeout=30)
+        stop(self.process)
 
     def ask(self, method: str, path: str, body: object = None) -> object:
         request = urllib.request.Request(self.url + path, method=method)

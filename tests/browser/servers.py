@@ -36,6 +36,16 @@ def free_port() -> int:
         return probe.getsockname()[1]
 
 
+def stop(process: subprocess.Popen) -> None:
+    """Ask a program to end, and kill it if it does not. Jupyter Server sometimes hangs as it exits."""
+    process.terminate()
+    try:
+        process.wait(timeout=10)
+    except subprocess.TimeoutExpired:
+        process.kill()
+        process.wait()
+
+
 class Quiet(SimpleHTTPRequestHandler):
     def log_message(self, *_: object) -> None:
         pass
@@ -64,5 +74,4 @@ def plain_nginx(root: Path, work: Path) -> Iterator[str]:
             time.sleep(0.05)
         yield f"http://{PLAIN_HOST}:{port}/"
     finally:
-        process.terminate()
-        process.wait(timeout=30)
+        stop(process)
