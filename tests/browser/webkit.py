@@ -14,7 +14,7 @@ from urllib.request import ProxyHandler, Request, build_opener
 
 from PIL import Image
 
-from tests.browser.servers import free_port
+from tests.browser.servers import free_port, stop
 from tests.browser.visitors import BOX, NOWHERE, key_presses
 
 DRIVER = Path("/usr/bin/WebKitWebDriver")
@@ -53,14 +53,14 @@ class WebKit:
     def _start_driver(self, home: Path, started: ExitStack) -> None:
         command = [XVFB, "-displayfd", "1", "-screen", "0", "1440x900x24"]
         screen = started.enter_context(subprocess.Popen(command, stdout=subprocess.PIPE, text=True))
-        started.callback(screen.terminate)
+        started.callback(stop, screen)
         display = screen.stdout.readline().strip()
 
         home.mkdir(exist_ok=True)
         environment = os.environ | PROXY | {"DISPLAY": f":{display}", "GDK_BACKEND": "x11", "HOME": str(home)}
         port = free_port()
         driver = started.enter_context(subprocess.Popen([DRIVER, f"--port={port}"], env=environment))
-        started.callback(driver.terminate)
+        started.callback(stop, driver)
         self._address = f"http://127.0.0.1:{port}"
         end = time.monotonic() + 60
         while not self._is_ready():
