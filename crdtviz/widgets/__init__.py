@@ -18,8 +18,10 @@ The front end, here and in `pictures/`, relies on these facts about the clients:
 - Adding a large style sheet restyles the whole notebook. A selector that begins with `:has()` can make any change slow.
 - If any element has an animation, even one named `none`, Chromium restyles the page for each new cell. So the
   variables with the names of animations have no fallback: without a value, the whole declaration is ignored.
-- If a cell leaves the view during an animation, and `content-visibility` then skips it, Chromium keeps drawing empty
-  frames. JupyterLab skips cells in this way with its default settings, but not with ours.
+- JupyterLab draws the cells of a notebook one by one, and `content-visibility` skips those that are out of view. Such a
+  cell has an estimated height, and Chromium never ends an animation in it.
+- A link to `#Heading` scrolls only once, so it misses if the cells above change their heights. For `#heading=Heading`,
+  JupyterLab waits for these cells, and keeps the heading in place for three seconds, or until the reader scrolls.
 - Firefox does not evaluate container queries again when only `zoom` changes.
 - WebKit can leave an element unpainted although its box and style are right, so only a screenshot shows that.
 - Safari gives a clicked button, radio button or checkbox the focus only if it has a `tabindex`.

@@ -23,3 +23,19 @@ HEIGHT = """output => {
   const last = hint ?? output.querySelector(".stage");
   return last.getBoundingClientRect().bottom - output.querySelector(".crdtviz-verdict").getBoundingClientRect().top;
 }"""
+# Whether a heading is at the top of its notebook's window. JupyterLab leaves a margin above it.
+IS_AT_TOP = """heading => {
+  const frame = heading.closest('.jp-WindowedPanel-outer');
+  const above = heading.getBoundingClientRect().top - frame.getBoundingClientRect().top;
+  return above >= 0 && above <= 45;
+}"""
+# Search for a word and scroll to it once, as a browser's search field does. Then, whether the word is in view.
+FIND = """(() => {
+  const isFound = window.find('%s', true, false, true);
+  if (isFound) getSelection().anchorNode.parentElement.scrollIntoView({block: 'center'});
+  return isFound;
+})()"""
+IS_FOUND_IN_VIEW = """(() => {
+  const {x, y, width, height} = getSelection().getRangeAt(0).getBoundingClientRect();
+  return getSelection().anchorNode.parentElement.contains(document.elementFromPoint(x + width / 2, y + height / 2));
+})()"""

@@ -33,7 +33,8 @@ def test_a_solved_exercise_is_marked_at_the_top_also_after_the_notebook_was_save
     exercise = "from crdtviz import Exercise\n\nExercise('numbers', {'mia': 1, 'noah': 2})"
     game = "from crdtviz import BreakIt\n\nBreakIt('or_set', 'fixed', ['ana', 'ben'], ['milk'])"
     notebook = tiny(exercise, game)
-    notebook.cells[0].source = "# Tiny\n\n[number](#What-did-the-writer-see?) [share](#Try-it) [break](#Break-it)"
+    saved_link = "[number](#What-did-the-writer-see?)"  # as in the lessons of 0.16
+    notebook.cells[0].source = f"# Tiny\n\n{saved_link} [share](#heading=Try-it) [break](#heading=Break-it)"
     name = lab.add("marks.ipynb", notebook)
 
     def marks() -> list[bool]:

@@ -15,6 +15,7 @@ from playwright.sync_api import expect
 
 from crdtviz import Trace, timeline
 from tests import says
+from tests.browser.measures import IS_AT_TOP
 from tests.browser.servers import Quiet, python_server
 from tests.browser.site import EXERCISE, READY, RENDERED, build
 from tests.browser.visitors import Chromium, Visitor
@@ -553,6 +554,16 @@ def test_a_build_gives_the_same_bytes_and_no_more_than_60_mb(site, tmp_path):
 
 
 @pytest.mark.parametrize("window", ["chromium"], indirect=["window"])
+def test_a_link_within_a_live_lesson_arrives_and_leaves_the_address_alone(window, without_python):
+    learner = Visitor(window)
+    window.goto(f"{without_python}live/notebooks/index.html?path=02_or_set.ipynb")
+    learner.see("Python is loading")
+    learner.tap("fix the program")
+    learner.wait(f"({IS_AT_TOP})(document.querySelector('[data-jupyter-id=Your-turn]'))")
+    assert window.run("location.hash") == ""
+
+
+@pytest.mark.parametrize("window", ["chromium"], indirect=["window"])
 def test_what_if_waits_for_python_and_keeps_the_step(window, address):
     learner, page = Visitor(window), window.page
     page.set_viewport_size({"width": 1366, "height": 768})
@@ -572,7 +583,7 @@ def test_a_learner_asks_what_if(window, address):
     learner, page = Visitor(window), window.page
     window.goto(f"{address}03_mv_register.html")
     page.get_by_role("link", name="compare the three versions").tap()
-    assert window.run("document.querySelector(':target + h2').innerText").startswith("Broken, attempt, fixed")
+    assert window.run("document.querySelector('p:has(> :target) + h2').innerText").startswith("Broken, attempt, fixed")
     learner.tap("What if", ".views button")  # on this page, it leads to the live lesson
     learner.see("Edit the steps")
     steps = page.get_by_role("textbox", name="Steps")

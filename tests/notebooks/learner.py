@@ -98,7 +98,7 @@ def _print_result(code: str) -> None:
 
 
 def _print_marks(page: str) -> None:
-    for heading in re.findall(r"href\*='#(.*?)'", page):
+    for heading in re.findall(r"href\*='#heading=(.*?)'", page):
         print(f"  Marked as done: {heading}")
 
 

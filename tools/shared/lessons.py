@@ -28,7 +28,7 @@ from .course import ROOT
 FURTHER = "Going further"  # the heading that ends the main path
 WHY = "Why the fix works"  # the heading of the section that explains a lesson
 EXERCISES = "nbval-ignore-output"  # the tag of cells in which learners write or play
-ANCHOR = re.compile(r'<div id="[^"]*"></div>\n\n')  # before a heading that other lessons have too
+ANCHOR = re.compile(r'<a name="[^"]*"></a>\n\n')  # before a heading that the lesson links to
 # Folded text, as (summary, answer)
 FOLDED = re.compile(r"<details><summary>(.*?)</summary>(.*?)</details>", re.DOTALL)
 VERDICT = re.compile(r"^Correct(?:[.!]+|$)")  # as a sentence of its own; slides and worksheets show a tick instead

@@ -19,7 +19,8 @@ EXERCISES = {  # -> how the heading of its part in a lesson begins
     "mv_register": "Write-a-register",
 }
 MARK = Markup(
-    "<style>:is(.jp-Notebook,main):has(.crdtviz-solved-{name}) a[href*='#{heading}']:not([class*=nchor])::after"
+    "<style>:is(.jp-Notebook,main):has(.crdtviz-solved-{name}) "
+    "a:is([href*='#heading={heading}'],[href*='#{heading}']):not([class*=nchor])::after"
     "{{content:' ✓';color:#12a150;font-weight:700}}</style><i class=crdtviz-solved-{name} hidden></i>"
 )
 done: set[str] = set()  # in this kernel, which means in this lesson: who goes on trying keeps the mark

@@ -65,6 +65,14 @@ export function running() {
   return count;
 }
 
+// A link within a lesson leaves the address as it is, so that a reload returns to where the reader has got to.
+notebook.node.addEventListener("click", event => {
+  const anchor = event.target.closest("a[href^='#heading=']");
+  if (!anchor) return;
+  event.preventDefault();
+  notebook.setFragment(anchor.hash);
+});
+
 // Links between lessons stay in this tab.
 notebook.node.addEventListener(
   "click",

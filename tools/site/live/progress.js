@@ -9,7 +9,7 @@ import { saves } from "./saving.js";
 import { LIVE } from "./storage.js";
 
 const MARK = /<i class=crdtviz-solved-(\w+)/g;
-const TARGET = /\]\(#(?!Broken)([^)]+)/g; // in lessons that people saved, a link can lead to the comparison
+const TARGET = /\]\(#(?!Broken)(?:heading=)?([^)]+)/g; // in saved lessons, a link can lead to the comparison
 const solved = new Set();
 
 const findAll = (pattern, text) => [...text.matchAll(pattern)].map(found => found[1]);

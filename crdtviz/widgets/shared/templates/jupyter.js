@@ -51,10 +51,15 @@ const jupyter = {
     return area.closest(".jp-WindowedPanel-outer");
   },
 
-  // The targets of links in the cell above. Otherwise, such a link leads to its target, and the reader scrolls on.
-  anchorsAbove(area) {
+  // The last heading in the cell above. Otherwise, a link leads to that heading, and the reader scrolls on.
+  headingAbove(area) {
     const above = area.closest(".jp-Cell")?.previousElementSibling;
-    return [...above?.querySelectorAll("div:empty:is([id], [data-jupyter-id])") ?? []];
+    return [...above?.querySelectorAll("h2, h3") ?? []].at(-1);
+  },
+
+  // A cell that is out of view has only an estimated height, until this is called. Otherwise, the reader scrolls on.
+  layOutCellOf(element) {
+    element.closest(".jp-Cell").style.contentVisibility = "visible";
   },
 
   // In a notebook, an output can have a link to a command. Otherwise, the sentence in walkthrough.html shows.

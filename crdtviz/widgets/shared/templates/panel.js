@@ -1,6 +1,6 @@
 // The script of a panel that is not a walkthrough: its button "run the cell", the keys of its controls, scrolling, and
 // the mark of a game that was won.
-/* global jupyter, keepAsTyped, handleKeysInTextFields, CellRunner, onRedraw, logCursors */
+/* global jupyter, keepAsTyped, handleKeysInTextFields, CellRunner, onRedraw, logCursors, endAnimationsOnTime */
 const stored = document.currentScript?.previousElementSibling;
 const area = jupyter.areaOf(stored);
 const CLASS_CHANGES = {attributeFilter: ["class"]};
@@ -85,6 +85,7 @@ if (area) {
   scrollToVerdict(signal);
   keepWin(signal);
   logCursors(area, signal);
+  endAnimationsOnTime();
   onRedraw(area, signal, () => area.querySelectorAll("textarea, [type=text]").forEach(keepAsTyped));
   if (jupyter.canRunCell(area)) {
     const runner = new CellRunner(area, stored);

@@ -85,7 +85,7 @@ class Fitter {
   }
 
   // Fit it now, and whenever the window changes its size.
-  followWindow(signal) {
+  followWindow(signal, afterFitting) {
     const area = this.#area;
     const frame = jupyter.windowOf(area);
     const measure = () => {
@@ -93,6 +93,7 @@ class Fitter {
       if (signal.aborted || !player?.offsetHeight) return; // it is hidden, or its style does not apply yet
       if (!fullScreenIn(area)) this.#room = {width: player.parentElement.clientWidth, height: frame?.clientHeight};
       this.fit();
+      afterFitting();
     };
     const sizes = new ResizeObserver(() => requestAnimationFrame(measure));
     sizes.observe(area);
@@ -108,19 +109,29 @@ const scrollToTop = area => {
   if (jupyter.isCellInView(area)) area.scrollIntoView({block: "start"});
 };
 
-// A link to the text above a walkthrough shows the whole picture, and as much of that text as there is room for.
+// A link to the heading above a walkthrough shows the whole picture, and as much of the text as there is room for.
+// The table of contents shows the heading itself. This returns a function to call when the picture has a new size.
 const leadLinksToPicture = (area, signal) => {
   const frame = jupyter.windowOf(area);
-  const moveTargets = ({target}) => {
-    if (!target.closest("a")) return;
+  let followsLink = true; // a link can be clicked before this script runs
+  const moveTarget = () => {
+    const heading = jupyter.headingAbove(area);
+    if (!heading || !frame) return;
+    heading.style.scrollMargin = "";
+    if (!followsLink) return;
+    jupyter.layOutCellOf(heading);
     const {bottom, height} = area.getBoundingClientRect();
-    for (const anchor of jupyter.anchorsAbove(area)) {
-      const excess = bottom - anchor.getBoundingClientRect().top - frame.clientHeight;
-      const canFit = height <= frame.clientHeight;
-      const shift = canFit && excess > 0 ? excess + SPARE / 2 : 0;
-      // Both edges move, because WebKit ignores margins that give the target a negative height.
-      anchor.style.scrollMargin = `${-shift}px 0 ${shift}px`;
-    }
+    const spaceBelow = Math.min(SPARE, frame.clientHeight - height) / 2;
+    const shift = bottom + spaceBelow - heading.getBoundingClientRect().top - frame.clientHeight;
+    const usualMargin = parseFloat(getComputedStyle(heading).scrollMarginTop);
+    if (height > frame.clientHeight || shift <= -usualMargin) return;
+    // Both edges move, because WebKit ignores margins that give the target a negative height.
+    heading.style.scrollMargin = `${-shift}px 0 ${shift}px`;
   };
-  frame?.addEventListener("click", moveTargets, {capture: true, signal});
+  const afterClick = ({target}) => {
+    followsLink = frame?.contains(target.closest("a"));
+    moveTarget();
+  };
+  document.addEventListener("click", afterClick, {capture: true, signal});
+  return moveTarget;
 };

@@ -2,7 +2,8 @@
 // A widget runs no scripts, so the script of the stored picture also serves the live pictures that replace it.
 /* global jupyter, handleKeysInTextFields, CellRunner, PICTURES, fullScreenIn, shownPlayer, onRedraw, Choices,
    stepsField, mustRunCell, isOpen, setOpen, showControls, needsAttention, prepareField, setUpControls, Fitter,
-   scrollToTop, leadLinksToPicture, canFillScreen, present, fillScreen, shareSheets, skipRewrites */
+   scrollToTop, leadLinksToPicture, canFillScreen, present, fillScreen, shareSheets, skipRewrites,
+   endAnimationsOnTime */
 const stored = document.currentScript?.parentElement;
 const area = jupyter.areaOf(stored) ?? document.body;
 
@@ -99,14 +100,15 @@ const whenControlsAppear = action => {
 
 if (jupyter.htmlOutputOf(stored ?? area)) {
   shareSheets();
+  endAnimationsOnTime();
   skipRewrites(jupyter.editorsSheet());
 }
 handleKeysInTextFields(area, signal);
 setUpControls(area, signal, runCell);
-leadLinksToPicture(area, signal);
 area.addEventListener("change", afterChoiceInPicture, {signal});
 onRedraw(area, signal, prepareNewPictures);
-fitter.followWindow(signal);
+const moveLinkTarget = leadLinksToPicture(area, signal);
+fitter.followWindow(signal, moveLinkTarget);
 if (fullScreenIn(area)) present(area, signal, update);
 whenControlsAppear(() => {
   prepareField(area, resume);
