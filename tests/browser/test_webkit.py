@@ -3,6 +3,7 @@
 import pytest
 
 from tests.browser.lab import tiny
+from tests.browser.measures import FIND, IS_AT_TOP, IS_FOUND_IN_VIEW
 from tests.browser.site import READY
 from tests.browser.visitors import BOX, Visitor
 
@@ -37,6 +38,10 @@ class Teacher(Visitor):
         self.wait("document.querySelector('[data-projector]') != null")
         self.tap("compare the three versions")
         self.wait(IS_WHOLE, PATIENCE)
+
+    def see_at_the_top(self, target: str) -> None:
+        heading = f"document.querySelector('[data-jupyter-id={target}]')"
+        self.wait(f"{heading} && ({IS_AT_TOP})({heading})", PATIENCE)
 
     def click_next(self):
         """Click in the corner of the timeline or, if that is scrolled away, of the notebook's window."""
@@ -74,6 +79,18 @@ def test_the_link_shows_a_comparison_that_steps_by_mouse_and_by_key_and_fills_th
     window.press("Escape")
     teacher.wait("document.querySelector('.crdtviz-full') == null", PATIENCE)
     teacher.see_step(3)
+
+
+def test_a_link_the_table_of_contents_and_the_search_of_the_browser_arrive(teacher, window, lab):
+    teacher.open(lab, "03_mv_register.ipynb")
+    teacher.tap("fix the program")
+    teacher.see_at_the_top("Your-turn")
+    teacher.wait("document.querySelector('[data-jupyter-id=What-this-leaves-out]') != null")  # the last heading
+    window.run("void jupyterapp.commands.execute('toc:show-panel')")
+    teacher.tap("Problems", ".jp-tocItem-content")
+    teacher.see_at_the_top("Problems")
+    assert window.run(FIND % "Mattern")
+    teacher.wait(IS_FOUND_IN_VIEW, PATIENCE)
 
 
 def test_steps_are_edited_with_the_names_of_the_lesson_and_the_menu_keeps_its_keys(teacher, window, lab):

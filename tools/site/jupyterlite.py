@@ -91,6 +91,7 @@ def add_notebooks(folder: Path, work: Path) -> None:
     settings["@jupyterlab/apputils-extension:themes"] = {"adaptive-theme": True}
     settings["@jupyter-notebook/application-extension:top"] = {"visible": "no"}  # also after a phone was turned
     settings["@jupyterlab/notebook-extension:tracker"] |= {
+        "windowingMode": "none",  # cells.js gives each cell a button as soon as the lesson is open
         "showEditorForReadOnlyMarkdown": False,
         "codeCellConfig": {"lineWrap": True},  # on a phone, nothing shows that a line goes on
     }
