@@ -1,35 +1,42 @@
 """What it costs to open lessons 01 to 05 in one window: `make bench ARGS=tabs` writes it into docs/benchmarks.md."""
 
-import sys
+import subprocess
 from pathlib import Path
 from statistics import median
 from tempfile import TemporaryDirectory
+from typing import NamedTuple
 
 import nbformat
 from playwright.sync_api import Playwright, sync_playwright
 
-from tests import write_figures
+from tests import REPOSITORY, write_figures
 from tests.browser.conftest import CHROMIUM, FLAGS
 from tests.browser.lab import OPEN, PATIENCE, Lab
 from tests.notebooks.lessons import LESSONS
 
 TABLE = """
-| settings | all five lessons | without their outputs | longest freeze | without their outputs |
-|---|---|---|---|---|
-| ours | {} s | {} s | {} s | {} s |
-| JupyterLab's | {} s | {} s | {} s | {} s |
+| lessons | processor time for all five | longest freeze |
+|---|---|---|
+| today's | {} s | {} s |
+| today's, without their outputs | {} s | {} s |
+| those of 0.16.0, with `windowingMode` set to `none` | {} s | {} s |
 
 """
 RUNS = 3
-# A page counts as idle if it uses at most this share of a processor. Chromium can use about 0.1 just to draw empty
-# frames; see crdtviz/widgets/__init__.py.
-IDLE = 0.2
-PLAIN_LAB = [sys.executable, "-m", "jupyterlab", "--allow-root", "--LabApp.news_url=None"]
+IDLE = 0.1  # a page counts as idle if it uses at most this share of a processor
+LAST_WITHOUT_WINDOWING = "47e29aa4"  # 0.16.0
 WATCH = """() => {
   window.freezes = [0];
   const note = tasks => freezes.push(...tasks.getEntries().map(task => task.duration));
   new PerformanceObserver(note).observe({type: 'longtask'});
 }"""
+
+
+class _Course(NamedTuple):
+    """Lessons, and the settings of JupyterLab's notebooks with which they are opened."""
+
+    lessons: list[nbformat.NotebookNode]
+    settings: dict[str, str]
 
 
 class _Window:
@@ -74,34 +81,38 @@ def _without_outputs(path: Path) -> nbformat.NotebookNode:
     return notebook
 
 
-def _measure(courses: dict[str, list[nbformat.NotebookNode]], our_settings: bool) -> dict[str, _Window]:
+def _released(path: Path) -> nbformat.NotebookNode:
+    command = ["git", "show", f"{LAST_WITHOUT_WINDOWING}:notebooks/{path.name}"]
+    text = subprocess.check_output(command, cwd=REPOSITORY, encoding="utf-8")
+    return nbformat.reads(text, as_version=4)
+
+
+def _measure(courses: dict[str, _Course]) -> dict[str, _Window]:
     """Open each course in its own window. They take turns, so that a busy minute does not slow down only one."""
-    with TemporaryDirectory() as folder, sync_playwright() as playwright:
-        root = Path(folder, "notebooks")
-        root.mkdir()
-        command = [] if our_settings else [*PLAIN_LAB, str(root)]
-        with Lab(Path(folder), command) as lab:
-            windows = {name: _Window(playwright, lab, name) for name in courses}
-            for number in range(len(LESSONS)):
-                for name, lessons in courses.items():
-                    file = lab.add(f"{name}_{number}.ipynb", lessons[number])
-                    windows[name].open(file)
-            return windows
+    with TemporaryDirectory() as folder, sync_playwright() as playwright, Lab(Path(folder)) as lab:
+        windows = {}
+        for name, course in courses.items():
+            lab.set("@jupyterlab/notebook-extension:tracker", course.settings)  # a window reads them as it loads
+            windows[name] = _Window(playwright, lab, name)
+        for number in range(len(LESSONS)):
+            for name, course in courses.items():
+                file = lab.add(f"{name}_{number}.ipynb", course.lessons[number])
+                windows[name].open(file)
+        return windows
 
 
 def main() -> None:
     """Write the table into docs/benchmarks.md, and print it."""
     courses = {
-        "whole": [nbformat.read(path, as_version=4) for path in LESSONS],
-        "bare": [_without_outputs(path) for path in LESSONS],
+        "whole": _Course([nbformat.read(path, as_version=4) for path in LESSONS], {}),
+        "bare": _Course([_without_outputs(path) for path in LESSONS], {}),
+        "released": _Course([_released(path) for path in LESSONS], {"windowingMode": "none"}),
     }
+    runs = [_measure(courses) for _ in range(RUNS)]
     figures = []
-    for our_settings in (True, False):
-        runs = [_measure(courses, our_settings) for _ in range(RUNS)]
-        for name in courses:
-            figures.append(median(run[name].total for run in runs))
-        for name in courses:
-            figures.append(median(run[name].longest_freeze for run in runs))
+    for name in courses:
+        figures.append(median(run[name].total for run in runs))
+        figures.append(median(run[name].longest_freeze for run in runs))
     table = TABLE.format(*(f"**{figure:.1f}**" for figure in figures))
     write_figures("bench ARGS=tabs", table)
     print(table)
