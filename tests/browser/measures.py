@@ -29,12 +29,13 @@ IS_AT_TOP = """heading => {
   const above = heading.getBoundingClientRect().top - frame.getBoundingClientRect().top;
   return above >= 0 && above <= 45;
 }"""
-# Search for a word and scroll to it once, as a browser's search field does. Then, whether the word is in view.
+# Search for a word and scroll to it once, as a browser's search field does.
 FIND = """(() => {
   const isFound = window.find('%s', true, false, true);
   if (isFound) getSelection().anchorNode.parentElement.scrollIntoView({block: 'center'});
   return isFound;
 })()"""
+# Whether the word that was found is in view
 IS_FOUND_IN_VIEW = """(() => {
   const {x, y, width, height} = getSelection().getRangeAt(0).getBoundingClientRect();
   return getSelection().anchorNode.parentElement.contains(document.elementFromPoint(x + width / 2, y + height / 2));

@@ -21,7 +21,7 @@ EACH_LESSON = [everyday(path.name) if path.name == LESSON else path.name for pat
 OPEN_WITHOUT_KERNEL = """path => {
   jupyterapp.commands.execute('docmanager:open', {path, kernelPreference: {shouldStart: false}});
 }"""
-# The target has to stay in place, so it is only looked for after ten frames without a move.
+# Wait until an element has stayed in its place for ten frames.
 WAIT_UNTIL_AT_REST = """async element => {
   for (let frames = 0; frames < 10; frames++) {
     const before = element.getBoundingClientRect().top;

@@ -18,6 +18,7 @@ EXERCISES = {  # -> how the heading of its part in a lesson begins
     "or_set": "Write-a-set",
     "mv_register": "Write-a-register",
 }
+# Lessons that were saved with 0.16 or earlier have links without `heading=`.
 MARK = Markup(
     "<style>:is(.jp-Notebook,main):has(.crdtviz-solved-{name}) "
     "a:is([href*='#heading={heading}'],[href*='#{heading}']):not([class*=nchor])::after"

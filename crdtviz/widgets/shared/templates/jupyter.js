@@ -57,7 +57,7 @@ const jupyter = {
     return [...above?.querySelectorAll("h2, h3") ?? []].at(-1);
   },
 
-  // A cell that is out of view has only an estimated height, until this is called. Otherwise, the reader scrolls on.
+  // This gives a cell that is out of view its real height. Otherwise, a link may show only a part of the picture.
   layOutCellOf(element) {
     element.closest(".jp-Cell").style.contentVisibility = "visible";
   },
