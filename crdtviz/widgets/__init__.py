@@ -19,7 +19,7 @@ The front end, here and in `pictures/`, relies on these facts about the clients:
 - If any element has an animation, even one named `none`, Chromium restyles the page for each new cell. So the
   variables with the names of animations have no fallback: without a value, the whole declaration is ignored.
 - JupyterLab draws the cells of a notebook one by one, and `content-visibility` skips those that are out of view. Such a
-  cell has an estimated height, and Chromium never ends an animation in it.
+  cell has an estimated height, and Chromium keeps drawing frames for an animation in it.
 - A link to `#Heading` scrolls only once, so it misses if the cells above change their heights. For `#heading=Heading`,
   JupyterLab waits for these cells, and keeps the heading in place for three seconds, or until the reader scrolls.
 - Firefox does not evaluate container queries again when only `zoom` changes.

@@ -5,18 +5,21 @@ from collections.abc import Iterator
 from contextlib import closing
 
 import pytest
-from playwright.sync_api import Browser, expect
+from playwright.sync_api import Browser
 
-from tests.browser.lab import SECOND, Lab, LabPage, tiny
-from tests.browser.walkthrough import comparison
+from tests.browser.lab import SECOND, Lab, LabPage
 from tests.cases import everyday
 from tests.notebooks.execute import CORE
 
 pytestmark = pytest.mark.slow
-CLICK_AND_LEAVE = """async control => {
-  control.click();
-  await new Promise(resolve => addEventListener('animationstart', resolve, {once: true}));
-  control.closest('.jp-WindowedPanel-outer').scrollTop = 0;
+# Both start an animation in a cell that is out of view. Measuring is what starts it, as when a lesson opens.
+STEP_AND_MEASURE = """step => {
+  step.checked = true;
+  return step.offsetHeight;
+}"""
+BLINK_AND_MEASURE = """cursor => {
+  cursor.style.animationName = cursor.style.animationName == 'cm-blink' ? 'cm-blink2' : 'cm-blink';
+  return cursor.offsetHeight;
 }"""
 
 
@@ -48,21 +51,14 @@ def test_a_lesson_becomes_idle_after_it_has_opened(animated, name):
 
 
 @pytest.mark.everyday
-def test_a_lesson_becomes_idle_if_the_reader_scrolls_away_during_a_step(animated):
+def test_a_lesson_becomes_idle_after_an_animation_in_a_picture_that_is_out_of_view(animated):
     animated.switch("03_mv_register", width=1366, height=768, kernel=False)
-    animated.notebook.get_by_role("link", name="compare the three versions").click()
-    comparison(animated).get_by_role("radio", name="Phones").check(force=True)
-    comparison(animated).locator("[name=step]").nth(3).evaluate(CLICK_AND_LEAVE)
+    picture = animated.notebook.locator(".crdtviz", has=animated.raw.locator("[name=step]")).nth(1)
+    picture.locator("[name=step]").nth(1).evaluate(STEP_AND_MEASURE)
     assert becomes_idle(animated)
 
 
-def test_a_notebook_without_a_walkthrough_becomes_idle_if_the_reader_scrolls_away_from_a_game(animated, lab):
-    notebook = tiny("from crdtviz import BreakIt\n\nBreakIt('or_set', 'fixed', ['ana', 'ben'], ['milk'])")
-    notebook.cells[0].source += "\n\nA line of text." * 150
-    animated.switch(lab.add("idle_game.ipynb", notebook))
-    animated.run_all()
-    button = animated.notebook.get_by_role("button", name="Add milk").first
-    button.scroll_into_view_if_needed()
-    expect(button).to_be_in_viewport()
-    button.evaluate(CLICK_AND_LEAVE)
+def test_a_lesson_becomes_idle_after_a_cursor_has_blinked_in_an_editor_that_is_out_of_view(animated):
+    animated.switch("05_tombstone_gc", width=1366, height=768, kernel=False)
+    animated.notebook.locator(".jp-CodeCell .cm-cursorLayer").last.evaluate(BLINK_AND_MEASURE)
     assert becomes_idle(animated)

@@ -1,17 +1,13 @@
 // Keep animations that nobody sees from using the processor. Without this script, everything looks the same.
-/* global jupyter */
-/* exported endAnimationsOnTime */
+/* exported endOverdueAnimations */
 
-// In a cell that is out of view, Chromium never ends an animation, and keeps drawing empty frames for it.
-// From now on, each animation of a picture in the page is ended when its time is up.
-const endAnimationsOnTime = () => {
-  const endLater = ({target, animationName}) => {
-    if (!animationName.startsWith("cz")) return;
-    for (const animation of target.getAnimations({subtree: true})) {
-      const {endTime} = animation.effect.getComputedTiming();
-      setTimeout(() => animation.finish(), endTime);
+// In a cell that is out of view, Chromium keeps drawing empty frames for an animation whose time is up, such as that of
+// a picture or of an editor's cursor. No event tells of an animation that starts there, so the page looks regularly.
+const endOverdueAnimations = () => {
+  const endThem = () => {
+    for (const animation of document.getAnimations()) {
+      if (animation.playState == "finished") animation.finish();
     }
   };
-  const signal = jupyter.takeOver(document, "crdtvizAnimations");
-  document.addEventListener("animationstart", endLater, {signal});
+  document.crdtvizAnimations ??= setInterval(endThem, 2000);
 };

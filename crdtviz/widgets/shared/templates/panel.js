@@ -1,6 +1,6 @@
 // The script of a panel that is not a walkthrough: its button "run the cell", the keys of its controls, scrolling, and
 // the mark of a game that was won.
-/* global jupyter, keepAsTyped, handleKeysInTextFields, CellRunner, onRedraw, logCursors, endAnimationsOnTime */
+/* global jupyter, keepAsTyped, handleKeysInTextFields, CellRunner, onRedraw, logCursors, endOverdueAnimations */
 const stored = document.currentScript?.previousElementSibling;
 const area = jupyter.areaOf(stored);
 const CLASS_CHANGES = {attributeFilter: ["class"]};
@@ -85,7 +85,7 @@ if (area) {
   scrollToVerdict(signal);
   keepWin(signal);
   logCursors(area, signal);
-  endAnimationsOnTime();
+  endOverdueAnimations();
   onRedraw(area, signal, () => area.querySelectorAll("textarea, [type=text]").forEach(keepAsTyped));
   if (jupyter.canRunCell(area)) {
     const runner = new CellRunner(area, stored);

@@ -3,7 +3,7 @@
 /* global jupyter, handleKeysInTextFields, CellRunner, PICTURES, fullScreenIn, shownPlayer, onRedraw, Choices,
    stepsField, mustRunCell, isOpen, setOpen, showControls, needsAttention, prepareField, setUpControls, Fitter,
    scrollToTop, leadLinksToPicture, canFillScreen, present, fillScreen, shareSheets, skipRewrites,
-   endAnimationsOnTime */
+   endOverdueAnimations */
 const stored = document.currentScript?.parentElement;
 const area = jupyter.areaOf(stored) ?? document.body;
 
@@ -100,7 +100,7 @@ const whenControlsAppear = action => {
 
 if (jupyter.htmlOutputOf(stored ?? area)) {
   shareSheets();
-  endAnimationsOnTime();
+  endOverdueAnimations();
   skipRewrites(jupyter.editorsSheet());
 }
 handleKeysInTextFields(area, signal);
