@@ -12,7 +12,7 @@ from tests.cases import everyday
 from tests.notebooks.execute import CORE
 
 pytestmark = pytest.mark.slow
-# Both start an animation in a cell that is out of view. Measuring is what starts it, as when a lesson opens.
+# Both scripts start an animation in a cell that is out of view. There, it starts only when something is measured.
 STEP_AND_MEASURE = """step => {
   step.checked = true;
   return step.offsetHeight;

@@ -2,7 +2,8 @@
 /* exported endOverdueAnimations */
 
 // In a cell that is out of view, Chromium keeps drawing empty frames for an animation whose time is up, such as that of
-// a picture or of an editor's cursor. No event tells of an animation that starts there, so the page looks regularly.
+// a picture or of an editor's cursor. Calling `finish` stops that, although the state is already "finished".
+// An animation that starts in such a cell fires no event, so this checks all animations every two seconds.
 const endOverdueAnimations = () => {
   const endThem = () => {
     for (const animation of document.getAnimations()) {
