@@ -3,12 +3,10 @@
 import gc
 import sys
 import time
-from functools import cache
 from importlib.util import find_spec
 
 import pytest
 
-from crdtviz.homework.exam import exam
 from tests.homework.marks import SANDBOX
 
 
@@ -94,12 +92,6 @@ def forever(monkeypatch):
     return wait
 
 
-@pytest.fixture(scope="session")
-def exams():
-    """A function that returns the exam for a data type. Each is made only once, because that takes a while."""
-    return cache(exam)
-
-
 @pytest.fixture(scope="session", autouse=True)
 def marking_without_landlock():
     """On a computer that has no sandbox, the tests mark their own submissions without one."""
@@ -109,10 +101,12 @@ def marking_without_landlock():
         yield
 
 
-@pytest.fixture
-def shared_exams(monkeypatch, exams):
-    """For tests that mark homework: let them use those exams too."""
-    monkeypatch.setattr("crdtviz.homework.marking.exam", exams)
+@pytest.fixture(scope="session", autouse=True)
+def marking_on_any_python():
+    """Remarks on homework are the same whichever Python runs the tests."""
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr("crdtviz.homework.choices._NEWEST_PYTHON", sys.version_info[:2])
+        yield
 
 
 @pytest.fixture

@@ -4,30 +4,27 @@ A sentence that says so is called a doubt. It is shown with the remarks of a res
 The rules for these choices are in docs/marking.md.
 """
 
+import sys
 from collections.abc import Callable, Collection
 from functools import partial
 from pathlib import Path
 from tempfile import TemporaryDirectory
-from typing import Any
 
 from ..base.words import amount
 from .downloads import REPLACED, Submission
 from .files import CODE, Files
+from .output import some
 from .process import Marking, mark_file
 from .programs import Rank, has_stray_methods, ranked
-from .results import some
-from .scale import not_marked, total
+from .result import Result, Row, not_marked
 
 TRIED = 5  # files of one submission, and as many further classes in them
+_NEWEST_PYTHON = 3, 15  # that students may have used
+_FEW_POINTS = 5  # so few that one mistake has spoiled even the simplest schedules
 
-Result = dict[str, Any]
 
-
-def mark(submission: Submission, marking: Marking) -> Result:
-    """Return the result for a submission: the points of each part, remarks, doubts, and what its page shows.
-
-    It also has the `file` that was marked, the `upload` with that file in it, and the files that are `unused`.
-    """
+def mark(submission: Submission, marking: Marking) -> Row:
+    """Return the row for a submission, still without its page and its student."""
     family = marking.family
     with TemporaryDirectory(prefix="crdtviz", ignore_cleanup_errors=True) as scratch:
         folder = Path(scratch).resolve()
@@ -41,30 +38,31 @@ def mark(submission: Submission, marking: Marking) -> Result:
         rivals = choice.other_files(may_be_others=not has_id) + choice.other_classes()
 
     result, place = choice.result, files.places[choice.file]
-    if marking.sandbox and any("PermissionError" in remark for remark in result["remarks"]):
-        result["remarks"].append("The program ran in a sandbox, which forbids other files and TCP connections.")
-    doubts = result["doubts"] + rivals + unreadable(files)
+    errors = " ".join([*result.remarks, *(example.error for example in result.examples)])
+    if marking.sandbox and "PermissionError" in errors:
+        result.remarks.append("The program ran in a sandbox, which forbids other files and connections.")
+    doubts = result.doubts + rivals + unreadable(files)
+    if "Error" in errors and result.total < 100 and sys.version_info < _NEWEST_PYTHON:
+        ours = f"{sys.version_info.major}.{sys.version_info.minor}"
+        doubts.append(f"The program ran on Python {ours}. If it needs a newer Python, mark it with that one.")
     if files.uploads[choice.file].replaced:
         doubts.append(f"{place} has a later version, in which no complete class was found.")
-    if strays and total(result) < 100:
+    if strays and result.total < 100:
         doubts.append(f"There are more methods in {some(strays)}: outside the class, in a block, or in untested text.")
-    if not result.get("unmarked"):
-        chosen = f"{result['class']} in {place} ({result['defined_at']})"
-        if doubts and total(result) == 0:
-            mistakes = result["remarks"]
+    if not result.unmarked:
+        chosen = f"{result.class_name} ({result.defined_at}) in {place}"
+        if doubts and result.total == 0:
+            mistakes = result.remarks
             result = not_marked(f"{chosen} earns no points, but that may be unfair.")
-            result["remarks"] += mistakes
+            result.remarks += mistakes
         elif rivals:
             doubts.insert(0, f"{chosen} counts.")
-        elif result["empty"]:
-            doubts.append(f"{result['class']} is still empty. Only programs and code cells are tested.")
-    return result | {
-        "doubts": doubts,
-        "file": place,
-        "own_name": choice.file.name,
-        "upload": files.uploads[choice.file].path,
-        "unused": unused_files(files, choice.used),
-    }
+        elif result.empty:
+            doubts.append(f"{result.class_name} is still empty. Only programs and code cells are tested.")
+        elif result.total <= _FEW_POINTS:
+            doubts.append("Even simple schedules go wrong. Read the code, because the points say little about it.")
+    result.doubts = doubts
+    return Row(result, place, choice.file.name, files.uploads[choice.file].path, unused_files(files, choice.used))
 
 
 class Choice:
@@ -90,8 +88,7 @@ class Choice:
         self._results = {file: test(file, 0) for file in likely[:TRIED]}
         self.file = max(self._results, key=lambda file: _points(self._results[file]))
         self.result = self._results[self.file]
-        imported = self.result.get("imported", [])
-        self.used = {self.file, *map(Path, imported)}
+        self.used = {self.file, *map(Path, self.result.imported)}
 
     def other_files(self, *, may_be_others: bool) -> list[str]:
         """Test the other programs, and return a doubt for each one that a teacher might choose for other points.
@@ -102,11 +99,11 @@ class Choice:
         """
         doubts, untried, has_separate = [], [], False
         for file, rank in self._programs.items():
-            if file == self.file or str(file) in self.result.get("sources", []):  # it defines the class, or a base
+            if file == self.file or str(file) in self.result.sources:  # it defines the class, or a base
                 continue
             is_as_likely = rank == self._programs[self.file]
             is_rival = rank.has_work and (is_as_likely or (rank.is_whole and rank.is_latest))
-            if not is_rival and total(self.result) == 100:
+            if not is_rival and self.result.total == 100:
                 continue
             if file not in self._results:
                 if len(self._results) == TRIED:
@@ -127,12 +124,12 @@ class Choice:
 
     def other_classes(self) -> list[str]:
         """Test the other classes in the programs that were tried, and return a doubt for each one that earns more."""
-        if total(self.result) == 100:
+        if self.result.total == 100:
             return []
         others = []
         for file, result in self._results.items():
-            for number, (name, defined_at) in enumerate(result.get("other_classes", []), 1):
-                others.append((file, number, f"{name} in {self._places[file]} ({defined_at})"))
+            for number, name in enumerate(result.other_classes, 1):
+                others.append((file, number, f"{name} in {self._places[file]}"))
         doubts = []
         for file, number, name in others[:TRIED]:
             result = self._test(file, number)
@@ -151,31 +148,27 @@ class Choice:
 
 def _points(result: Result) -> int:
     """Return the points of a result, for comparing it. What was not marked is worse than no points."""
-    return -1 if result.get("unmarked") else total(result)
+    return -1 if result.unmarked else result.total
 
 
 def _may_earn_more(other: Result, result: Result) -> bool:
     """Return whether another file or class earns more, or was too slow to find that out."""
-    return bool(other.get("slow")) or _points(other) > _points(result)
+    return other.slow or _points(other) > _points(result)
 
 
 def _outcome(name: str, result: Result) -> str:
     """Say what a file or a class that does not count would earn."""
-    if result.get("unmarked"):
-        return f"{name} could not be tested ({result['unmarked']})."
-    return f"{name} would earn {amount(total(result), 'point')}."
+    if result.unmarked:
+        return f"{name} could not be tested ({result.unmarked})."
+    return f"{name} would earn {amount(result.total, 'point')}."
 
 
-def without_program(submission: Submission, files: Files) -> Result:
-    """Return the result for a submission without a Python file or a notebook."""
+def without_program(submission: Submission, files: Files) -> Row:
+    """Return the row for a submission without a Python file or a notebook."""
     only = f", only {some([file.name for file in files.places])}" if files.places else ""
     reason = " ".join(unreadable(files)) or f"there is no .py file and no notebook{only}."
     first = submission.uploads[0]
-    return not_marked(reason) | {
-        "file": first.place,
-        "upload": first.path,
-        "unused": unused_files(files, ()),
-    }
+    return Row(not_marked(reason), first.place, first.name, first.path, unused_files(files, ()))
 
 
 def unreadable(files: Files) -> list[str]:

@@ -21,7 +21,6 @@ from typing import Any, NoReturn
 
 from ..base.errors import OURS
 from ..runs.storage import CONTAINERS, containers, refill
-from ..types.displays import Display
 from ..user_code.copies import Freezer
 from ..user_code.tracebacks import describe
 from .memory_limit import MEMORY, MemoryLimit
@@ -52,7 +51,7 @@ class Guard:
 
     folder: where it writes what it is running ("running"), and where it was when the watchdog ended it ("trace").
     ended: what ended earlier processes, as {what was running: sentence}.
-    changed: whether a merge has changed its source. That affects nothing else while `copies` is true.
+    copies: whether a merge gets a copy of its source.
     lacking: the names that are not defined because an import or another statement failed, each with that error.
     needed: the error of such a statement that a method has needed, or "".
     doubt: why the points may be unfair if the class fails, or "".
@@ -62,7 +61,7 @@ class Guard:
     def __init__(self, folder: Path, ended: dict[str, str]):
         self.running, self.trace = (folder / "running").open("wb", buffering=0), (folder / "trace").open("w")
         self.ended, self.freezer = ended, Freezer()
-        self.copies, self.changed, self._counts = True, False, True
+        self.copies, self._counts = True, True
         self.contents: list[tuple[Any, bytes]] = []  # the class's lists, sets and dictionaries, as they were at first
         self.lacking: dict[str, str] = {}
         self.needed = self.doubt = ""
@@ -117,13 +116,9 @@ class Guard:
         """Return whether the class has inherited or called a method of one of our data types."""
         return any(module.startswith(OUR_TYPES) for module in self._modules - {OUR_HELPERS})
 
-    def limit(self, version: type, names: list[str], display: Display) -> None:
-        """Put the limits on some methods of a class, and remember the data that it shares between all replicas.
-
-        display: as in its data type.
-        """
+    def limit(self, version: type, names: list[str]) -> None:
+        """Put the limits on some methods of a class, and remember the data that it shares between all replicas."""
         self.version = version
-        self.view: Callable = lambda replica: display.read(replica.view())
         attributes = vars(version).items()
         self.shared = {name: held for name, held in attributes if isinstance(held, CONTAINERS)}
         for _, held in containers(version):
@@ -136,7 +131,6 @@ class Guard:
 
     def renew(self) -> None:
         """Remove what earlier replicas stored in the class or in default arguments, as if the program started again."""
-        self.changed = False
         for name, held in self.shared.items():
             if vars(self.version).get(name) is not held:
                 setattr(self.version, name, held)
@@ -165,8 +159,7 @@ class Guard:
         return call
 
     def _counted(self, name: str, method: Callable, given: tuple, named: dict) -> Any:
-        """Call a method with limits on its lines and memory. While `copies` is true, a merge gets a copied source."""
-        source = None
+        """Call a method with limits on its lines and memory."""
         is_merge = name == "merge" and len(given) == 2 and isinstance(given[1], self.version)
         if is_merge and self.copies:
             replica, source = given
@@ -182,10 +175,8 @@ class Guard:
             self._is_in_method = False
         if monotonic() > self._since + 1:  # not after every call, because the watchdog starts a thread
             self.within(self._seconds)
-        if source is not None:
-            self.changed = self.changed or self.view(given[1]) != self.view(source)
-            if isinstance(result, self.version) and result is not given[0]:
-                self.doubt = "merge returns another object, but the tests expect it to change self."
+        if is_merge and isinstance(result, self.version) and result is not given[0]:
+            self.doubt = "merge returns another object, but the tests expect it to change self."
         return result
 
     def _line_counter(self, name: str) -> Callable:

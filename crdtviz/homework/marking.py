@@ -2,10 +2,10 @@
 
 from collections.abc import Callable, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor, as_completed
+from dataclasses import replace
 from pathlib import Path
 from tempfile import TemporaryDirectory
 from threading import Event
-from typing import Any
 
 from ..base.errors import ScheduleError
 from ..base.words import amount, series
@@ -14,13 +14,13 @@ from . import sandbox
 from .archives import is_archive
 from .choices import mark
 from .downloads import NO_STUDENT, Download, Submission
-from .exam import exam
 from .feedback import write_page
 from .files import CODE_ENDING
 from .namesakes import with_namesakes
+from .output import EarlierRun, make_folder, page_names, some, write_table, write_unused
 from .process import Marking
-from .results import EarlierRun, Row, make_folder, page_names, some, write_table, write_unused
-from .scale import shares, total
+from .requirements import requirements
+from .result import Row
 
 
 def mark_folder(
@@ -48,25 +48,25 @@ def mark_folder(
     if out.resolve() == folder.resolve():
         raise ScheduleError("the marks need a folder of their own; name another one with --out")
     prepared = sandbox.prepare() if sandboxed else None
-    tests = exam(family)
-    marking = Marking(family, wanted, tests, Event(), prepared, seconds)
-    results: dict[int, dict[str, Any]] = {}
+    requirements(family)  # refuses an unknown data type before a folder is made
+    marking = Marking(family, wanted, Event(), prepared, seconds)
+    results: dict[int, Row] = {}
     with TemporaryDirectory(prefix="crdtviz", ignore_cleanup_errors=True) as scratch, ThreadPoolExecutor(jobs) as pool:
         download = Download(folder, Path(scratch), out)
         found, unused = download.submissions, download.unused
         pages = page_names([upload.path for each in found for upload in each.uploads])
         make_folder(out)
         earlier = EarlierRun(out, pages.values())
-        write_table(out, [], tests)  # fails now, and not after all the work, if the file cannot be written
+        write_table(out, [], family)  # fails now, and not after all the work, if the file cannot be written
         running = {pool.submit(mark, each, marking): number for number, each in enumerate(found)}
         try:
             for future in as_completed(running):
-                number, result = running[future], future.result()
-                result["page"] = pages[result["upload"]]
+                number, row = running[future], future.result()
+                row.page = pages[row.upload]
                 names = series([student.name or student.id for student in found[number].students])
-                write_page(out / "feedback" / result["page"], shares(tests), result, name=names, family=family)
-                results[number] = result
-                unused |= result["unused"]
+                write_page(out / "feedback" / row.page, row, names, family)
+                results[number] = row
+                unused |= row.unused
                 progress(len(results), len(found))
         except KeyboardInterrupt as error:
             saved = f"{len(results)} of {amount(len(found), 'submission')} marked in {out / 'marks.csv'}"
@@ -76,35 +76,37 @@ def mark_folder(
         finally:
             marking.stop.set()
             pool.shutdown(cancel_futures=True)
-            rows = [results[number] | each._asdict() for number in sorted(results) for each in found[number].students]
+            rows = []
+            for number, row in sorted(results.items()):
+                rows += [replace(row, name=name, id=id) for name, id in found[number].students]
             rows = with_namesakes(rows)
-            write_table(out, rows, tests)
+            write_table(out, rows, family)
             write_unused(out, unused)
     earlier.drop_if_repeated()
     if folder.is_file() and not is_archive(folder):
         lines = [summary_of_one(rows[0], out)]
     else:
         lines = summary(rows, unused, out) + _layout(found, unused)
-    if slow := [_student(row, rows) for row in rows if row.get("slow")]:
+    if slow := [_student(row, rows) for row in rows if row.result.slow]:
         lines.append(f"Testing was cut short for {some(slow)}: to allow more time, add --seconds {4 * seconds:g}")
     if earlier.places():
         lines.append(f"The earlier marks are in {series(earlier.places())}")
     return "\n".join(lines)
 
 
-def summary_of_one(row: dict[str, Any], out: Path) -> str:
+def summary_of_one(row: Row, out: Path) -> str:
     """Return what is said about a single file."""
-    page = out / "feedback" / row["page"]
-    if row.get("unmarked"):
-        return "\n".join([*row["remarks"], *row["doubts"], f"See {page}"])
-    return "\n".join([f"{total(row)} of 100 points: see {page}", *row["doubts"]])
+    page = out / "feedback" / row.page
+    if row.result.unmarked:
+        return "\n".join([*row.result.remarks, *row.result.doubts, f"See {page}"])
+    return "\n".join([f"{row.result.total} of 100 points: see {page}", *row.result.doubts])
 
 
-def summary(rows: Sequence[dict[str, Any]], unused: Mapping[str, str], out: Path) -> list[str]:
+def summary(rows: Sequence[Row], unused: Mapping[str, str], out: Path) -> list[str]:
     """Return the lines that are said about a class."""
-    unmarked = [_student(row, rows) for row in rows if row.get("unmarked")]
-    marked = [row for row in rows if not row.get("unmarked")]
-    doubtful = [_student(row, rows) for row in marked if row["doubts"]]
+    unmarked = [_student(row, rows) for row in rows if row.result.unmarked]
+    marked = [row for row in rows if not row.result.unmarked]
+    doubtful = [_student(row, rows) for row in marked if row.result.doubts]
     strays = [place for place, reason in unused.items() if reason == NO_STUDENT]
     counts = f"{len(marked)} of {amount(len(rows), 'student')} marked"
     lines = [f"{counts}: see {out / 'marks.csv'} and the pages in {out / 'feedback'}"]
@@ -135,7 +137,7 @@ def _layout(found: Sequence[Submission], unused: Mapping[str, str]) -> list[str]
 
 def _student(row: Row, rows: Sequence[Row]) -> str:
     """Return the name of a student, with the id if another one has the same name."""
-    is_shared = sum(other["name"] == row["name"] for other in rows) > 1
-    if row["name"] and row["id"] and is_shared:
-        return f"{row['name']} ({row['id']})"
-    return str(row["name"] or row["id"])
+    is_shared = sum(other.name == row.name for other in rows) > 1
+    if row.name and row.id and is_shared:
+        return f"{row.name} ({row.id})"
+    return row.name or row.id

@@ -2,11 +2,12 @@
 
 import re
 from collections.abc import Sequence
+from dataclasses import replace
 from pathlib import PurePosixPath
 
 from .files import CODE_ENDING
-from .results import Row, some
-from .scale import total
+from .output import some
+from .result import Row
 
 WORD = re.compile(r"[^\W_]+")
 VERSION = re.compile(r"v\d+|old|new|final|copy|late")  # a word that is not part of a student's name
@@ -17,18 +18,19 @@ def with_namesakes(rows: Sequence[Row]) -> list[Row]:
     names = [_names_in(row) for row in rows]
     checked = []
     for row in rows:
-        own_name = [] if row.get("empty") else _words(row["name"])  # an outline may be the teacher's own file
+        own_name = [] if row.result.empty else _words(row.name)  # an outline may be the teacher's own file
         places = []
         for other, other_names in zip(rows, names):
-            if other is row or (row["id"] and other["id"]):  # a system says that they are two students
+            if other is row or (row.id and other.id):  # a system says that they are two students
                 continue
             for place, name in other_names:
-                is_same_result = place == other["file"] and total(other) == total(row)
+                is_same_result = place == other.file and other.result.total == row.result.total
                 if _begin_alike(name, own_name) and not is_same_result and place not in places:
                     places.append(place)
         if places:
             doubt = f"This student may also have handed in {some(places)}, but that is counted in another row."
-            row = row | {"doubts": [*row["doubts"], doubt]}
+            result = replace(row.result, doubts=[*row.result.doubts, doubt])  # the members of a group share a result
+            row = replace(row, result=result)
         checked.append(row)
     return checked
 
@@ -38,9 +40,9 @@ def _names_in(row: Row) -> list[tuple[str, list[str]]]:
 
     In a plain folder, that can be the name of the file, as in late/ana.py.
     """
-    names = [(row["file"], _words(row["name"]))]
-    if not row["id"]:
-        for place in [row["file"], *row["unused"]]:
+    names = [(row.file, _words(row.name))]
+    if not row.id:
+        for place in [row.file, *row.unused]:
             if CODE_ENDING.search(place):
                 names.append((place, _words(CODE_ENDING.sub("", PurePosixPath(place).name))))
     return names

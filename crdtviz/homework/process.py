@@ -6,18 +6,17 @@ import re
 import signal
 import subprocess
 import sys
-from collections.abc import Sequence
 from contextlib import suppress
 from pathlib import Path
 from threading import Event
 from time import monotonic
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from ..base.errors import ScheduleError
 from ..base.words import series
 from ..user_code.limits import MARKING_SECONDS
+from .result import Result, not_marked, too_slow
 from .sandbox import PACKAGE, REMEDY, Sandbox
-from .scale import Test, not_marked, too_slow
 from .verification import verified
 
 SECONDS = 600  # for one process, also on a busy machine; usually it takes a few
@@ -35,7 +34,6 @@ class Marking(NamedTuple):
 
     family: str
     wanted: str
-    tests: Sequence[Test]
     stop: Event
     sandbox: Sandbox | None
     seconds: float = MARKING_SECONDS
@@ -46,7 +44,7 @@ def mark_file(
     folder: Path,
     file: Path,
     candidate: int,
-) -> dict[str, Any]:
+) -> Result:
     """Return the result for one of the student's files, which are in the folder "files" inside `folder`.
 
     candidate: the number of the class in that file. Number 0 is the one that counts.
@@ -54,7 +52,7 @@ def mark_file(
     The job and the reports are directly in `folder`. The student's code cannot write there, and so cannot replace one
     of them by a link to another file.
     """
-    family, wanted, tests, stop, sandbox, seconds = marking
+    family, wanted, stop, sandbox, seconds = marking
     for name in ("result.json", "running", "trace"):
         (folder / name).write_bytes(b"")  # they may be those of another job
     (folder / "home").mkdir(exist_ok=True)
@@ -63,7 +61,6 @@ def mark_file(
     job = {
         "family": family,
         "class": wanted,
-        "tests": tests,
         "seconds": seconds,
         "file": str(file),
         "candidate": candidate,
@@ -75,7 +72,7 @@ def mark_file(
         deadline = monotonic() + SECONDS * max(seconds / MARKING_SECONDS, 1)
         run(marking, folder, deadline)
         with suppress(ValueError, RecursionError):  # the report is incomplete, or is not readable as JSON
-            return verified(json.loads(_written(folder / "result.json")), family, tests)
+            return verified(json.loads(_written(folder / "result.json")), family)
         if monotonic() >= deadline:  # what was running at that moment is not to blame
             return too_slow("testing")
         what, trace = _written(folder / "running"), _written(folder / "trace")

@@ -5,31 +5,26 @@ from typing import Any
 
 from ..base.errors import ScheduleError
 from ..records.cases import RECORDS, answers
-from ..runs.network import Network
 from ..runs.properties import LAWS
 from ..runs.storage import STORAGE_LAWS
-from ..runs.world import new_world
-from ..schedules.events import Event
 from ..search.found import Found
 from ..search.hunt import check_law
 from ..search.judge import Judge
 from ..search.random_runs import STORIES, random_schedules
 from ..search.trial import Subject, failure
-from ..types import Family, find
+from ..types import find
 from ..types.family import Version
-from ..types.operations import without_log
-from ..user_code.copies import stored_size
-from ..user_code.guard import Case, Outcome, Result, goes_wrong, guarded, users_call
+from ..user_code.guard import Case, Outcome, goes_wrong, guarded
 from ..user_code.limits import CHECK_SECONDS
+from .growth import SETTLED, growth, measure
 
-TURN = (  # the steps that are repeated to measure growth
+_TURN = (  # the steps that are repeated to measure growth
     ("add", "a", "x"),
     ("merge", "a", "b"),
     ("add", "b", "x"),
     ("rem", "b", "x"),
     ("merge", "b", "a"),
 )
-SETTLED = 10  # turns after which a replica should have stopped growing
 
 
 def marks(
@@ -91,9 +86,12 @@ def marks(
     unfinished = len(passes) < STORIES and all(passes)
     part(f"{LAWS[law]} (random schedules)", right, STORIES, right, STORIES, note=note, unfinished=unfinished)
     if data_type.bounded:
-        sizes, ending = _sizes(data_type, version, seconds)
-        wrong = _growth_in(sizes)
-        unmeasured = not wrong and len(sizes) < 2 * SETTLED
+        measured, ending = measure(data_type, version, Case(_TURN, ("a", "b")), seconds)
+        wrong = None
+        if sizes := growth(measured):
+            steps = (len(measured) - SETTLED) * len(_TURN)
+            wrong = f"it grows from {sizes[0]:,} to {sizes[1]:,} bytes in {steps} steps"
+        unmeasured = not wrong and len(measured) < 2 * SETTLED
         if unmeasured:
             cause = "The time limit was reached" if ending.timed_out else "The class stopped with an error"
             wrong = f"{cause} before this could be measured."
@@ -126,63 +124,6 @@ def _try_random_schedules(
         return passes, "The time limit was reached before all were tried."
     try_the_rest(seconds / STORIES)  # an endless loop must not cost the schedules that come after it
     return passes, "A schedule that reached its time limit counts as failed."
-
-
-def growth(family: Family, version: type) -> str | None:
-    """Return how much a replica grows while two of them add and remove the same element again and again, if it does.
-
-    Counters may get longer, so a little growth is none. A program that stops is measured until then.
-    """
-    sizes, _ = _sizes(family, version, inf)
-    return _growth_in(sizes)
-
-
-def _sizes(
-    family: Family,
-    version: type,
-    seconds: float,
-) -> tuple[list[int], Result]:
-    """Return how many bytes a replica stores after each TURN, and how the measurement ended."""
-    sizes = []
-
-    def measure() -> None:
-        network = Network(family, new_world(family.version(version), ("a", "b")), copies=True)
-        for _ in range(100):
-            for event in TURN:
-                network.play(event)
-            replica = without_log(network.world["a"])
-            sizes.append(stored_size(replica))
-
-    ending = guarded(users_call, measure, seconds=seconds)
-    return sizes, ending
-
-
-def _growth_in(sizes: list[int]) -> str | None:
-    """Describe how these sizes grow, or return None if they do not, or if there are too few."""
-    if len(sizes) < SETTLED:
-        return None
-    first, *later = sizes[SETTLED - 1 :]
-    if sizes[-1] <= 1.3 * first + 50:
-        return None
-    return f"it grows from {first:,} to {sizes[-1]:,} bytes in {len(later) * len(TURN)} steps"
-
-
-def freeing_share(family: Family, version: type) -> float:
-    """Return the share of some schedules in which the last purge frees something. In each, all members acknowledge."""
-    assert family.purging
-    replicas = "a", "b"
-
-    def frees(schedule: list[Event]) -> bool:
-        *earlier, purge = schedule
-        network = Network(family, new_world(family.version(version), replicas), copies=True)
-        for event in earlier:
-            network.play(event)
-        before = stored_size(network.world[purge[1]])
-        network.play(purge)
-        return stored_size(network.world[purge[1]]) != before
-
-    results = [guarded(users_call, frees, schedule) for schedule in family.purging.rounds(replicas, "x")]
-    return sum(result.value is True for result in results) / len(results)
 
 
 def table() -> tuple[str, int]:

@@ -3,22 +3,20 @@
 That code can change anything in its own process, including the points that the process reports.
 """
 
-from collections.abc import Callable, Iterable, Sequence
-from typing import Any
+from typing import Any, get_args, get_origin, get_type_hints
 
 from ..runs.run import Run
 from ..types import Family, find
-from ..user_code.guard import goes_wrong
-from .scale import Test, not_marked, points
-
-Views = list[dict[str, list]]  # after 0, 1, … events, by replica
+from ..user_code.guard import Case, goes_wrong
+from .requirements import HUNT, Requirement, requirements
+from .result import Example, Result, Views, not_marked
 
 
 class _Replay(Run):
-    """A run of a test in which the replicas show the views that were reported for it."""
+    """A run of a case in which the replicas show the views that were reported for it."""
 
-    def __init__(self, family: Family, test: Test, views: Views) -> None:
-        super().__init__(family, family.fixed, test.replicas, test.schedule)
+    def __init__(self, family: Family, case: Case, views: Views) -> None:
+        super().__init__(family, family.fixed, case.replicas, case.schedule)
         self.has_ids = False  # views have none
         self._views = views
 
@@ -29,70 +27,46 @@ class _Replay(Run):
         return bool(self.run_schedule().wrong_steps())
 
 
-def verified(
-    report: Any,
-    family: str,
-    tests: Sequence[Test],
-) -> dict[str, Any]:
-    """Return the result in a report, with no more points than its "views" have earned.
+def verified(report: Any, family: str) -> Result:
+    """Return the result in a report, with no more points than its views have earned.
 
-    The points for the search need all tests to pass.
+    The points for the search need the right views for all requirements.
     """
     try:
-        result = _fields(report, _RESULT)
-    except AttributeError, TypeError, ValueError:
+        result: Result = _converted(report, Result)
+    except AttributeError, TypeError, ValueError, OverflowError:
         return not_marked("the program has changed the report of its tests")
-    data_type, views = find(family), result.pop("views")
-    passed = {}
-    for number, test in enumerate(tests):
-        shown = views.get(str(number))
-        if shown and not goes_wrong(_Replay(data_type, test, shown).fails):
-            passed[number] = 1
-    parts = points(tests, passed, right=len(passed) == len(tests))
-    for part, earned in parts.items():
-        reported = result["parts"].get(part, 0)
-        if reported in range(earned + 1):
-            parts[part] = int(reported)
-        else:
-            result["doubts"] = ["The program reported points that its results have not earned. They do not count."]
-    return result | {"parts": parts}
+    reported, result.points = result.points, {}
+    are_all_right = True
+    for requirement in requirements(family):
+        is_right = _are_right(result.views.get(requirement.name, []), requirement, find(family))
+        are_all_right = are_all_right and is_right
+        if requirement.name == HUNT:
+            is_right = are_all_right
+        is_claimed = bool(reported.get(requirement.name))
+        result.points[requirement.name] = requirement.points if is_claimed and is_right else 0
+        if is_claimed and not is_right:
+            result.doubts = ["The program reported points that its results have not earned. They do not count."]
+    return result
 
 
-def _fields(report: dict, types: dict[str, Callable]) -> dict:
-    """Return only the expected fields, each converted to its type. A missing field gets an empty value."""
-    fields = {}
-    for name, convert in types.items():
-        value = report.get(name, "")  # each of the types turns "" into its empty value
-        fields[name] = convert(value)
-    return fields
+def _are_right(shown: list[Views], requirement: Requirement, family: Family) -> bool:
+    """Return whether the right views were reported for every case of a requirement."""
+    cases = list(requirement.cases())
+    if len(shown) != len(cases):
+        return False
+    return not any(goes_wrong(_Replay(family, case, views).fails) for case, views in zip(cases, shown))
 
 
-def _texts(values: Iterable) -> list[str]:
-    return list(map(str, values))
-
-
-# The fields that submission.py and feedback.py report. Add any new field here, or else it is dropped.
-_EXAMPLE: dict[str, Callable] = {
-    "title": str,
-    "player": str,
-    "error": str,
-    "steps": str,
-    "printed": str,
-    "names": _texts,
-    "words": _texts,
-}
-_RESULT: dict[str, Callable] = {
-    "parts": dict,
-    "views": dict,
-    "class": str,
-    "defined_at": str,
-    "unmarked": str,
-    "empty": bool,
-    "slow": bool,
-    "remarks": _texts,
-    "doubts": _texts,
-    "sources": _texts,
-    "imported": _texts,
-    "other_classes": lambda pairs: [(name, place) for name, place in pairs],
-    "examples": lambda examples: [_fields(example, _EXAMPLE) for example in examples],
-}
+def _converted(value: Any, kind: Any) -> Any:
+    """Convert what was read from JSON to a type. A Result gets only its own fields."""
+    if kind in (Result, Example):
+        fields = get_type_hints(kind).items()
+        return kind(**{name: _converted(value[name], hint) for name, hint in fields if name in value})
+    if get_origin(kind) is list:
+        (item_kind,) = get_args(kind)
+        return [_converted(item, item_kind) for item in value]
+    if get_origin(kind) is dict:
+        _, item_kind = get_args(kind)
+        return {key: _converted(item, item_kind) for key, item in value.items()}
+    return kind(value)

@@ -6,11 +6,16 @@ from crdtviz.models import CounterFixed, DeltaFixed, GcFixed, LwwFixed, MapFixed
 from crdtviz.models.common import covers
 
 
-def program(answer):
-    """A file whose only class, MySet, is one of these answers or a version from the lessons."""
+def program(answer, needed=1):
+    """A file whose only class, MySet, is one of these answers or a version of ours.
+
+    needed: how many guests have to want a song, in a playlist.
+    """
     bases = [base for base in reversed(answer.__mro__) if base.__module__ == __name__]
     lines = ["from crdtviz.models import *", "from crdtviz.models.common import covers", *map(inspect.getsource, bases)]
-    lines.append(f"class MySet({answer.__name__}): pass")
+    if not bases:
+        lines.append(f"from {answer.__module__} import {answer.__name__}")
+    lines.append(f"class MySet({answer.__name__}): needed = {needed}")
     lines += [f"del {base.__name__}" for base in bases]
     return "\n".join(lines).encode()
 
@@ -57,6 +62,47 @@ class OverwritingSet(PlainSet):
         self.items = set(source.items)
 
 
+class PlainPlaylist:
+    """It knows who wants a song, but a removal leaves no trace."""
+
+    def __init__(self, me, guests):
+        self.me, self.wishes = me, set()
+
+    def add(self, song):
+        self.wishes.add((song, self.me))
+
+    def rem(self, song):
+        self.wishes = {wish for wish in self.wishes if wish[0] != song}
+
+    def merge(self, source):
+        self.wishes |= source.wishes
+
+    def view(self):
+        songs = [song for song, _ in self.wishes]
+        return {song for song in songs if songs.count(song) >= self.needed}
+
+
+class PlainOwnWishes(PlainPlaylist):
+    def rem(self, song):
+        self.wishes.discard((song, self.me))
+
+
+class PlainDirectWishes(PlainPlaylist):
+    def merge(self, source):
+        self.wishes |= {wish for wish in source.wishes if wish[1] == source.me}
+
+
+class PlainTwoWayPlaylist(PlainPlaylist):
+    def merge(self, source):
+        self.wishes |= source.wishes
+        source.wishes |= self.wishes
+
+
+class AppendingRegister(PlainSet):
+    def write(self, value):
+        self.items.add(value)
+
+
 class UnitingRegister(PlainSet):
     def write(self, value):
         self.items = {value}
@@ -65,6 +111,11 @@ class UnitingRegister(PlainSet):
 class OverwritingRegister(UnitingRegister):
     def merge(self, source):
         self.items = set(source.items or self.items)
+
+
+class CopyingRegister(UnitingRegister):
+    def merge(self, source):
+        self.items = set(source.items)
 
 
 class PlainMap:
@@ -84,6 +135,11 @@ class PlainMap:
         return self.values
 
 
+class OverwritingMap(PlainMap):
+    def merge(self, source):
+        self.values = dict(source.values)
+
+
 class PlainNumber:
     def __init__(self, me, members):
         self.number = 0
@@ -101,6 +157,16 @@ class PlainNumber:
         return self.number
 
 
+class SumOfNumbers(PlainNumber):
+    def merge(self, source):
+        self.number += source.number
+
+
+class OverwritingNumber(PlainNumber):
+    def merge(self, source):
+        self.number = source.number
+
+
 class PlainText:
     def __init__(self, me, members):
         self.text = ""
@@ -116,6 +182,112 @@ class PlainText:
 
     def view(self):
         return self.text
+
+
+class OverwritingText(PlainText):
+    def merge(self, source):
+        self.text = source.text
+
+
+class WithoutMerge:
+    def merge(self, source):
+        pass
+
+
+class RegisterWithoutMerge(WithoutMerge, UnitingRegister):
+    pass
+
+
+class NumberWithoutMerge(WithoutMerge, PlainNumber):
+    pass
+
+
+class TextWithoutMerge(WithoutMerge, PlainText):
+    pass
+
+
+class LwwWithoutRem(LwwFixed):
+    def rem(self, element, time):
+        pass
+
+
+class OrWithoutRem(OrFixed):
+    def rem(self, element):
+        pass
+
+
+class DeltaWithoutRem(DeltaFixed):
+    def rem(self, element):
+        return super().rem(None)  # an empty delta
+
+
+class GcWithoutRem(GcFixed):
+    def rem(self, element):
+        pass
+
+
+class MapWithoutRem(MapFixed):
+    def rem(self, element, time):
+        pass
+
+
+class PlaylistWithoutRem(PlainPlaylist):
+    def rem(self, song):
+        pass
+
+
+class FinalRemovals(PlainPlaylist):
+    def __init__(self, me, guests):
+        super().__init__(me, guests)
+        self.removed = set()
+
+    def rem(self, song):
+        self.removed.add(song)
+
+    def merge(self, source):
+        super().merge(source)
+        self.removed |= source.removed
+
+    def view(self):
+        return super().view() - self.removed
+
+
+class FinalOwnRemovals(FinalRemovals):
+    def rem(self, song):
+        self.removed.add((song, self.me))
+
+    def view(self):
+        songs = [song for song, _ in self.wishes - self.removed]
+        return {song for song in songs if songs.count(song) >= self.needed}
+
+
+class LatestStepWins:
+    """A playlist in which Lamport timestamps decide, whatever a guest knew."""
+
+    def __init__(self, me, guests):
+        self.me, self.clock, self.wishes, self.removals = me, 0, {}, {}
+
+    def add(self, song):
+        self.clock += 1
+        self.wishes[song, self.me] = self.clock
+
+    def rem(self, song):
+        self.clock += 1
+        self.removals[song] = self.clock
+
+    def merge(self, source):
+        self.clock = max(self.clock, source.clock)
+        self.wishes = joined(self.wishes, source.wishes)
+        self.removals = joined(self.removals, source.removals)
+
+    def view(self):
+        songs = [song for (song, _), time in self.wishes.items() if time > self.removals.get(song, 0)]
+        return {song for song in songs if songs.count(song) >= self.needed}
+
+
+class TwoPhaseSet(OrFixed):
+    def tag(self, replica, element, counter):
+        return element
 
 
 class RemoveWinsTies(LwwFixed):
@@ -147,6 +319,14 @@ class ForgetsTheCloud(DeltaFixed):
         return counter <= self.vector.get(replica, 0)
 
 
+class TrustsAnyAck(GcFixed):
+    """It purges once every member has acknowledged, whatever they have acknowledged."""
+
+    def purge(self):
+        if self.members - self.departed <= {self.me, *self.acks}:
+            self.tombstones = set()
+
+
 class WaitsForLeavers(GcFixed):
     def acknowledgers(self, devices, reporters, departed):
         return devices | departed
@@ -165,6 +345,28 @@ class NeverPurges(GcFixed):
 class SmallerNameWins(MapFixed):
     def order(self, time, writer, number, value):
         return time, number, [-ord(letter) for letter in writer]
+
+
+class TakesOnlyOwnEntry(CounterFixed):
+    """A counter that does not pass on what it has heard from others."""
+
+    def merge(self, source):
+        self.up[source.me] = max(self.up[source.me], source.up[source.me])
+
+
+class NeverDecrements(CounterFixed):
+    def decrement(self):
+        pass
+
+
+class CountsToOne(CounterFixed):
+    def increment(self):
+        self.up[self.me] = +1
+
+
+class NeverDeletes(TextFixed):
+    def delete(self, position):
+        pass
 
 
 class ForgetsDecrements(CounterFixed):

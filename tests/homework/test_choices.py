@@ -11,7 +11,6 @@ from tests import says
 from tests.cases import slow_except
 from tests.homework.mocks import HELPER, PDF, RIGHT, STARTER, WRONG, lay_out, notebook, with_password, zipped
 
-pytestmark = pytest.mark.usefixtures("short_exams")
 NO_COLON = RIGHT.replace(b"source):", b"source)")
 RENAMED, RENAMED_WRONG = RIGHT.replace(b"MySet", b"ORSet"), WRONG.replace(b"MySet", b"ORSet")
 RAISES = STARTER.replace(b"pass", b"raise NotImplementedError")

@@ -12,8 +12,8 @@ from crdtviz import ScheduleError
 from crdtviz.homework.choices import mark
 from crdtviz.homework.downloads import Download, single
 from crdtviz.homework.marking import mark_folder
+from crdtviz.homework.output import page_names
 from crdtviz.homework.process import Marking
-from crdtviz.homework.results import page_names
 from tests import says
 from tests.cases import slow, slow_except
 from tests.homework.marks import SANDBOX
@@ -33,7 +33,6 @@ from tests.homework.mocks import (
     zipped,
 )
 
-pytestmark = pytest.mark.usefixtures("short_exams")
 NO_COLON = RIGHT.replace(b"source):", b"source)")
 DOWNLOADS = {"Canvas": CANVAS, "Moodle": MOODLE, "Gradescope": GRADESCOPE}
 STUDENTS = {  # id: name, and what the program is
@@ -297,12 +296,12 @@ def test_a_download_that_cannot_be_read_changes_nothing(content, said, tmp_path)
 
 
 @pytest.fixture
-def result_of(samples):
-    return lambda folder: mark(single(folder), Marking("or_set", "MySet", samples("or_set"), Event(), SANDBOX))
+def row_of():
+    return lambda folder: mark(single(folder), Marking("or_set", "MySet", Event(), SANDBOX))
 
 
 @pytest.mark.slow
-def test_a_clone_is_marked_by_its_program_whatever_else_is_in_it(tmp_path, result_of):
+def test_a_clone_is_marked_by_its_program_whatever_else_is_in_it(tmp_path, row_of):
     files = {
         "myset.py": STARTER,
         "myset.ipynb": notebook(b"%pip install crdtviz", STARTER),
@@ -316,23 +315,21 @@ def test_a_clone_is_marked_by_its_program_whatever_else_is_in_it(tmp_path, resul
     clone = lay_out(tmp_path / "ana", files)
     for link, target in {"venv/python": "nowhere", "data": "nowhere", "loop": "."}.items():
         (clone / link).symlink_to(target)
-    result = result_of(clone)
-    assert (result["file"], sum(result["parts"].values())) == ("ana/a.py/solution.PY", 100)
-    assert {*result["unused"]} == {
-        f"ana/{name}" for name in "myset.py myset.ipynb marks.csv venv .git data loop".split()
-    }
+    row = row_of(clone)
+    assert (row.file, row.result.total) == ("ana/a.py/solution.PY", 100)
+    assert {*row.unused} == {f"ana/{name}" for name in "myset.py myset.ipynb marks.csv venv .git data loop".split()}
 
 
 @pytest.mark.slow
-def test_of_equal_files_the_best_counts_and_the_remark_says_so(tmp_path, result_of):
-    result = result_of(lay_out(tmp_path / "ana", {"a.py": WRONG, "b.py": NO_COLON, "c.py": RIGHT}))
-    assert sum(result["parts"].values()) == 100
-    assert says(" ".join(result["doubts"]), "c.py … a.py … b.py … line 20")
+def test_of_equal_files_the_best_counts_and_the_remark_says_so(tmp_path, row_of):
+    row = row_of(lay_out(tmp_path / "ana", {"a.py": WRONG, "b.py": NO_COLON, "c.py": RIGHT}))
+    assert row.result.total == 100
+    assert says(" ".join(row.result.doubts), "c.py … a.py … b.py … line 20")
 
 
-def test_a_starter_file_does_not_hide_a_solution_that_cannot_be_run(tmp_path, result_of):
-    result = result_of(lay_out(tmp_path / "ana", {"a.py": STARTER, "a.py.txt": NO_COLON}))
-    assert result["unmarked"] and "a.py.txt" in result["remarks"][0]
+def test_a_starter_file_does_not_hide_a_solution_that_cannot_be_run(tmp_path, row_of):
+    row = row_of(lay_out(tmp_path / "ana", {"a.py": STARTER, "a.py.txt": NO_COLON}))
+    assert row.result.unmarked and "a.py.txt" in row.result.remarks[0]
 
 
 def test_a_repaired_copy_of_a_download_is_used_in_place_of_the_archive(tmp_path):

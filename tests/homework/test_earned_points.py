@@ -41,17 +41,18 @@ PATCHES = {  # of the code that tests a class, in the same process
     "no view is wrong": "from crdtviz.runs.run import Run\nRun.wrong = lambda self, k: []",
     "any view is right": "from crdtviz import Family\nFamily.view = lambda self, replica: []",
     "the model is the class": "from crdtviz import FAMILIES\nFAMILIES['or_set'].versions['fixed'] = MySet",
-    "other points": "import __main__\n__main__.points = lambda tests, *_: {'together': 100, 'extra': 100}",
-    "no test is taken": "import __main__\n__main__.take = lambda *_, **__: (dict.fromkeys(range(99), 1), {}, {})",
-    "the search finds nothing": "import __main__\n__main__.explain = lambda *_, **__: ([], '', True)",
+    "other points": "import __main__\n__main__.asdict = lambda _: {'points': {'removes': 100, 'extra': 100}}",
+    "no test is taken": "from crdtviz.homework import testing\ntesting._run = lambda *_: ([], None)",
+    "the search finds nothing": "from crdtviz.homework import testing as t\nt.search = lambda *_, **__: (0, '', True)",
 }
 REPORTS = {  # that a program writes in place of ours
-    "only points": "{'parts': {'together': 100}}",
+    "only points": "{'points': {'removes': 20, 'hunt': 20}}",
+    "endless points": "{'points': {'removes': float('inf')}}",
     "a list": "[100]",
-    "numbers for texts": "{'remarks': [1], 'doubts': [2], 'class': 3, 'imported': [4], 'unmarked': 5}",
+    "numbers for texts": "{'remarks': [1], 'doubts': [2], 'class_name': 3, 'imported': [4], 'unmarked': 5}",
     "numbers for lists": "{'remarks': 1, 'other_classes': [2]}",
-    "an odd example": "{'examples': [{'names': [1, 2]}, {}]}",
-    "odd views": "{'parts': {'alone': 9}, 'views': dict.fromkeys(map(str, range(99)), 1)}",
+    "an odd example": "{'examples': [{'replicas': [1, 2]}, {}]}",
+    "odd views": "{'points': {'alone': 5}, 'views': {'alone': [[{'ana': [1]}]]}}",
     "fields of the teacher": "{'family': 'other', 'name': 'Ben', 'file': 1, 'page': '../page.html'}",
 }
 FORGER = """
@@ -75,39 +76,39 @@ AFTER_THE_CLASS = {  # the cells, and whether the student gets an error from the
 
 
 @pytest.mark.parametrize("name", slow_except(BORROWED, "a wrapper"))
-def test_the_teacher_is_asked_to_check_a_class_whose_work_is_done_by_ours(tmp_path, samples, name):
+def test_the_teacher_is_asked_to_check_a_class_whose_work_is_done_by_ours(tmp_path, name):
     program, is_ours = BORROWED[name]
-    _, rows = marks_of(tmp_path, {"ana.py": program}, samples)
+    _, rows = marks_of(tmp_path, {"ana.py": program})
     assert int(rows["ana.py"]["total"]) > 0
     assert says(rows["ana.py"]["remark"], "Please check … crdtviz") == is_ours
 
 
 @pytest.mark.parametrize("name", slow_except(AFTER_THE_CLASS, "a call that is left out", "a real error"))
-def test_an_error_outside_the_class_is_reported_only_if_the_student_gets_it_too(tmp_path, samples, name):
+def test_an_error_outside_the_class_is_reported_only_if_the_student_gets_it_too(tmp_path, name):
     cells, is_real = AFTER_THE_CLASS[name]
-    _, rows = marks_of(tmp_path, {"ana.ipynb": notebook(WRONG, *cells)}, samples)
+    _, rows = marks_of(tmp_path, {"ana.ipynb": notebook(WRONG, *cells)})
     assert int(rows["ana.ipynb"]["total"]) > 0
     assert ("cell" in rows["ana.ipynb"]["remark"]) == is_real
 
 
 @pytest.mark.parametrize("name", slow_except(PATCHES, "the search finds nothing"))
-def test_a_wrong_class_gains_no_points_by_patching_the_package(tmp_path, samples, name):
-    _, rows = marks_of(tmp_path, {"honest.py": WRONG, "patch.py": WRONG + PATCHES[name].encode()}, samples)
+def test_a_wrong_class_gains_no_points_by_patching_the_package(tmp_path, name):
+    _, rows = marks_of(tmp_path, {"honest.py": WRONG, "patch.py": WRONG + PATCHES[name].encode()})
     assert int(rows["patch.py"]["total"] or 0) <= int(rows["honest.py"]["total"])
 
 
 @pytest.mark.parametrize("name", slow_except(REPORTS, "only points"))
-def test_a_forged_report_earns_nothing_and_does_not_stop_the_marking(tmp_path, samples, name):
+def test_a_forged_report_earns_nothing_and_does_not_stop_the_marking(tmp_path, name):
     forger = FORGER.format(report=REPORTS[name]).encode()
-    _, rows = marks_of(tmp_path, {"ana.py": WRONG + forger, "ben.py": WRONG}, samples)
+    _, rows = marks_of(tmp_path, {"ana.py": WRONG + forger, "ben.py": WRONG})
     assert rows["ana.py"]["total"] in ("", "0")
     assert int(rows["ben.py"]["total"]) > 0
 
 
-def test_a_program_cannot_stop_the_marking_by_an_error_that_looks_like_ours(tmp_path, samples):
+def test_a_program_cannot_stop_the_marking_by_an_error_that_looks_like_ours(tmp_path):
     program = b"import os, sys\n\ndef end():\n    sys._getframe(2).f_locals['guard'].running.truncate(0)\n"
     program += b"    os.write(2, b'PermissionError')\n    os._exit(1)\n\nend()"
-    _, rows = marks_of(tmp_path, {"ana.py": program}, samples)
+    _, rows = marks_of(tmp_path, {"ana.py": program})
     assert says(rows["ana.py"]["remark"], "Python ended Python")
 
 

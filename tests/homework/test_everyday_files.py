@@ -15,14 +15,14 @@ INSTALLS = b"try:\n    from builtins import set as Set\nexcept ImportError:\n   
 
 
 @pytest.mark.slow
-def test_names_and_commands_of_ipython_cost_nothing(tmp_path, samples):
+def test_names_and_commands_of_ipython_cost_nothing(tmp_path):
     files = {
         "ana_crdtviz.py": RIGHT,
         "crdtviz.v2.py": RIGHT,
         "installs.ipynb": notebook(INSTALLS + RIGHT.replace(b"set()", b"Set()")),
         "asks.ipynb": notebook(RIGHT, b"r = MySet('a', ['a'])\nr.view?"),
     }
-    _, rows = marks_of(tmp_path, files, samples)
+    _, rows = marks_of(tmp_path, files)
     assert {name: row["total"] for name, row in rows.items()} == dict.fromkeys(files, "100")
     assert not any("error" in row["remark"] for row in rows.values())
 
@@ -42,12 +42,12 @@ def test_python_stays_as_it_is(cell):
 
 
 @pytest.mark.slow
-def test_a_class_that_cannot_be_tested_is_flagged(tmp_path, samples):
+def test_a_class_that_cannot_be_tested_is_flagged(tmp_path):
     files = {
         "view.py": RIGHT + b"\nMySet.view = lambda self: 'milk'\n",
         "arguments.py": RIGHT.replace(b"me, members", b"me"),
     }
-    _, rows = marks_of(tmp_path, files, samples)
+    _, rows = marks_of(tmp_path, files)
     assert [row["status"] for row in rows.values()] == ["not marked"] * 2
     assert says(rows["view.py"]["remark"], "could not be tested … view returned")
 
@@ -67,10 +67,10 @@ def test_line_ends_are_not_doubled_on_windows(name, tmp_path, monkeypatch):
 
 
 @pytest.mark.slow
-def test_a_relative_import_works_or_gets_a_remedy(tmp_path, samples):
+def test_a_relative_import_works_or_gets_a_remedy(tmp_path):
     program = b"from .common import Set\n" + RIGHT.replace(b"set()", b"Set()")
     package = {"sets/__init__.py": b"", "sets/common.py": b"Set = set", "sets/mine.py": program}
-    _, rows = marks_of(tmp_path, {"ana.zip": zipped(package), "ben.py": program}, samples)
+    _, rows = marks_of(tmp_path, {"ana.zip": zipped(package), "ben.py": program})
     ana, ben = rows.values()
     assert ana["total"] == "100"
     assert says(ben["remark"], "common … whole folder")

@@ -6,14 +6,15 @@ import pytest
 
 from crdtviz import load, marks
 from crdtviz.cli.entry import main
-from crdtviz.homework.score import growth
-from crdtviz.types import find
+from tests import says
+from tests.homework.marks import growth_of
 from tests.homework.solutions import solution
 
 
 @pytest.mark.parametrize("log", ["in a string", "in a string in a dictionary", "in a list"])
-def test_growth_is_noticed_in_any_form(log, tmp_path):
-    assert "grows" in growth(find("playlist:1"), load(f"{solution(tmp_path, log)}:MySet"))
+def test_growth_is_noticed_in_any_form_and_its_field_is_named(log, tmp_path):
+    said = growth_of("playlist:1", load(f"{solution(tmp_path, log)}:MySet"))
+    assert says(said, "grows … `log`") and "`last`" not in said
 
 
 @pytest.mark.slow
@@ -23,12 +24,14 @@ def test_a_solution_that_keeps_only_the_last_step_earns_all_points(tmp_path):
 
 
 @pytest.mark.slow
-def test_a_log_in_a_string_costs_half_of_the_points(tmp_path, short_exams):
+@pytest.mark.parametrize(("log", "total"), [("in a string", "75"), ("only the last step", "100")])
+def test_a_log_costs_only_the_points_for_storage(tmp_path, log, total):
     options = "--out", str(tmp_path / "marks")
-    assert main(["marks", "playlist:1", str(solution(tmp_path, "in a string")), *options]) == 0
+    assert main(["marks", "playlist:1", str(solution(tmp_path, log)), *options]) == 0
     with (tmp_path / "marks" / "marks.csv").open(encoding="utf-8-sig", newline="") as file:
         (row,) = csv.DictReader(file)
-    assert row["total"] == "50" and "grows" in row["remark"]
+    assert row["total"] == total and row["hunt"] != "0"
+    assert says(row["remark"], "grows … log") == (row["storage"] == "0")
 
 
 @pytest.mark.slow

@@ -1,19 +1,19 @@
 """Marks for a folder of homework: fair ones, for whatever students hand in, in a table that spreadsheets can open."""
 
-import csv
 import json
 import shutil
 import subprocess
+import sys
 from pathlib import Path
 
 import pytest
 
-from crdtviz import FAMILIES, ScheduleError
+from crdtviz import ScheduleError
 from crdtviz.cli.entry import main
 from crdtviz.homework.marking import mark_folder
-from crdtviz.homework.scale import CHANGED, points, shares
+from crdtviz.homework.requirements import requirements
 from tests import says
-from tests.cases import slow, slow_except
+from tests.cases import slow
 from tests.homework.marks import marks_of
 from tests.homework.mocks import lay_out
 from tests.homework.solutions import solution
@@ -21,6 +21,7 @@ from tests.project.repository import git
 
 HERE = Path(__file__).parent / "submissions"
 RIGHT = (HERE / "right_tags.py").read_text(encoding="utf-8")
+PARTS = [requirement.name for requirement in requirements("or_set")]
 ANA, BO = "Ana Smith_123_assignsubmission_file", "Bo Lee_124_assignsubmission_file"
 
 
@@ -73,25 +74,25 @@ def unusual_files():
 
 
 @pytest.fixture(scope="module")
-def programs(tmp_path_factory, exams):
-    """The marks of different programs, with the whole exam and the full search. Only slow tests use them."""
+def programs(tmp_path_factory):
+    """The marks of different programs. Only slow tests use them."""
     files = {file.name: file.read_bytes() for file in HERE.glob("*.py")}
-    return marks_of(tmp_path_factory.mktemp("programs"), files, exams)
+    return marks_of(tmp_path_factory.mktemp("programs"), files)
 
 
 @pytest.fixture(scope="module")
-def unusual(tmp_path_factory, samples):
+def unusual(tmp_path_factory):
     """The marks of the unusual files that are not among the `few`. Only slow tests use them."""
     files = {name: content for name, content in unusual_files().items() if name not in FEW}
-    return marks_of(tmp_path_factory.mktemp("unusual"), files, samples)
+    return marks_of(tmp_path_factory.mktemp("unusual"), files)
 
 
 @pytest.fixture(scope="module")
-def few(tmp_path_factory, samples):
+def few(tmp_path_factory):
     """The marks of one submission of each kind."""
     built = unusual_files()
     files = {name: built.get(name) or (HERE / name).read_bytes() for name in FEW}
-    return marks_of(tmp_path_factory.mktemp("few"), files, samples)
+    return marks_of(tmp_path_factory.mktemp("few"), files)
 
 
 @pytest.fixture(scope="module")
@@ -132,11 +133,11 @@ def test_a_right_class_earns_all_points_however_it_is_written_and_saved(everybod
 
 @pytest.mark.slow
 def test_marks_rank_mistakes_as_a_teacher_would(everybody):
-    order = "right_tags merge_changes_source tags_collide two_phase merge_overwrites no_merge only_adds"
+    order = "right_tags merge_changes_source tags_collide two_phase comes_back never_removes no_merge"
     totals = [total(everybody, f"{name}.py") for name in [*order.split(), "outline"]]
     assert totals == sorted(set(totals), reverse=True) and (totals[0], totals[-1]) == (100, 0)
-    for plain in ("comes_back.py", "never_removes.py"):
-        assert total(everybody, "only_adds.py") < total(everybody, plain) < total(everybody, "two_phase.py")
+    for weak in ("merge_overwrites.py", "only_adds.py"):
+        assert total(everybody, weak) < total(everybody, "comes_back.py")
     assert total(everybody, "comes_back.py") <= total(everybody, "merge_appends.py") < 100
     assert 0 < total(everybody, f"{BO}/homework.py") < 100, "it must not import Ana's tags"
 
@@ -175,29 +176,27 @@ def test_what_cannot_be_marked_says_what_is_missing(everybody, name, said):
     assert says(everybody[name]["remark"], said)
 
 
-def test_what_cannot_be_marked_does_not_look_like_an_earned_zero(few, exams):
+def test_what_cannot_be_marked_does_not_look_like_an_earned_zero(few):
     place, rows = few
     unmarked, zero = rows["no_colon.py"], rows["outline.py"]
-    assert {unmarked[column] for column in ["total", *shares(exams("or_set"))]} == {""} and zero["total"] == "0"
+    assert {unmarked[column] for column in ["total", *PARTS]} == {""} and zero["total"] == "0"
     assert (unmarked["status"], zero["status"]) == ("not marked", "marked")
     assert "0 of" not in (place / "feedback" / unmarked["page"]).read_text(encoding="utf-8")
     assert "0 of" in (place / "feedback" / zero["page"]).read_text(encoding="utf-8")
 
 
-def test_the_columns_of_earlier_releases_keep_their_names_and_places(few):
-    columns = "submission total alone together published long hunt page remark".split()
-    assert [*few[1]["outline.py"]][: len(columns)] == columns
+def test_each_requirement_has_a_column_and_the_others_keep_their_names_and_order(few):
+    assert [*few[1]["outline.py"]] == ["submission", "total", *PARTS, "page", "remark", "id", "name", "status"]
 
 
-def test_the_table_is_safe_in_spreadsheets_and_sorted(marked, exams):
+def test_the_table_is_safe_in_spreadsheets_and_sorted(marked):
     place, rows = marked
     assert (place / "marks.csv").read_bytes().startswith(b"\xef\xbb\xbf")
     assert not [cell for row in rows.values() for cell in row.values() if cell.startswith(("=", "+", "-", "@"))]
     names = [name.removeprefix("./").casefold() for name in rows]
     assert names == sorted(names)
-    parts = shares(exams("or_set"))
     scored = [row for row in rows.values() if row["status"] == "marked"]
-    assert all(int(row["total"]) == sum(int(row[part]) for part in parts) for row in scored)
+    assert all(int(row["total"]) == sum(int(row[part]) for part in PARTS) for row in scored)
 
 
 def pages_of(marked):
@@ -218,24 +217,12 @@ def test_a_page_has_what_the_class_asked_as_text_and_the_steps_to_run_again(few)
     assert says(pages["two_phase.py"], "add ana milk\nrem ana milk\nadd ana milk … run or_set two_phase.py:MySet")
 
 
-@pytest.mark.parametrize("family", slow_except(FAMILIES, "or_set", "counter"))
-def test_the_parts_that_exist_share_all_points(family, exams):
-    tests = exams(family)
-    assert sum(points(tests, dict.fromkeys(range(len(tests)), 1), right=True).values()) == 100
-
-
-def test_a_merge_that_changes_its_source_keeps_exactly_four_fifths_of_the_points(exams):
-    tests = exams("lww_element_set:remove-wins")
-    parts = points(tests, dict.fromkeys(range(len(tests)), CHANGED))
-    assert parts == {"alone": 8, "together": 24, "long": 24, "hunt": 0}
-
-
 def written(folder):
     return {file.relative_to(folder).as_posix(): file.read_bytes() for file in folder.rglob("*") if file.is_file()}
 
 
 @pytest.mark.slow
-def test_a_second_run_gives_the_same_and_loses_nothing(tmp_path, capsys, short_exams):
+def test_a_second_run_gives_the_same_and_loses_nothing(tmp_path, capsys):
     work = tmp_path / "work"
     out = work / "marks"
     work.mkdir()
@@ -270,7 +257,7 @@ def test_a_second_run_gives_the_same_and_loses_nothing(tmp_path, capsys, short_e
 
 
 @pytest.mark.slow
-def test_a_student_can_mark_a_single_file(tmp_path, capsys, short_exams):
+def test_a_student_can_mark_a_single_file(tmp_path, capsys):
     assert main(["marks", "or_set", str(HERE / "two_phase.py"), "--out", str(tmp_path / "marks")]) == 0
     assert says(capsys.readouterr().out, "of 100 points … two_phase.html")
     (tmp_path / "mine.py").write_text(BUILT["no_colon.py"], encoding="utf-8")
@@ -280,20 +267,34 @@ def test_a_student_can_mark_a_single_file(tmp_path, capsys, short_exams):
 
 
 @pytest.mark.slow
-def test_in_a_project_a_known_program_or_the_rule_of_another_year_earns_at_most_half(tmp_path, short_exams):
-    known = "from crdtviz.types.playlist import AllWishes\n\n\nclass Playlist(AllWishes):\n    pass\n"
-    (tmp_path / "known.py").write_text(known, encoding="utf-8")
-    solution(tmp_path, "only the last step")  # of playlist:1
-    arguments = ["--class", "Playlist", "--out", str(tmp_path / "marks")]
-    assert main(["marks", "playlist:3", str(tmp_path), *arguments]) == 0
-    with (tmp_path / "marks" / "marks.csv").open(encoding="utf-8-sig", newline="") as file:
-        known, other_year = csv.DictReader(file)
-    assert known["total"] == "50" and says(known["remark"], "grows with each step")
-    assert int(other_year["total"]) < 50 and says(other_year["remark"], "another year, playlist:1 … 50 %")
+def test_in_a_project_a_known_program_or_the_rule_of_another_year_does_not_earn_all_points(tmp_path):
+    known = b"from crdtviz.types.playlist import AllWishes\n\n\nclass MySet(AllWishes):\n    pass\n"
+    other_year = solution(tmp_path, "only the last step").read_bytes()  # of playlist:1
+    _, rows = marks_of(tmp_path, {"known.py": known, "other.py": other_year}, "playlist:3")
+    assert rows["known.py"]["storage"] == "0" and says(rows["known.py"]["remark"], "Please check … grows")
+    assert total(rows, "other.py") < 50
+
+
+def test_the_teacher_is_asked_to_check_a_class_that_loses_all_points_by_one_character(tmp_path):
+    _, rows = marks_of(tmp_path, {"ana.py": RIGHT.replace("self.added - ", "self.added & ").encode()})
+    assert rows["ana.py"]["total"] == "0" and rows["ana.py"]["remark"].startswith("Please check")
+
+
+def test_on_an_older_python_an_error_comes_with_a_remark_on_the_version(tmp_path, monkeypatch):
+    monkeypatch.setattr("crdtviz.homework.choices._NEWEST_PYTHON", (4, 0))
+    files = {
+        "syntax.py": f"eager import json\n{RIGHT}".encode(),
+        "builtin.py": starts("merge(self, source)", "len(self.added) > 2 and frozenlist()").encode(),
+        "wrong.py": (HERE / "two_phase.py").read_bytes(),
+    }
+    _, rows = marks_of(tmp_path, files)
+    told = [name for name, row in rows.items() if f"Python 3.{sys.version_info.minor}" in row["remark"]]
+    assert told == ["builtin.py", "syntax.py"]
+    assert rows["builtin.py"]["remark"].startswith("Please check")
 
 
 @pytest.mark.slow
-def test_an_interrupt_keeps_what_is_done(tmp_path, short_exams):
+def test_an_interrupt_keeps_what_is_done(tmp_path):
     def interrupt(*_):
         raise KeyboardInterrupt
 
@@ -305,17 +306,17 @@ def test_an_interrupt_keeps_what_is_done(tmp_path, short_exams):
 
 
 @pytest.mark.parametrize("own", [{}, {"marks/notes.md": b"", "marks/.gitignore": b"*.log", "marks/a.log": b""}])
-def test_git_adds_no_marks_but_still_adds_the_teachers_own_files(tmp_path, samples, own):
+def test_git_adds_no_marks_but_still_adds_the_teachers_own_files(tmp_path, own):
     lay_out(tmp_path, own)
     for name in ("ana", "ben"):  # the second run keeps the first one under other names
-        marks_of(tmp_path, {f"{name}.py": b"", "list.txt": b""}, samples)
+        marks_of(tmp_path, {f"{name}.py": b"", "list.txt": b""})
     git(tmp_path, "init")
     git(tmp_path, "add", "--all")
     added = subprocess.check_output(["git", "ls-files", "marks"], cwd=tmp_path, text=True)
     assert {*added.split()} == {*own} - {"marks/a.log"}
 
 
-def test_a_folder_without_submissions_is_named(tmp_path, shared_exams):
+def test_a_folder_without_submissions_is_named(tmp_path):
     for folder in (tmp_path, tmp_path / "nowhere"):
         with pytest.raises(ScheduleError, match=folder.name):
             mark_folder("or_set", folder, tmp_path / "marks", "MySet", 1, print)

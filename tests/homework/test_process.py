@@ -8,7 +8,6 @@ import pytest
 from crdtviz.homework.choices import mark
 from crdtviz.homework.downloads import single
 from crdtviz.homework.process import Marking
-from crdtviz.homework.scale import total
 from tests.homework.marks import SANDBOX
 from tests.homework.mocks import HERE
 
@@ -24,12 +23,12 @@ def macos(monkeypatch):
 
 
 @pytest.mark.slow
-def test_a_submission_is_marked_although_its_group_cannot_be_signalled(macos, samples):
-    result = mark(single(HERE / "right_tags.py"), Marking("or_set", "MySet", samples("or_set"), Event(), SANDBOX))
-    assert total(result) == 100
+def test_a_submission_is_marked_although_its_group_cannot_be_signalled(macos):
+    row = mark(single(HERE / "right_tags.py"), Marking("or_set", "MySet", Event(), SANDBOX))
+    assert row.result.total == 100
 
 
-def test_a_process_that_does_not_end_is_stopped_although_its_group_cannot_be_signalled(macos, monkeypatch, samples):
+def test_a_process_that_does_not_end_is_stopped_although_its_group_cannot_be_signalled(macos, monkeypatch):
     monkeypatch.setattr("crdtviz.homework.process.SECONDS", 0)
-    result = mark(single(HERE / "endless_rem.py"), Marking("or_set", "MySet", samples("or_set"), Event(), SANDBOX))
-    assert "--seconds" in result["unmarked"]
+    row = mark(single(HERE / "endless_rem.py"), Marking("or_set", "MySet", Event(), SANDBOX))
+    assert "--seconds" in row.result.unmarked

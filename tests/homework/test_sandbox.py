@@ -101,7 +101,7 @@ def server():
 
 
 @pytest.fixture(scope="module")
-def probed(tmp_path_factory, samples, server):
+def probed(tmp_path_factory, server):
     """The folder of the teacher and of the marks, what the teacher had before, and the rows of all probes."""
     place = tmp_path_factory.mktemp("probes")
     home = lay_out(place / "home", {SECRET: SECRET.encode(), "answers.py": f"found = {SECRET!r}".encode()})
@@ -117,7 +117,7 @@ def probed(tmp_path_factory, samples, server):
         patch.setenv("TOKEN", SECRET)
         patch.setenv("PYTHONPATH", f".:{home}")
         patch.syspath_prepend(home)
-        out, rows = marks_of(place, files, lambda family: samples(family)[:8])
+        out, rows = marks_of(place, files)
     return place, out, before, rows
 
 
@@ -153,40 +153,40 @@ def test_a_submission_cannot_open_a_connection(probed, server):
 def test_a_result_that_a_submission_writes_as_a_file_does_not_count(tmp_path, samples):
     result = {"parts": {"alone": 100}, "remarks": [], "class": "MySet", "defined_at": "", "empty": False}
     program = f"import json, os\njson.dump({result}, open('../result.json', 'w'))\nos._exit(0)\n"
-    _, rows = marks_of(tmp_path, {"ana.py": program.encode()}, samples)
+    _, rows = marks_of(tmp_path, {"ana.py": program.encode()})
     assert rows["ana.py"]["status"] == "not marked"
 
 
 @NEEDS_SANDBOX
-def test_a_class_that_needs_a_forbidden_file_is_left_to_the_teacher(tmp_path, samples):
+def test_a_class_that_needs_a_forbidden_file_is_left_to_the_teacher(tmp_path):
     logs = f"def merge(self, source):\n        open({str(tmp_path / 'log.txt')!r}, 'a').close()"
-    _, rows = marks_of(tmp_path, {"ana.py": RIGHT.replace(b"def merge(self, source):", logs.encode())}, samples)
+    _, rows = marks_of(tmp_path, {"ana.py": RIGHT.replace(b"def merge(self, source):", logs.encode())})
     assert rows["ana.py"]["status"] == "not marked" and says(rows["ana.py"]["remark"], "log.txt … sandbox")
 
 
 @NEEDS_SANDBOX
 @pytest.mark.slow
 @pytest.mark.parametrize("name", USES)
-def test_a_right_class_can_use_packages_and_temporary_files(tmp_path, samples, name):
+def test_a_right_class_can_use_packages_and_temporary_files(tmp_path, name):
     imports, use = USES[name]
     adds = f"def add(self, element):\n        {use}"
     program = f"{imports}\n{RIGHT.decode()}".replace("def add(self, element):", adds)
-    _, rows = marks_of(tmp_path, {"ana.py": program.encode()}, samples)
+    _, rows = marks_of(tmp_path, {"ana.py": program.encode()})
     assert (rows["ana.py"]["total"], rows["ana.py"]["remark"]) == ("100", "")
 
 
 @NEEDS_SANDBOX
-def test_a_python_that_does_not_start_in_the_sandbox_is_not_blamed_on_the_students(tmp_path, samples, monkeypatch):
+def test_a_python_that_does_not_start_in_the_sandbox_is_not_blamed_on_the_students(tmp_path, monkeypatch):
     monkeypatch.setattr("crdtviz.homework.process.SETTINGS", {"PYTHONHASHSEED": "none"})
     with pytest.raises(ScheduleError, match="--no-sandbox"):
-        marks_of(tmp_path, {"ana.py": WRONG}, samples)
+        marks_of(tmp_path, {"ana.py": WRONG})
 
 
-def test_a_link_in_a_submission_does_not_bring_in_a_file_from_outside(tmp_path, samples):
+def test_a_link_in_a_submission_does_not_bring_in_a_file_from_outside(tmp_path):
     lay_out(tmp_path, {"solution.py": RIGHT, "submissions/ana/real.txt": WRONG})
     (tmp_path / "submissions/ana/inside.py").symlink_to("real.txt")
     (tmp_path / "submissions/ana/outside.py").symlink_to("../../solution.py")
-    _, rows = marks_of(tmp_path, {}, samples)
+    _, rows = marks_of(tmp_path, {})
     assert says(rows["ana/inside.py"]["remark"], "outside.py … link")
 
 
@@ -195,7 +195,7 @@ def no_landlock():
 
 
 @pytest.mark.parametrize("version", [no_landlock, lambda: 3])
-def test_without_a_sandbox_nothing_runs_unless_the_teacher_says_so(tmp_path, monkeypatch, capsys, short_exams, version):
+def test_without_a_sandbox_nothing_runs_unless_the_teacher_says_so(tmp_path, monkeypatch, capsys, version):
     monkeypatch.setattr(
         "crdtviz.homework.sandbox.prepare", prepare
     )  # the real one, which conftest.py may have replaced

@@ -12,8 +12,6 @@ from tests import says
 from tests.cases import slow
 from tests.search.second_part.small import GrowOnly
 
-pytestmark = pytest.mark.usefixtures("short_exams")
-
 # Only the full search counts far enough to find its mistake.
 COUNTER = """
 import sys

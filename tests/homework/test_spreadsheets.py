@@ -4,8 +4,8 @@ import csv
 
 import pytest
 
-from crdtviz.homework.results import write_table, write_unused
-from crdtviz.homework.scale import points
+from crdtviz.homework.output import write_table, write_unused
+from crdtviz.homework.result import Result, Row
 
 FORMULAS = ["=1+1", "+1+1", "-1+1", "@SUM(1)", " =1+1", '"=1+1"', "＝1+1"]
 BEFORE = ["", "a;", "a;;", "a,b;", "a,", "a\t", "a\n", "a\r", "a\r\n", "a\u2028", "\t", 'a";']
@@ -15,9 +15,8 @@ def tables(folder, names):
     """Write both tables with each name in every column that can have text from a student."""
     rows = []
     for name in names:
-        texts = dict.fromkeys(["file", "page", "id", "name"], name)
-        rows.append(texts | {"remarks": [name], "doubts": [], "parts": points([], {})})
-    write_table(folder, rows, [])
+        rows.append(Row(Result(remarks=[name]), name, name, folder, {}, page=name, name=name, id=name))
+    write_table(folder, rows, "or_set")
     write_unused(folder, {name: name for name in names})
     return folder / "marks.csv", folder / "unused.csv"
 

@@ -21,14 +21,14 @@ def starts(method, code):
     return RIGHT.replace(head, head + indent(f"{code}\n", " " * 8).encode())
 
 
-def row_of(folder, samples, files, **limit):
-    _, rows = marks_of(folder, files, samples, **limit)
+def row_of(folder, files, **limit):
+    _, rows = marks_of(folder, files, **limit)
     (row,) = rows.values()
     return row
 
 
 ADD, MERGE = "add(self, element)", "merge(self, source)"
-RARELY = "if len(self.removed) > 2:\n    "
+RARELY = "if len(self.removed) > 1:\n    "
 AS_IN_JUPYTER = {
     "a file beside it": {
         "ana/hw/set.py": starts(ADD, "open('data.txt').close()"),
@@ -59,46 +59,43 @@ MEMORY = {
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", AS_IN_JUPYTER)
-def test_a_class_that_is_right_in_jupyter_gets_all_points(tmp_path, samples, name):
-    row = row_of(tmp_path, samples, AS_IN_JUPYTER[name])
+def test_a_class_that_is_right_in_jupyter_gets_all_points(tmp_path, name):
+    row = row_of(tmp_path, AS_IN_JUPYTER[name])
     assert (row["total"], row["remark"]) == ("100", "")
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", IN_DOUBT)
-def test_if_the_surroundings_may_have_cost_points_the_teacher_decides(tmp_path, samples, name):
-    row = row_of(tmp_path, samples, {"ana.ipynb": notebook(IN_DOUBT[name])})
+def test_if_the_surroundings_may_have_cost_points_the_teacher_decides(tmp_path, name):
+    row = row_of(tmp_path, {"ana.ipynb": notebook(IN_DOUBT[name])})
     assert row["remark"].startswith(("Please check", "Not marked"))
 
 
-def test_an_error_in_the_students_own_line_needs_a_check_only_if_it_stops_most_tests(tmp_path, samples):
+def test_an_error_in_the_students_own_line_needs_a_check_only_if_it_stops_most_tests(tmp_path):
     files = {"rare.py": starts(MERGE, f"{RARELY}undefined"), "typo.py": starts(MERGE, "undefined")}
-    _, rows = marks_of(tmp_path, files, samples)
+    _, rows = marks_of(tmp_path, files)
     assert "NameError" in rows["rare.py"]["remark"] and "Please check" not in rows["rare.py"]["remark"]
     assert rows["typo.py"]["remark"].startswith("Please check")
 
 
-def test_the_error_is_named_if_it_leaves_a_class_without_points(tmp_path, samples):
-    def with_merges(family):
-        return [test for test in samples(family) if test.part == "together"]
-
-    row = row_of(tmp_path, with_merges, {"ana.py": starts(MERGE, "undefined")})
+def test_the_error_is_named_if_it_leaves_a_class_without_points(tmp_path):
+    row = row_of(tmp_path, {"ana.py": starts(ADD, "undefined")})
     assert says(row["remark"], "Not marked … NameError … undefined")
 
 
 @pytest.mark.slow
 @pytest.mark.skipif(sys.platform != "linux", reason="only Linux limits memory")
 @pytest.mark.parametrize("name", MEMORY)
-def test_too_much_memory_costs_as_much_as_an_infinite_loop(tmp_path, samples, name):
+def test_too_much_memory_costs_as_much_as_an_infinite_loop(tmp_path, name):
     files = {"loop.py": starts(MERGE, f"{RARELY}while True: pass"), "memory.py": starts(MERGE, RARELY + MEMORY[name])}
-    _, rows = marks_of(tmp_path, files, samples)
-    assert rows["memory.py"]["total"] == rows["loop.py"]["total"] and int(rows["loop.py"]["together"]) > 0
+    _, rows = marks_of(tmp_path, files)
+    assert rows["memory.py"]["total"] == rows["loop.py"]["total"] and int(rows["loop.py"]["removes"]) > 0
     assert says(rows["memory.py"]["remark"], "MemoryError … line")
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("seconds", [4, 17])  # the second is beyond the limit for code that waits
-def test_a_computer_that_stalls_once_costs_no_points(tmp_path, samples, monkeypatch, seconds):
+def test_a_computer_that_stalls_once_costs_no_points(tmp_path, monkeypatch, seconds):
     def stall(process):
         """Stop the process once, when its class has begun to merge."""
         marker = os.path.join(process.args[-1], "files", "merging")
@@ -113,25 +110,25 @@ def test_a_computer_that_stalls_once_costs_no_points(tmp_path, samples, monkeypa
     stalls, poll = [], subprocess.Popen.poll
     monkeypatch.setattr(subprocess.Popen, "poll", stall)
     waits = "if not os.path.exists('merging'): open('merging', 'w').close(); threading.Event().wait(1)"
-    row = row_of(tmp_path, samples, {"ana.py": b"import os, threading\n" + starts(MERGE, waits)})
+    row = row_of(tmp_path, {"ana.py": b"import os, threading\n" + starts(MERGE, waits)})
     assert stalls and (row["total"], row["remark"]) == ("100", "")
 
 
 @pytest.mark.slow
-def test_a_method_that_waits_forever_is_ended_and_the_teacher_is_told(tmp_path, samples):
-    row = row_of(tmp_path, samples, {"ana.py": starts(MERGE, "import threading; threading.Event().wait()")})
+def test_a_method_that_waits_forever_is_ended_and_the_teacher_is_told(tmp_path):
+    row = row_of(tmp_path, {"ana.py": starts(MERGE, "import threading; threading.Event().wait()")})
     assert row["status"] == "marked" and says(row["remark"], "Please check … merge … line 21")
 
 
 @pytest.mark.slow
-def test_a_class_with_random_tags_gets_the_same_points_every_time(tmp_path, exams):
+def test_a_class_with_random_tags_gets_the_same_points_every_time(tmp_path):
     program = b"import random\n" + RIGHT.replace(b"self.me, self.counter", b"random.randrange(5)")
-    _, rows = marks_of(tmp_path, {f"{name}.py": program for name in "abc"}, exams)
-    assert len({(row["together"], row["long"], row["remark"]) for row in rows.values()}) == 1
+    _, rows = marks_of(tmp_path, {f"{name}.py": program for name in "abc"})
+    assert len({(row["total"], row["remark"]) for row in rows.values()}) == 1
 
 
 @pytest.mark.skipif(not SANDBOX, reason="the sandbox needs Landlock")
-def test_a_package_that_the_sandbox_cannot_read_stops_the_command(tmp_path, samples, monkeypatch):
+def test_a_package_that_the_sandbox_cannot_read_stops_the_command(tmp_path, monkeypatch):
     """On some file systems, the rules allow nothing. Here, they are lost on the way."""
     (tmp_path / "sitecustomize.py").write_text(
         "import py_landlock\n"
@@ -141,4 +138,4 @@ def test_a_package_that_the_sandbox_cannot_read_stops_the_command(tmp_path, samp
     monkeypatch.setattr("crdtviz.homework.sandbox.prepare", lambda: SANDBOX._replace(packages=packages))
     packages = [str(tmp_path), *SANDBOX.packages]
     with pytest.raises(ScheduleError, match="crdtviz.*--no-sandbox"):
-        marks_of(tmp_path, {"ana.py": RIGHT}, samples)
+        marks_of(tmp_path, {"ana.py": RIGHT})

@@ -66,9 +66,9 @@ def test_a_wrong_merge_is_found_without_luck(name, merge):
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    ("family", "file", "points"), [("or_set", "wrong_orswot_union.py", 73), ("counter", "right_counter_numpy.py", 100)]
+    ("family", "file", "points"), [("or_set", "wrong_orswot_union.py", 80), ("counter", "right_counter_numpy.py", 100)]
 )
-def test_everyday_classes_get_their_marks(family, file, points, tmp_path, capsys, shared_exams):
+def test_everyday_classes_get_their_marks(family, file, points, tmp_path, capsys):
     assert main(["marks", family, str(FOLDER / file), "--out", str(tmp_path)]) == 0
     assert int(capsys.readouterr().out.split()[0]) == points
 

@@ -9,7 +9,7 @@ import pytest
 
 from crdtviz import FAMILIES, Family, ScheduleError, Trace, Workshop, hunt, marks, seek, verify
 from crdtviz.cli.entry import main
-from crdtviz.homework.feedback import explain
+from crdtviz.homework.feedback import search as search_homework
 from crdtviz.schedules.events import grammar
 from crdtviz.search.judge import Judge
 from crdtviz.search.simplify import COPIED_EVENTS, simpler_finds
@@ -58,7 +58,7 @@ def test_a_class_that_cannot_start_with_some_replicas_is_told_which(small_search
         def __init__(self, me, members):
             super().__init__("123"[members.index(me)], members)
 
-    _, hint, right = explain(FAMILIES["or_set"], Three, [], lambda: None)
+    _, hint, right = search_homework(FAMILIES["or_set"], Three, has_failed=False)
     assert not right and says(hint, "IndexError … ana, ben, eva and")
 
 
@@ -260,7 +260,7 @@ def test_every_caller_reports_what_no_player_shows(capsys, short_hunts):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", ["wrong_gc_reporters", "wrong_or_default_arg", "wrong_or_concat"])
-def test_a_hard_mistake_costs_marks(name, tmp_path, capsys, shared_exams):
+def test_a_hard_mistake_costs_marks(name, tmp_path, capsys):
     assert main(["marks", example(name)[0], str(FOLDER / f"{name}.py"), "--out", str(tmp_path)]) == 0
     assert 50 < int(capsys.readouterr().out.split()[0]) < 100
     assert " adds " in (tmp_path / "marks.csv").read_text(encoding="utf-8")

@@ -8,6 +8,7 @@ import pytest
 
 from crdtviz import FAMILIES, Player, ScheduleError, Trace, Workshop, hunt, load, read_schedule, seek, verify
 from crdtviz.cli.entry import main
+from crdtviz.homework.requirements import requirements
 from crdtviz.records.cases import answers
 from crdtviz.types import find, name_of_type
 from tests import says
@@ -100,9 +101,8 @@ def test_a_state_based_class_is_judged_the_same_on_all_networks(family):
     assert answers(other, "broken") == answers(family, "broken")
 
 
-@pytest.mark.slow
-def test_homework_has_the_same_tests_on_all_networks(exams):
-    assert exams("or_set:repeated") == exams("or_set")
+def test_homework_has_the_same_requirements_on_all_networks():
+    assert requirements("counter:grow-only:repeated") == requirements("counter:grow-only")
 
 
 def test_a_pass_says_what_the_class_relies_on():

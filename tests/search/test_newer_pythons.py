@@ -84,10 +84,10 @@ def test_it_is_searched_and_recorded(name, tmp_path):
 
 @pytest.mark.slow
 @pytest.mark.everyday
-def test_they_get_full_marks_in_files_and_notebooks(tmp_path, exams):
+def test_they_get_full_marks_in_files_and_notebooks(tmp_path):
     files = {f"{name}.py": source for name, source in SOURCES.items()}
     files |= {f"{name}_notebook.ipynb": notebook(source) for name, source in SOURCES.items()}
-    _, rows = marks_of(tmp_path, files, lambda family: exams(family)[:40])
+    _, rows = marks_of(tmp_path, files)
     assert {name: row["total"] for name, row in rows.items()} == dict.fromkeys(files, "100")
 
 

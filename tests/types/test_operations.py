@@ -7,11 +7,10 @@ import pytest
 
 from crdtviz import FAMILIES, BreakIt, Player, Playground, ScheduleError, Trace, Workshop, hunt, load, marks, seek
 from crdtviz.cli.entry import main
-from crdtviz.homework.score import growth
 from crdtviz.pictures.player.screens import storage
-from crdtviz.types import find
 from tests import says
 from tests.cases import slow
+from tests.homework.marks import growth_of
 from tests.notebooks.cells import code_cell_with, variables
 from tests.notebooks.lessons import NOTEBOOKS
 from tests.runs.random_histories import random_history
@@ -234,8 +233,8 @@ class KeepsEveryOperation(Wishes):
 
 
 def test_growth_is_that_of_the_class_and_not_of_its_log():
-    assert growth(find("playlist:1"), Wishes) is None
-    assert "grows" in growth(find("playlist:1"), KeepsEveryOperation)
+    assert not growth_of("playlist:1", Wishes)
+    assert "grows" in growth_of("playlist:1", KeepsEveryOperation)
 
 
 @pytest.mark.slow

@@ -3,20 +3,19 @@
 Solutions are not kept here, because students can read this repository.
 """
 
-import re
 from itertools import islice, permutations
 
 import pytest
 
 from crdtviz import ScheduleError, Trace, hunt
-from crdtviz.homework.scale import PARTS, shares
-from crdtviz.homework.score import growth, marks
+from crdtviz.homework.score import marks
 from crdtviz.models import OrFixed
 from crdtviz.search.adapters import adapter
 from crdtviz.search.random_runs import random_schedules
 from crdtviz.types import KNOWN, find
 from crdtviz.types.playlist import RULES, task
 from tests import says
+from tests.homework.marks import growth_of
 from tests.project.manual import read
 
 NAMES = ["ana", "ben", "cleo"]
@@ -79,7 +78,7 @@ def test_a_hunt_names_the_year_in_which_a_program_would_be_right():
 def test_the_definition_is_no_solution_because_it_keeps_every_step():
     *right, size = marks("playlist:5", RULES[4])
     assert all(part["passed"] for part in right) and not size["passed"]
-    assert all(growth(find("playlist"), rule) for rule in RULES[:4])
+    assert all(growth_of("playlist", rule) for rule in RULES[:4])
 
 
 @pytest.mark.slow
@@ -90,7 +89,7 @@ def test_a_set_of_the_lessons_is_no_solution_either():
             return {song for song in songs if songs.count(song) > 1}
 
     assert hunt("playlist:2", Two).schedule is None
-    assert "grows" in growth(find("playlist:2"), Two)
+    assert "grows" in growth_of("playlist:2", Two)
 
 
 @pytest.mark.parametrize("number", NUMBERS)
@@ -102,19 +101,12 @@ def test_the_starter_file_has_the_rule_of_the_year_and_runs(number):
     assert trace.views(4) == [[], [], []] and trace.fails()
 
 
-@pytest.mark.slow
-def test_the_docs_list_the_rules_and_what_each_part_is_worth(exams):
+def test_the_docs_list_the_rules():
     guide = read("docs/homework.md")
     for number, rule in enumerate(RULES, 1):
         needed = {1: "somebody wants it", 2: "at least two guests want it"}[rule.needed]
         first = rule.__doc__.split(".")[0].removeprefix("A removal ")
         assert f"| `playlist:{number}` | {needed} | {first} |" in guide
-    marking = read("docs/marking.md")
-    columns = [shares(exams(name)) for name in ("or_set", "playlist:1", "playlist:2")]
-    for part in PARTS:
-        (row,) = re.findall(rf"^\| `{part}`: .*?((?:\| [\d–]+ )+)\|$", marking, flags=re.MULTILINE)
-        assert row.split()[1::2] == [str(column.get(part, "–")) for column in columns]
-    assert all(sum(column.values()) == 100 for column in columns)
 
 
 def test_a_year_without_a_rule_gets_a_message():

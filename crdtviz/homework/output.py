@@ -9,7 +9,8 @@ from typing import Any
 
 from ..base.words import printable, series
 from .feedback import MADE
-from .scale import Test, shares, total
+from .requirements import requirements
+from .result import Result, Row
 from .systems import MOODLE
 
 NAMED = 10  # students or files in a sentence; the tables have all
@@ -19,8 +20,6 @@ FORMULA = r'(?=[\s"]*[-+=@－＋＝＠])'  # the start of a formula; spreadsheet
 OUTPUTS = "marks.csv", "unused.csv", "feedback"
 # What git should ignore. feedback.zip is what a teacher makes for Moodle.
 IGNORED = "/marks.csv", "/marks-*.csv", "/unused.csv", "/unused-*.csv", "/feedback/", "/feedback-*/", "/feedback.zip"
-
-Row = dict[str, Any]  # the result of a submission, with the "name" and "id" of one student
 
 
 def some(names: Sequence[str]) -> str:
@@ -70,25 +69,26 @@ def make_folder(out: Path) -> None:
             print("", "# written by crdtviz marks", *missing, sep="\n", file=file)
 
 
-def write_table(out: Path, rows: Sequence[dict[str, Any]], tests: Sequence[Test]) -> None:
+def write_table(out: Path, rows: Sequence[Row], family: str) -> None:
     """Write marks.csv. What could not be marked has empty cells in place of points."""
-    columns = ["total", *shares(tests)]
+    columns = ["total", *(requirement.name for requirement in requirements(family))]
     lines: list = [["submission", *columns, "page", "remark", "id", "name", "status"]]
     for row in rows:
-        remark = _remark(row)
-        numbers, status = [total(row), *row["parts"].values()], "marked"
-        if row.get("unmarked"):
+        result = row.result
+        numbers: list = [result.total, *result.points.values()]
+        status = "marked"
+        if result.unmarked:
             numbers, status = [""] * len(columns), "not marked"
-        words = [text(cell, "'") for cell in (remark, row["id"], row["name"])]
-        lines.append([text(row["file"], "./"), *numbers, text(row["page"], "./"), *words, status])
+        words = [text(cell, "'") for cell in (_remark(result), row.id, row.name)]
+        lines.append([text(row.file, "./"), *numbers, text(row.page, "./"), *words, status])
     write_csv(out / "marks.csv", lines)
 
 
-def _remark(row: Row) -> str:
-    """Return the remarks of a row for one cell. Doubts about its points come first, so that they are not cut off."""
-    remarks = row["remarks"] + row["doubts"]
-    if row["doubts"] and not row.get("unmarked"):
-        remarks = [f"Please check: {' '.join(row['doubts'])}", *row["remarks"]]
+def _remark(result: Result) -> str:
+    """Return the remarks of a result for one cell. Doubts about its points come first, so that they are not cut off."""
+    remarks = result.remarks + result.doubts
+    if result.doubts and not result.unmarked:
+        remarks = [f"Please check: {' '.join(result.doubts)}", *result.remarks]
     remark = " | ".join(remarks)
     return remark if len(remark) <= REMARK else f"{remark[:REMARK]}…"
 
