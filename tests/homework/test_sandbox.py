@@ -1,10 +1,11 @@
 """A submission reaches only its own files, Python and the installed packages."""
 
 import socket
+from tempfile import TemporaryDirectory
 from textwrap import indent
 
 import pytest
-from py_landlock import LandlockNotAvailableError
+from py_landlock import LandlockNotAvailableError, get_abi_version
 
 from crdtviz import ScheduleError
 from crdtviz.cli.entry import main
@@ -79,6 +80,7 @@ WRITES = {
 }
 OTHERS = {
     "its own file": "open('mine', 'w').write('kept')\nfound = open('mine').read()",
+    "a move": "os.mkdir('in')\nopen('it', 'w').write('moved')\nos.rename('it', 'in/it')\nfound = open('in/it').read()",
     "a connection": "found = socket.create_connection(('127.0.0.1', {port}), 1)",
 }
 USES = {
@@ -140,6 +142,7 @@ def test_a_submission_cannot_change_what_is_not_its_own(probed):
 def test_a_submission_and_its_children_can_use_its_own_folder(probed):
     *_, rows = probed
     assert "found kept" in rows["its own file.py"]["remark"]
+    assert "found moved" in rows["a move.py"]["remark"]
     assert "found forked" in rows["a child.py"]["remark"]
 
 
@@ -150,8 +153,24 @@ def test_a_submission_cannot_open_a_connection(probed, server):
 
 
 @NEEDS_SANDBOX
-def test_a_result_that_a_submission_writes_as_a_file_does_not_count(tmp_path, samples):
-    result = {"parts": {"alone": 100}, "remarks": [], "class": "MySet", "defined_at": "", "empty": False}
+@pytest.mark.parametrize(("kind", "landlock"), [("AF_UNIX", 9), ("AF_INET", 10)])
+def test_a_submission_cannot_send_to_a_unix_socket_or_with_udp(tmp_path, kind, landlock):
+    if get_abi_version() < landlock:
+        pytest.skip("this kernel cannot refuse that")
+    # the path of a socket has to be short
+    with TemporaryDirectory() as folder, socket.socket(getattr(socket, kind), socket.SOCK_DGRAM) as ours:
+        ours.bind(f"{folder}/socket" if kind == "AF_UNIX" else ("127.0.0.1", 0))
+        ours.setblocking(False)
+        code = f"    found = socket.socket(socket.{kind}, socket.SOCK_DGRAM).sendto(b'x', {ours.getsockname()!r})"
+        _, rows = marks_of(tmp_path, {"ana.py": PROBE.format(code=code, right=RIGHT.decode()).encode()})
+        assert "found PermissionError" in rows["ana.py"]["remark"]
+        with pytest.raises(BlockingIOError):
+            ours.recv(1)
+
+
+@NEEDS_SANDBOX
+def test_a_result_that_a_submission_writes_as_a_file_does_not_count(tmp_path):
+    result = {"points": {"alone": 5}, "class_name": "MySet"}
     program = f"import json, os\njson.dump({result}, open('../result.json', 'w'))\nos._exit(0)\n"
     _, rows = marks_of(tmp_path, {"ana.py": program.encode()})
     assert rows["ana.py"]["status"] == "not marked"

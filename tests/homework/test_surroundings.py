@@ -131,9 +131,9 @@ def test_a_class_with_random_tags_gets_the_same_points_every_time(tmp_path):
 def test_a_package_that_the_sandbox_cannot_read_stops_the_command(tmp_path, monkeypatch):
     """On some file systems, the rules allow nothing. Here, they are lost on the way."""
     (tmp_path / "sitecustomize.py").write_text(
-        "import py_landlock\n"
-        "allow = py_landlock.Landlock.allow_read\n"
-        "py_landlock.Landlock.allow_read = lambda self, *all: allow(self, *(f for f in all if f[-7:] != 'crdtviz'))\n"
+        "from crdtviz.homework import sandbox\n"
+        "allow = sandbox._allow_only\n"
+        "sandbox._allow_only = lambda rules: allow([rule for rule in rules if not rule[0].endswith('crdtviz')])\n"
     )
     monkeypatch.setattr("crdtviz.homework.sandbox.prepare", lambda: SANDBOX._replace(packages=packages))
     packages = [str(tmp_path), *SANDBOX.packages]
