@@ -10,6 +10,7 @@ from nbformat.v4 import new_code_cell, new_notebook
 
 from tests.cases import everyday, slow
 from tests.homework.mocks import HERE, RIGHT
+from tests.homework.solutions import solution
 from tests.notebooks.execute import KERNELSPEC, client
 from tests.project.manual import read
 
@@ -55,6 +56,18 @@ def test_the_only_output_of_the_cell_is_the_points(answer, points, tmp_path):
     """Any output on stderr would make nbgrader give 0 points."""
     (output,) = outputs_for(ANSWERS[answer], tmp_path)
     assert float(output.data["text/plain"]) == points
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("log", "rule", "points"),
+    [("only the last step", 1, (30, 30)), ("in a list", 1, (22.5, 22.5)), ("only the last step", 3, (1, 14))],
+)
+def test_a_playlist_is_marked_by_its_schedules_and_its_storage(log, rule, points, tmp_path):
+    answer = solution(tmp_path, log).read_text(encoding="utf-8")
+    (output,) = outputs_for(answer, tmp_path, CELL.replace("or_set", f"playlist:{rule}"))
+    least, most = points
+    assert least <= float(output.data["text/plain"]) <= most
 
 
 @pytest.mark.slow
