@@ -73,7 +73,7 @@ class Items:
 
     names: Callable[[Any], tuple] = only_element
     entries: type | tuple[type, ...] = str
-    description: str = "a list or a set of what"  # … this replica shows
+    description: str = "a list of what"  # … this replica shows
     example: str = "self.data"  # of what an adapter's `view` returns
 
     is_value = False

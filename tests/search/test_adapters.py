@@ -198,3 +198,9 @@ def test_the_outline_states_a_task_of_its_own_for_each_data_type_and_semantics()
     assert len(set(map(task, names))) == len(names)
     assert not [name for name in names if "fixed version" in task(name)]
     assert task("counter:repeated") == task("counter")
+
+
+def test_the_outline_for_a_register_does_not_suggest_a_set_which_would_lose_equal_values():
+    text, _ = adapter("mv_register", "mine.py")
+    _, _, view = text.partition("def view")
+    assert "a list" in view and "a set" not in view
