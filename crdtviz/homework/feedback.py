@@ -10,6 +10,7 @@ from markupsafe import Markup
 
 from ..base.errors import ScheduleError
 from ..base.messages import kinds, message_of, without_kinds
+from ..base.words import series
 from ..pictures.arguments import STEPS
 from ..pictures.player import Player
 from ..pictures.player.pages import PAGES
@@ -81,14 +82,19 @@ def example(family: Family, version: type, case: Case) -> Example:
     def play(events: Sequence[Any]) -> Player:
         return Player(family, events, case.replicas, versions, end=True, explain="faults")
 
+    start = f"Before the first step (members: {series(case.replicas)})"
     played = guarded(play, steps, quiet=True)
     player = played.value
     if played.failed:
         steps = list(played.origin.schedule) or steps
-        result = error = f"{sentence(steps[-1])}: {describe(played.error)}"
-        player = play(steps[:-1])
+        place = sentence(steps[-1]) if steps else start
+        summary = error = f"{place}: {describe(played.error)}"
+        player = guarded(play, steps[:-1], quiet=True).value
+    elif steps:
+        summary = f"{plot(player.schedule)}. {wrong_screens(player.traces[0], len(steps))}"
     else:
-        result = wrong_screens(player.traces[0], len(steps))
+        summary = f"{start}: {wrong_screens(player.traces[0], 0)}"
+    has_player = player and player.schedule
     output = []
     if played.printed:
         output = prints(family, version, Case(steps, case.replicas))
@@ -96,9 +102,9 @@ def example(family: Family, version: type, case: Case) -> Example:
         requirements=[],
         replicas=list(case.replicas),
         steps=show_schedule(steps),
-        player=player.html() if player.schedule else "",
-        words=player.words(),
-        summary=error or f"{plot(player.schedule)}. {result}",
+        player=player.html() if has_player else "",
+        words=player.words() if has_player else [],
+        summary=summary,
         error=error,
         printed="\n".join(["It printed:", *output]) if output else "",
     )

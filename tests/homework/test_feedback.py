@@ -11,7 +11,7 @@ from crdtviz.homework.requirements import requirements
 from tests import says
 from tests.homework import answers
 from tests.homework.marks import marks_of
-from tests.homework.mocks import HERE
+from tests.homework.mocks import HERE, RIGHT
 
 FILES = "two_phase.py", "never_removes.py", "rem_crashes.py", "merge_changes_source.py"
 
@@ -83,3 +83,17 @@ def test_a_playlist_gets_examples_with_songs_and_is_not_told_of_another_year(tmp
     out, rows = marks_of(tmp_path, {"ana.py": answers.program(answers.FinalRemovals, 2)}, "playlist:2")
     text = _page(out, rows["ana.py"]).text
     assert says(text, "waltz") and not re.search("milk|eggs|playlist:[1345]", text)
+
+
+def test_a_mistake_before_the_first_step_is_marked_and_explained(tmp_path):
+    files = {
+        "needs_two.py": RIGHT.replace(b"self.me = me", b"self.me, self.other = me, members[1]"),
+        "starts_wrong.py": RIGHT.replace(b"def view(self):", b"def view(self):\n        if not self.added: return [7]"),
+        "outline.py": re.sub(rb"pass|return \[\]", b"raise NotImplementedError", (HERE / "outline.py").read_bytes()),
+    }
+    out, rows = marks_of(tmp_path, files)
+    assert {row["status"] for row in rows.values()} == {"marked"}
+    assert int(rows["needs_two.py"]["total"]) > 0
+    said = {"needs_two.py": "IndexError", "starts_wrong.py": "shows 7", "outline.py": "NotImplementedError"}
+    for name, row in rows.items():
+        assert said[name] in _section(_page(out, row), "alone").text
