@@ -19,8 +19,8 @@ from .programs import Rank, has_stray_methods, ranked
 from .result import Result, Row, not_marked
 
 TRIED = 5  # files of one submission, and as many further classes in them
-_NEWEST_PYTHON = 3, 15  # that students may have used
-_FEW_POINTS = 5  # so few that one mistake has spoiled even the simplest schedules
+_NEWEST_PYTHON = 3, 15  # students may have used its features
+_FEW_POINTS = 5  # the teacher is asked to check a class that has no more than these
 
 
 def mark(submission: Submission, marking: Marking) -> Row:
@@ -62,7 +62,9 @@ def mark(submission: Submission, marking: Marking) -> Row:
         elif result.total <= _FEW_POINTS:
             doubts.append("Even simple schedules go wrong. Read the code, because the points say little about it.")
     result.doubts = doubts
-    return Row(result, place, choice.file.name, files.uploads[choice.file].path, unused_files(files, choice.used))
+    upload = files.uploads[choice.file]
+    unused = unused_files(files, choice.used)
+    return Row(result, place, choice.file.name, upload.path, unused)
 
 
 class Choice:
@@ -168,7 +170,8 @@ def without_program(submission: Submission, files: Files) -> Row:
     only = f", only {some([file.name for file in files.places])}" if files.places else ""
     reason = " ".join(unreadable(files)) or f"there is no .py file and no notebook{only}."
     first = submission.uploads[0]
-    return Row(not_marked(reason), first.place, first.name, first.path, unused_files(files, ()))
+    unused = unused_files(files, ())
+    return Row(not_marked(reason), first.place, first.name, first.path, unused)
 
 
 def unreadable(files: Files) -> list[str]:

@@ -24,13 +24,14 @@ from ..types.playlist import task
 from ..user_code.guard import Case, Outcome, guarded
 from ..user_code.limits import MARKING_SECONDS
 from ..user_code.tracebacks import describe
-from .requirements import requirements
+from .requirements import NAMES, requirements
 from .result import Example, Row
 
 TEMPLATES = PAGES.overlay(loader=FileSystemLoader(Path(__file__).parent))
 FOR_ENGINEERS = "intended", "package", "other-type", "fewer-events", "reliance"  # students do not get this advice
 MADE = '<meta name="generator" content="crdtviz marks">'  # in pages that the next run moves out of the way
-_NAMES, _ELEMENTS, _SONGS = ("ana", "ben"), ("milk", "eggs"), ("waltz", "tango")
+_ELEMENTS = "milk", "eggs"
+_SONGS = "waltz", "tango"
 
 
 class UnfinishedSearch(Exception):
@@ -44,19 +45,22 @@ def search(
     has_failed: bool,
     seconds: float = MARKING_SECONDS,
 ) -> tuple[Case | None, str, bool]:
-    """Return the shortest counterexample that a player can show or None, a hint or "", and whether the class is right.
+    """Search for a mistake. Return a counterexample, a hint, and whether the class is right.
+
+    The counterexample is None if there is none that a player can show. The hint can be "".
 
     has_failed: whether the class has failed a test. Then the search is short.
     seconds: the time limit for the full search.
 
     Raises UnfinishedSearch if it remains open whether the class is right.
     """
+    replicas = NAMES[:2]
     elements = _SONGS if family.bounded else _ELEMENTS
     try:
         if has_failed:
-            found = hunt(family, version, replicas=_NAMES, elements=elements, seconds=10, omit_advice=FOR_ENGINEERS)
+            found = hunt(family, version, replicas=replicas, elements=elements, seconds=10, omit_advice=FOR_ENGINEERS)
         else:
-            judge = Judge(family, version, "shows", _NAMES, elements, total=seconds, omit_advice=FOR_ENGINEERS)
+            judge = Judge(family, version, "shows", replicas, elements, total=seconds, omit_advice=FOR_ENGINEERS)
             found = judge.verdict()
     except ScheduleError as error:  # the class fails at once, or not every time
         message = message_of(error)
@@ -90,10 +94,9 @@ def example(family: Family, version: type, case: Case) -> Example:
         place = sentence(steps[-1]) if steps else start
         summary = error = f"{place}: {describe(played.error)}"
         player = guarded(play, steps[:-1], quiet=True).value
-    elif steps:
-        summary = f"{plot(player.schedule)}. {wrong_screens(player.traces[0], len(steps))}"
     else:
-        summary = f"{start}: {wrong_screens(player.traces[0], 0)}"
+        wrong = wrong_screens(player.traces[0], len(steps))
+        summary = f"{plot(player.schedule)}. {wrong}" if steps else f"{start}: {wrong}"
     has_player = player and player.schedule
     output = []
     if played.printed:

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 from math import inf
-from typing import Any
+from typing import Any, NamedTuple
 
 from ..base.words import series
 from ..models.common import fields_of
@@ -18,20 +18,30 @@ from ..user_code.tracebacks import describe
 _STEPS = 500  # in all turns together
 SETTLED = 10  # turns after which a replica should have stopped growing
 
-Measured = list[tuple[int, Any]]  # after each turn: how many bytes the replica stores, and the replica
+
+class Turn(NamedTuple):
+    """A replica after one repetition of the steps, and how many bytes it stores."""
+
+    replica: Any
+    size: int
 
 
-def measure(family: Family, version: type, case: Case, seconds: float = inf) -> tuple[Measured, Result]:
+def measure(
+    family: Family,
+    version: type,
+    case: Case,
+    seconds: float = inf,
+) -> tuple[list[Turn], Result]:
     """Repeat the steps of a case from its first add on. Measure the replica of the last step, until an error stops it.
 
     Also returns how the measurement ended.
     """
-    measured: Measured = []
+    measured: list[Turn] = []
     ending = guarded(users_call, measured.extend, _turns(family, version, case), seconds=seconds)
     return measured, ending
 
 
-def _turns(family: Family, version: type, case: Case) -> Iterator[tuple[int, Any]]:
+def _turns(family: Family, version: type, case: Case) -> Iterator[Turn]:
     first_add = [event[0] for event in case.schedule].index("add")
     _, name = family.parties(case.schedule[-1])
     network = Network(family, new_world(family.version(version), case.replicas), copies=True)
@@ -44,14 +54,15 @@ def _turns(family: Family, version: type, case: Case) -> Iterator[tuple[int, Any
                 event = *event[:2], f"{event[2]}{turn}"
             network.play(event)
         replica = without_log(network.world[name])
-        yield stored_size(replica), replica
+        yield Turn(replica, stored_size(replica))
 
 
-def growth(measured: Measured) -> tuple[int, int] | None:
+def growth(measured: list[Turn]) -> tuple[int, int] | None:
     """Return the size after SETTLED turns and the last one, if the replica has grown. Counters may get longer."""
     if len(measured) < SETTLED:
         return None
-    (first, _), (last, _) = measured[SETTLED - 1], measured[-1]
+    first = measured[SETTLED - 1].size
+    last = measured[-1].size
     return (first, last) if _has_grown(first, last) else None
 
 
@@ -64,9 +75,11 @@ def storage_fault(family: Family, version: type, case: Case) -> str:
     measured, ending = measure(family, version, case)
     if sizes := growth(measured):
         fields = guarded(users_call, _grown_fields, measured).value
-        what = f"what it stores in {series(fields)}" if fields else "what it stores"
-        rounds = len(measured) - SETTLED
-        fault = f"a replica grows from {sizes[0]:,} to {sizes[1]:,} bytes in {rounds} rounds, because of {what}"
+        first, last = sizes
+        repetitions = len(measured) - SETTLED
+        fault = f"a replica grows from {first:,} to {last:,} bytes in {repetitions} repetitions"
+        if fields:
+            fault += f", because it stores more and more in {series(fields)}"
     elif ending.failed:
         fault = f"the class stops ({describe(ending.error)})"
     else:
@@ -74,6 +87,12 @@ def storage_fault(family: Family, version: type, case: Case) -> str:
     return f"If these steps are repeated, {fault}: {plot(case.schedule)}."
 
 
-def _grown_fields(measured: Measured) -> list[str]:
-    before, after = fields_of(measured[SETTLED - 1][1]), fields_of(measured[-1][1])
-    return [f"`{name}`" for name in after if _has_grown(stored_size(before.get(name)), stored_size(after[name]))]
+def _grown_fields(measured: list[Turn]) -> list[str]:
+    before = fields_of(measured[SETTLED - 1].replica)
+    after = fields_of(measured[-1].replica)
+    grown = []
+    for name, value in after.items():
+        first = stored_size(before.get(name))
+        if _has_grown(first, stored_size(value)):
+            grown.append(f"`{name}`")
+    return grown

@@ -9,6 +9,7 @@ from threading import Event
 
 from ..base.errors import ScheduleError
 from ..base.words import amount, series
+from ..types import find
 from ..user_code.limits import MARKING_SECONDS
 from . import sandbox
 from .archives import is_archive
@@ -19,7 +20,6 @@ from .files import CODE_ENDING
 from .namesakes import with_namesakes
 from .output import EarlierRun, make_folder, page_names, some, write_table, write_unused
 from .process import Marking
-from .requirements import requirements
 from .result import Row
 
 
@@ -48,7 +48,7 @@ def mark_folder(
     if out.resolve() == folder.resolve():
         raise ScheduleError("the marks need a folder of their own; name another one with --out")
     prepared = sandbox.prepare() if sandboxed else None
-    requirements(family)  # refuses an unknown data type before a folder is made
+    find(family)  # refuses an unknown data type before a folder is made
     marking = Marking(family, wanted, Event(), prepared, seconds)
     results: dict[int, Row] = {}
     with TemporaryDirectory(prefix="crdtviz", ignore_cleanup_errors=True) as scratch, ThreadPoolExecutor(jobs) as pool:
@@ -78,7 +78,8 @@ def mark_folder(
             pool.shutdown(cancel_futures=True)
             rows = []
             for number, row in sorted(results.items()):
-                rows += [replace(row, name=name, id=id) for name, id in found[number].students]
+                for student in found[number].students:
+                    rows.append(replace(row, name=student.name, id=student.id))
             rows = with_namesakes(rows)
             write_table(out, rows, family)
             write_unused(out, unused)
@@ -102,7 +103,11 @@ def summary_of_one(row: Row, out: Path) -> str:
     return "\n".join([f"{row.result.total} of 100 points: see {page}", *row.result.doubts])
 
 
-def summary(rows: Sequence[Row], unused: Mapping[str, str], out: Path) -> list[str]:
+def summary(
+    rows: Sequence[Row],
+    unused: Mapping[str, str],
+    out: Path,
+) -> list[str]:
     """Return the lines that are said about a class."""
     unmarked = [_student(row, rows) for row in rows if row.result.unmarked]
     marked = [row for row in rows if not row.result.unmarked]

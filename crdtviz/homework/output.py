@@ -79,8 +79,11 @@ def write_table(out: Path, rows: Sequence[Row], family: str) -> None:
         status = "marked"
         if result.unmarked:
             numbers, status = [""] * len(columns), "not marked"
-        words = [text(cell, "'") for cell in (_remark(result), row.id, row.name)]
-        lines.append([text(row.file, "./"), *numbers, text(row.page, "./"), *words, status])
+        file = text(row.file, "./")
+        page = text(row.page, "./")
+        remark = text(_remark(result), "'")
+        student = text(row.id, "'"), text(row.name, "'")
+        lines.append([file, *numbers, page, remark, *student, status])
     write_csv(out / "marks.csv", lines)
 
 

@@ -13,7 +13,7 @@ from ..types import find, without_network
 from ..user_code.guard import Case
 
 HUNT = "hunt"  # the requirement that the search tests
-_NAMES = "ana", "ben", "eva"
+NAMES = "ana", "ben", "eva"  # of the replicas
 
 
 class Requirement(NamedTuple):
@@ -46,7 +46,7 @@ def requirements(family: str) -> list[Requirement]:
     for name, fields in lists.get(with_semantics, lists[data_type]).items():
         cases = []
         for text in fields.pop("schedules"):
-            schedule, _ = read_schedule(text, _NAMES, grammar)
+            schedule, _ = read_schedule(text, NAMES, grammar)
             replicas = {replica for _, replica in replica_arguments(schedule, grammar)}
             cases.append(Case(schedule, sorted(replicas)))
         listed.append(Requirement(name, schedules=cases, **fields))

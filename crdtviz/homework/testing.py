@@ -14,11 +14,18 @@ from ..user_code.tracebacks import describe
 from .feedback import UnfinishedSearch, example, search
 from .growth import storage_fault
 from .line_limit import Guard
-from .requirements import HUNT, Requirement, requirements
+from .requirements import HUNT, NAMES, Requirement, requirements
 from .result import Example, Result, Views, not_marked, too_slow
 
 
-def mark_class(name: str, version: type, guard: Guard, *, seconds: float, empty: bool) -> Result:
+def mark_class(
+    name: str,
+    version: type,
+    guard: Guard,
+    *,
+    seconds: float,
+    empty: bool,
+) -> Result:
     """Return the result for a class of the data type with this name.
 
     seconds: the processor time for the tests, and again for the search.
@@ -62,7 +69,8 @@ def mark_class(name: str, version: type, guard: Guard, *, seconds: float, empty:
     if found:
         failures.insert(0, (hunt, found))  # it is the shortest
     elif failures:
-        failures.append((hunt, failures[0][1]))
+        _, first_case = failures[0]
+        failures.append((hunt, first_case))
     if guard.needed and result.total < 100:
         return not_marked(guard.needed)
     if not result.total and not empty and (reason := _why_untested(family, version, guard)):
@@ -71,14 +79,20 @@ def mark_class(name: str, version: type, guard: Guard, *, seconds: float, empty:
     result.examples = _examples(failures, family, version, guard)
     if found and hint and not result.examples[0].error:  # the hint is about these steps
         result.examples[0].summary += f" {capitalized(hint)}"
-    result.remarks += [first.summary for first in result.examples[:1]]
+    if result.examples:
+        result.remarks.append(result.examples[0].summary)
     if hint and not found:
         result.remarks.append(capitalized(hint))
     return result
 
 
-def _run(requirement: Requirement, family: Family, version: type, guard: Guard) -> tuple[list[Views], Case | None]:
-    """Return what a class shows in the cases of a requirement, and the first case that fails, up to its mistake."""
+def _run(
+    requirement: Requirement,
+    family: Family,
+    version: type,
+    guard: Guard,
+) -> tuple[list[Views], Case | None]:
+    """Run the cases of a requirement. Return their views or, if one fails, its steps up to the mistake."""
     views = []
     for case in requirement.cases():
         guard.within(3)
@@ -105,7 +119,12 @@ def _storage_fault(requirement: Requirement, family: Family, version: type, guar
     return ""
 
 
-def _examples(failures: list[tuple[Requirement, Case]], family: Family, version: type, guard: Guard) -> list[Example]:
+def _examples(
+    failures: list[tuple[Requirement, Case]],
+    family: Family,
+    version: type,
+    guard: Guard,
+) -> list[Example]:
     """Return an example for each failure. Those with the same steps share one."""
     by_steps: dict[tuple, Example] = {}
     for requirement, case in failures:
@@ -121,6 +140,6 @@ def _examples(failures: list[tuple[Requirement, Case]], family: Family, version:
 def _why_untested(family: Family, version: type, guard: Guard) -> str:
     """Return the error if a class cannot even make one update and show it, or else ""."""
     guard.renew()
-    schedule = first_schedule(family, ["ana"])
-    run = guarded(Trace, family, version, schedule, ["ana", "ben"])
+    schedule = first_schedule(family, NAMES[:1])
+    run = guarded(Trace, family, version, schedule, NAMES[:2])
     return describe(run.error) if run.failed else ""

@@ -55,14 +55,21 @@ def _are_right(shown: list[Views], requirement: Requirement, family: Family) -> 
     cases = list(requirement.cases())
     if len(shown) != len(cases):
         return False
-    return not any(goes_wrong(_Replay(family, case, views).fails) for case, views in zip(cases, shown))
+    for case, views in zip(cases, shown):
+        replay = _Replay(family, case, views)
+        if goes_wrong(replay.fails):
+            return False
+    return True
 
 
 def _converted(value: Any, kind: Any) -> Any:
     """Convert what was read from JSON to a type. A Result gets only its own fields."""
     if kind in (Result, Example):
-        fields = get_type_hints(kind).items()
-        return kind(**{name: _converted(value[name], hint) for name, hint in fields if name in value})
+        fields = {}
+        for name, field_kind in get_type_hints(kind).items():
+            if name in value:
+                fields[name] = _converted(value[name], field_kind)
+        return kind(**fields)
     if get_origin(kind) is list:
         (item_kind,) = get_args(kind)
         return [_converted(item, item_kind) for item in value]
