@@ -18,6 +18,14 @@ STOP_SHARING = """() => {
   for (const copy of document.querySelectorAll('.crdtviz-sheet')) copy.remove();
   for (const sheet of document.querySelectorAll('.jp-OutputArea style')) sheet.disabled = false;
 }"""
+# One call, because JupyterLab may draw further cells between two calls.
+BEFORE_AND_AFTER = f"""notebook => {{
+  const looks = {LOOKS};
+  const stopSharing = {STOP_SHARING};
+  const before = looks(notebook);
+  stopSharing();
+  return [before, looks(notebook)];
+}}"""
 WATCH_EDITORS_SHEET = """() => {
   window.editorsSheet = [...document.head.querySelectorAll('style')].find(one => one.textContent.includes('.ͼ1 '));
   window.writes = 0;
@@ -40,6 +48,7 @@ def test_a_second_lesson_repeats_no_large_sheet_and_looks_as_with_its_own(page):
     page.raw.evaluate(WATCH_EDITORS_SHEET)
     page.opened.add("04_causal_context.ipynb")
     page.raw.evaluate(OPEN, "04_causal_context.ipynb")
+    page.wait_open("04_causal_context.ipynb", "light")
     page.wait_idle()
     expect(comparison(page).locator("[data-projector]")).to_be_attached()
     sheets = page.raw.evaluate(LARGE_SHEETS)
@@ -49,9 +58,8 @@ def test_a_second_lesson_repeats_no_large_sheet_and_looks_as_with_its_own(page):
     page.raw.evaluate("editorsSheet.textContent += '.cm-editor {opacity: 0.9}'")
     expect(page.notebook.locator(".cm-editor").first).to_have_css("opacity", "0.9")
 
-    with_shared_sheets = page.notebook.evaluate(LOOKS)
-    page.raw.evaluate(STOP_SHARING)
-    assert page.notebook.evaluate(LOOKS) == with_shared_sheets
+    with_shared_sheets, with_own_sheets = page.notebook.evaluate(BEFORE_AND_AFTER)
+    assert with_own_sheets == with_shared_sheets
 
 
 def test_a_picture_works_after_all_others_were_closed_or_cleared(tab):
