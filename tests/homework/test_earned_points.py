@@ -114,10 +114,11 @@ def test_a_program_cannot_stop_the_marking_by_an_error_that_looks_like_ours(tmp_
 
 @pytest.mark.slow
 @pytest.mark.everyday
-def test_python_m_does_not_import_the_files_of_students_in_place_of_modules(tmp_path):
+@pytest.mark.parametrize("start", [["-m", "crdtviz"], ["-Bmcrdtviz"]])
+def test_python_m_does_not_import_the_files_of_students_in_place_of_modules(tmp_path, start):
     before_our_code = {"importlib", "types"}  # Python needs these to start any module
     names = {*sys.stdlib_module_names, "jinja2", "yaml"} - before_our_code
     lay_out(tmp_path, {f"{name}.py": b"open('has run', 'w')" for name in names})
-    command = [sys.executable, "-m", "crdtviz", "marks", "or_set", "json.py", "--no-sandbox"]
+    command = [sys.executable, *start, "marks", "or_set", "json.py", "--no-sandbox"]
     subprocess.run(command, cwd=tmp_path, check=True, capture_output=True)
     assert (tmp_path / "marks" / "marks.csv").exists() and not (tmp_path / "has run").exists()
