@@ -144,18 +144,20 @@ class Recording:
             with self._unrecorded(replica):
                 return copy.copy(replica)
 
-        def deep_copy(replica: Any, memo: dict) -> Any:
+        def plain_copy(replica: Any) -> Any:
             with self._unrecorded(replica):
-                state = copy.deepcopy(replica, memo)
+                return self._freezer.copy(replica)  # unlike `copy.deepcopy`, this can copy an `itertools.count`
+
+        def deep_copy(replica: Any, _memo: dict) -> Any:
+            state = plain_copy(replica)
             if sender := self._name_of(replica):
                 self._model.send(sender)
                 self._remember(state, "deliver", sender, len(self.schedule))
             return state
 
         def for_pickle(replica: Any, protocol: int) -> tuple:
-            with self._unrecorded(replica):
-                plain = copy.deepcopy(replica)
-            return copy.copy, (plain,)  # pickle needs a function that restores the object, and its arguments
+            # pickle needs a function that restores the object, and its arguments
+            return copy.copy, (plain_copy(replica),)
 
         methods: dict[str, Any] = {"__copy__": shallow_copy, "__deepcopy__": deep_copy, "__reduce_ex__": for_pickle}
         for kind in self._recorded_kinds():

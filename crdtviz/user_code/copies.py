@@ -39,9 +39,8 @@ def _reduce_repeat(repeater: repeat) -> tuple:
     return repeat, (next(repeater),)
 
 
-# Python cannot copy these, but classes number their tags with them. This also applies to a user's `copy.deepcopy`.
-copyreg.pickle(count, _reduce_count)
-copyreg.pickle(repeat, _reduce_repeat)
+# Python cannot copy these, but classes number their tags with them.
+_REDUCERS: dict[type, Any] = {count: _reduce_count, repeat: _reduce_repeat}
 
 
 class Freezer:
@@ -62,6 +61,7 @@ class Freezer:
         file = BytesIO()
         pickler = self.pickler(file)
         pickler.persistent_id = self.place
+        pickler.dispatch_table = _REDUCERS | copyreg.dispatch_table
         try:
             pickler.dump(held)
         except RecursionError:

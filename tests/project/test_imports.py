@@ -1,5 +1,6 @@
 """Imports run one way, so a newcomer can read the package from the ground up; and the core stays cheap to import."""
 
+import copyreg
 import inspect
 import subprocess
 import sys
@@ -38,6 +39,20 @@ def test_the_core_loads_no_picture_and_no_widget():
 def test_the_package_installs_no_import_hook():
     code = "import sys; before = [*sys.meta_path]; import crdtviz; assert sys.meta_path == before"
     subprocess.run([sys.executable, "-c", code], check=True, timeout=60)
+
+
+def test_the_package_does_not_change_how_other_code_copies_and_pickles():
+    modules = [str(getattr(reducer, "__module__", "")) for reducer in copyreg.dispatch_table.values()]
+    assert not any(module.startswith("crdtviz") for module in modules)
+
+
+@pytest.mark.parametrize("start", [["-m", "gradecrdtviz"], ["-Bmgradecrdtviz"]])
+def test_another_tool_with_a_command_marks_still_finds_its_modules(tmp_path, start):
+    (tmp_path / "gradecrdtviz").mkdir()
+    (tmp_path / "gradecrdtviz" / "__init__.py").write_text("import crdtviz")
+    (tmp_path / "gradecrdtviz" / "__main__.py").write_text("import neighbour")
+    (tmp_path / "neighbour.py").touch()
+    subprocess.run([sys.executable, *start, "marks", "crdtviz"], cwd=tmp_path, check=True, timeout=60)
 
 
 @pytest.mark.parametrize("name", crdtviz.__all__)

@@ -105,6 +105,12 @@ def test_a_count_without_the_name_of_the_replica_gets_the_same_counterexample_as
     assert schedule(SOURCES["count"]) == schedule(RIGHT)
 
 
+def test_a_class_that_copies_its_own_count_fails_as_it_does_elsewhere(tmp_path):
+    source = _changed("import copy, itertools", **COUNTS | {"step": "copy.deepcopy(self.counter)"})
+    with pytest.raises(ScheduleError, match="cannot pickle.*itertools.count"):
+        hunt("or_set", _loaded(source, tmp_path), max_events=1)
+
+
 def test_a_timeline_shows_how_far_a_count_has_come(tmp_path):
     trace = Trace("or_set", _loaded(SOURCES["count"], tmp_path), "add ana milk; add ana eggs")
     texts = words_in(timeline(trace, states=True))

@@ -5,7 +5,6 @@ A dot with a high number causes a loss only after many adds, so the check also l
 """
 
 from collections.abc import Callable, Collection, Iterator, Sequence
-from copy import deepcopy
 from itertools import chain, combinations, islice, product
 from types import CodeType, FunctionType
 from typing import Any, NamedTuple
@@ -24,6 +23,7 @@ from ...search.shrink import blind, reductions
 from ...search.trial import Subject
 from ...types.causal_context import FAMILY
 from ...types.subclasses import overridden
+from ...user_code.copies import Freezer
 from ...user_code.guard import Case, Result, guarded, users_call
 from ...user_code.tracebacks import describe, loop_line
 from .reasons import crash, endless
@@ -215,7 +215,7 @@ def _cancelled_add(trace: Trace) -> list[str]:
 
 def _cancels_add(replica: Any, note: str, number: int) -> bool:
     """Return whether a replica would also remove another note, if it had first added that one with this number."""
-    copy = deepcopy(replica)
+    copy = Freezer().copy(replica)
     copy.vector[copy.me] = number - 1
     copy.add("another note")
     copy.rem(note)
