@@ -22,7 +22,7 @@ from ..replicas import Recorded
 from ..timelines.content import Timeline, neighbours
 from .graph import graph_view
 from .pages import PAGES, CellOutput, render
-from .quiz import question
+from .quiz import Quiz, question
 from .rules import Rules
 from .screens import screen, storage
 from .signs import sign_meanings, sign_of, timeline_widths
@@ -150,6 +150,13 @@ class Player(CellOutput):
 
     def __str__(self) -> str:
         return "\n".join(f"{k}. {line}" for k, line in enumerate(self.words(), 1))
+
+    def _repr_mimebundle_(self, **_: object) -> dict[str, str]:
+        """Add the question and its answer to the text, where nbval compares them. `print` stays a valid schedule."""
+        forms = super()._repr_mimebundle_()
+        if self.ask:
+            forms["text/plain"] += f"\n{Quiz(self.ask)}"
+        return forms
 
     def html(self) -> str:
         """Return the player as HTML, with its style, for use in any page. Raises ScheduleError if it is too large."""

@@ -434,3 +434,13 @@ def test_the_legend_of_an_operation_based_type_speaks_of_no_merge():
     html = Player("text", "a inserts x at 0; b inserts y at 0; a -> b", ["a", "b"], graph=True).html()
     legend = html.partition('class="legend">')[2].partition("</div>")[0]
     assert "sender" in legend and "merge" not in legend
+
+
+def test_the_text_that_nbval_compares_changes_with_the_answer_key():
+    def asking(*replies):
+        options = list(zip(["milk", "nothing"], replies))
+        return Player("or_set", "add ana milk", ask={"question": "What does Ana see?", "options": options})
+
+    right, swapped = asking("Correct.", "No."), asking("No.", "Correct.")
+    assert right._repr_mimebundle_()["text/plain"] != swapped._repr_mimebundle_()["text/plain"]
+    assert Player("or_set", str(right)).schedule == right.schedule
