@@ -1,14 +1,17 @@
 """Set up nbval: it replays the course, compares figures too, and reports in a few lines.
 
-It ignores styles and scripts, and notices stripped outputs and unknown magic commands.
+It ignores styles and scripts, and notices stripped outputs, unknown magic commands and a kernel that dies.
 pyproject.toml loads this plugin. A conftest.py would have to be in the learners' folder.
 """
 
 import re
 from collections.abc import Generator
+from contextlib import suppress
 from difflib import unified_diff
 from importlib.util import find_spec
 from pathlib import Path
+from queue import Empty
+from time import monotonic
 from typing import Any
 from unittest.mock import patch
 
@@ -74,6 +77,8 @@ def pytest_runtest_setup(item: Any) -> None:
     """Prepare a new kernel, and skip an optional cell if its library is missing, because it would print advice."""
     if not hasattr(item, "cell"):
         return
+    if item.parent.timed_out or not item.parent.kernel.is_alive():  # nbval would wait for each further cell as well
+        pytest.skip("An earlier cell of this notebook has not finished.")
     if _IS_WARM not in item.parent.stash:
         item.parent.stash[_IS_WARM] = True
         warm_up(item.parent.kernel.kc)
@@ -100,6 +105,27 @@ def pytest_runtest_call(item: Any) -> Generator[None]:
         yield
     if reply.get("status") == "error":
         item.raise_cell_error(f"The cell stopped with {reply['ename']}: {reply['evalue']}")
+
+
+@pytest.hookimpl(wrapper=True, specname="pytest_runtest_call")
+def pytest_runtest_call_watching_the_kernel(item: Any) -> Generator[None]:
+    """Fail a cell as soon as its kernel dies. nbval would wait until the time limit, and then report a timeout."""
+    if not hasattr(item, "cell"):
+        return (yield)
+    kernel = item.parent.kernel
+    get_message = kernel.get_message
+
+    def get_while_alive(stream: str, timeout: float) -> dict[str, Any]:
+        end = monotonic() + timeout
+        while monotonic() < end:
+            with suppress(Empty):
+                return get_message(stream, timeout=1)
+            if not kernel.is_alive():
+                item.raise_cell_error("The kernel died while it ran this cell.")
+        raise Empty
+
+    with patch.object(kernel, "get_message", get_while_alive):
+        yield
 
 
 @pytest.hookimpl(wrapper=True, specname="pytest_runtest_call")

@@ -82,3 +82,16 @@ def test_a_changed_text_is_compared_line_by_line(reports, name):
     (removed,) = re.findall(r"^-(?!--).*", reports[name], re.MULTILINE)
     assert "former" in removed
     assert max(map(len, reports[name].splitlines())) <= 130
+
+
+@pytest.mark.parametrize(
+    ("code", "limit", "cause"),
+    [("import os; os._exit(1)", 2000, "kernel died"), ("while True: pass", 15, "Timeout")],
+    ids=["dead kernel", "infinite loop"],
+)
+def test_a_cell_that_never_ends_is_named_and_later_cells_are_not_run(tmp_path, code, limit, cause):
+    cells = [new_code_cell(""), new_code_cell(code), new_code_cell("open('has run', 'w').close()")]
+    nbformat.write(new_notebook(cells=cells, metadata={"kernelspec": KERNELSPEC}), tmp_path / "cells.ipynb")
+    done = nbval("-c", REPOSITORY / "pyproject.toml", f"--nbval-cell-timeout={limit}", tmp_path / "cells.ipynb")
+    assert says(done.stdout, f"Cell 1 … {cause} … {code} … 1 failed, 1 passed, 1 skipped")
+    assert not (tmp_path / "has run").exists()
