@@ -1,4 +1,4 @@
-"""Step the replicas of one version through a schedule. Every run, trial and experiment does it this way."""
+"""Step the replicas of one version through a schedule. Only search/twins.py has its own, cached way to do that."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass

@@ -33,8 +33,7 @@ def seek(
 
     The project's page docs/search.md lists the stages. In more detail:
 
-    - The short schedules have the timestamps that `hunt` describes. Those with three replicas or more steps stop
-      earlier if a class has very many different states.
+    - The short schedules have the timestamps that `hunt` describes.
     - A merge is repeated 4,096 times; for operations, only on a network that repeats them. Purges are not repeated
       with the law "agrees", or if you name `elements`.
     - Random schedules do not copy replicas. They type 120 characters at the start of a text, at its end, and into one
