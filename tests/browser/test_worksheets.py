@@ -34,3 +34,16 @@ def test_a_sheet_can_be_read_on_a_phone(chromium, tmp_path):
         for path in tmp_path.glob("*.html"):
             page.goto(path.as_uri())
             assert page.locator("html").evaluate("e => e.scrollWidth") <= 390, path.stem
+
+
+@pytest.mark.slow
+def test_the_lines_for_a_rule_are_long_enough_to_write_code(chromium, tmp_path):
+    write_pages(tmp_path)
+    with chromium.new_context(viewport={"width": 1000, "height": 800}) as profile:
+        page = profile.new_page()
+        widths = []
+        for name in LESSONS:
+            page.goto((tmp_path / f"{name}.html").as_uri())
+            widths += [line.bounding_box()["width"] for line in page.locator(".rule code + .line").all()]
+    pixels_per_centimetre = 96 / 2.54
+    assert min(widths) >= 9 * pixels_per_centimetre

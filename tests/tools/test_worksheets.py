@@ -143,6 +143,15 @@ def test_each_question_about_starter_code_has_a_counterexample_in_the_answers(pa
     assert len(re.findall(r"starter code fails[^<]*</p>\s*<ol><li>", pages["answers"])) == asked > 0
 
 
+@pytest.mark.parametrize("name", LESSONS)
+def test_a_sheet_says_where_to_find_a_section_that_it_lacks(pages, name):
+    cells = nbformat.read(NOTEBOOKS / f"{name}.ipynb", as_version=4).cells
+    text = "\n".join(cell.source for cell in cells if cell.cell_type == "markdown")
+    for heading in re.findall("^##+ (.*)", text, re.MULTILINE):
+        if f">{heading}</h" not in pages[name]:
+            assert not re.search(f"<em>{re.escape(heading)}</em>(?! in the lesson)", pages[name])
+
+
 def test_nothing_on_a_sheet_needs_a_screen(pages):
     for name in LESSONS:
         found = re.findall(r"▶|Ctrl|\b(?:click|tap|press|cell|player|editors)\b|<a ", pages[name], re.IGNORECASE)

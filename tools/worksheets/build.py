@@ -40,6 +40,7 @@ ON_SCREEN = re.compile(
     r"|^Under the phones|^Predict (?:the|each) answer below",
     re.IGNORECASE,
 )
+_NOT_ON_A_SHEET = re.compile(r"\*(?:Going further|More questions)\*")  # sections to which a text may refer
 # What a sheet asks in place of the editors with a version, and the answer
 INSTEAD_OF_EDITORS = {
     "broken": (
@@ -64,6 +65,7 @@ def on_paper(text: str) -> str:
     a cell.
     """
     text = re.sub(r"\[[^]]*\]\((\d\d)_\w+\.ipynb\)", r"lesson \1", text)
+    text = _NOT_ON_A_SHEET.sub(r"\g<0> in the lesson", text)
     code_or_prose = re.split(r"(```.*?```)", text, flags=re.DOTALL)
     for place in range(0, len(code_or_prose), 2):
         code_or_prose[place] = "\n\n".join(map(paragraph, code_or_prose[place].split("\n\n")))
