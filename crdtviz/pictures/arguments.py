@@ -9,7 +9,7 @@ from copy import copy
 from typing import Any, NamedTuple, Protocol, runtime_checkable
 
 from ..base.errors import ScheduleError, bounded
-from ..base.words import series, short
+from ..base.words import short
 from ..runs.run import LONG
 from ..runs.trace import Trace
 from ..schedules.events import Event
@@ -40,7 +40,8 @@ class Scene(NamedTuple):
                 fields[name] = defaults.get(name)
         missing = [name for name in ("family", "schedule") if fields[name] is None]
         if missing:
-            raise ScheduleError(f"a player needs {series(missing)}, or the name of a question that has them")
+            lacks = " and no ".join(missing)
+            raise ScheduleError(f"a player got no {lacks}: pass what is missing, or the name of a question")
         return Scene(**fields)
 
     def checked_steps(self) -> Case:

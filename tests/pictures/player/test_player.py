@@ -275,7 +275,7 @@ def test_a_question_of_the_lessons_brings_its_schedule():
 
 
 def test_what_a_player_needs_is_named():
-    with pytest.raises(ScheduleError, match="needs schedule"):
+    with pytest.raises(ScheduleError, match="no schedule"):
         Player("or_set")
     with pytest.raises(ScheduleError, match='unknown question "who".*"who-sees-milk"'):
         Player(ask="who")
