@@ -232,10 +232,12 @@ def test_dict_and_list_subclasses_are_read_as_what_they_are():
 
 
 def schedules_of_any_names(grammar):
+    integers = st.integers(1, 2**63 - 1)
+    positions = st.integers(1, 2**63 - 1000)  # the further letters of a word need positions too
+    by_role = {"timestamp": integers, "number": integers, "text position": positions}
+
     def form(kind, roles):
-        values = [
-            st.integers(1, 2**63 - 1) if role in ("timestamp", "number", "text position") else NAMES for role in roles
-        ]
+        values = [by_role.get(role, NAMES) for role in roles]
         return st.tuples(st.just(kind), *values)
 
     return st.lists(st.one_of([form(kind, roles) for kind, roles in grammar.items()]), max_size=5)
