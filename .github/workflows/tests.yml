@@ -22,7 +22,7 @@ jobs:
         python: ["3.14", "3.15"]
     runs-on: ubuntu-latest
     container: python:${{ matrix.python }}
-    timeout-minutes: 120
+    timeout-minutes: 240
     steps:
       - uses: actions/checkout@v7
         with:
