@@ -42,8 +42,9 @@ def requirements(family: str) -> list[Requirement]:
     lists = tomllib.loads(Path(__file__).with_suffix(".toml").read_text(encoding="utf-8"))
     with_semantics = without_network(family)
     data_type, _, _ = with_semantics.partition(":")
+    usual = lists.get(data_type, {})  # a data type that somebody has added may have no list
     listed = []
-    for name, fields in lists.get(with_semantics, lists[data_type]).items():
+    for name, fields in lists.get(with_semantics, usual).items():
         cases = []
         for text in fields.pop("schedules"):
             schedule, _ = read_schedule(text, NAMES, grammar)

@@ -10,7 +10,7 @@ import nbformat
 import pytest
 from nbformat.v4 import new_code_cell, new_markdown_cell, new_notebook
 
-from tests import REPOSITORY
+from tests import REPOSITORY, says
 from tests.notebooks.execute import EVERY
 from tests.project.manual import own_lesson, read
 from tests.project.repository import files
@@ -111,6 +111,14 @@ def test_data_types_become_a_part_of_the_package_in_the_order_of_the_page(copy):
     insert(meaning, "        elements = {event[2] ", VIEW + FLAG_VIEW)
     run_tests(copy, "-k", "votes or wins_flag or a_copy_of_the_folder")
     assert "after 3 steps" in run(copy, "-m", "crdtviz", "hunt", "votes", "broken")
+
+    (copy / "submissions").mkdir()
+    common, _, _ = MODEL.replace("(Printable)", "").partition("# A repeated merge")
+    for student, rule in {"ana": "max(mine, theirs)", "ben": "theirs"}.items():
+        answer = f"class Answer(Votes):\n    def entry(self, mine, theirs):\n        return {rule}\n"
+        (copy / f"submissions/{student}.py").write_text(common + answer, encoding="utf-8")
+    run(copy, "-m", "crdtviz", "marks", "votes", "submissions", "--class", "Answer", "--no-sandbox")
+    assert says((copy / "marks/marks.csv").read_text(encoding="utf-8"), "ana.py,100, … ben.py,0,")
 
 
 @pytest.mark.slow
