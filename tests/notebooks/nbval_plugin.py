@@ -77,7 +77,7 @@ def pytest_runtest_setup(item: Any) -> None:
     """Prepare a new kernel, and skip an optional cell if its library is missing, because it would print advice."""
     if not hasattr(item, "cell"):
         return
-    if item.parent.timed_out or not item.parent.kernel.is_alive():  # nbval would wait for each further cell as well
+    if item.parent.timed_out:  # nbval would wait for each further cell as well
         pytest.skip("An earlier cell of this notebook has not finished.")
     if _IS_WARM not in item.parent.stash:
         item.parent.stash[_IS_WARM] = True
@@ -109,7 +109,7 @@ def pytest_runtest_call(item: Any) -> Generator[None]:
 
 @pytest.hookimpl(wrapper=True, specname="pytest_runtest_call")
 def pytest_runtest_call_watching_the_kernel(item: Any) -> Generator[None]:
-    """Fail a cell as soon as its kernel dies. nbval would wait until the time limit, and then report a timeout."""
+    """Fail a cell as soon as its kernel dies, and also if it catches the interrupt at the time limit."""
     if not hasattr(item, "cell"):
         return (yield)
     kernel = item.parent.kernel
@@ -121,11 +121,14 @@ def pytest_runtest_call_watching_the_kernel(item: Any) -> Generator[None]:
             with suppress(Empty):
                 return get_message(stream, timeout=1)
             if not kernel.is_alive():
+                item.parent.timed_out = True
                 item.raise_cell_error("The kernel died while it ran this cell.")
         raise Empty
 
     with patch.object(kernel, "get_message", get_while_alive):
         yield
+    if item.parent.timed_out:
+        item.raise_cell_error(f"Timeout of {item.config.option.nbval_cell_timeout:g} seconds exceeded executing cell")
 
 
 @pytest.hookimpl(wrapper=True, specname="pytest_runtest_call")

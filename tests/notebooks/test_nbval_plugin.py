@@ -86,12 +86,16 @@ def test_a_changed_text_is_compared_line_by_line(reports, name):
 
 @pytest.mark.parametrize(
     ("code", "limit", "cause"),
-    [("import os; os._exit(1)", 2000, "kernel died"), ("while True: pass", 15, "Timeout")],
-    ids=["dead kernel", "infinite loop"],
+    [
+        ("import os; os._exit(1)", 2000, "kernel died"),
+        ("while True: pass", 15, "Timeout"),
+        ("try:\n    while True: pass\nexcept KeyboardInterrupt: pass", 15, "Timeout"),
+    ],
+    ids=["dead kernel", "infinite loop", "caught interrupt"],
 )
 def test_a_cell_that_never_ends_is_named_and_later_cells_are_not_run(tmp_path, code, limit, cause):
     cells = [new_code_cell(""), new_code_cell(code), new_code_cell("open('has run', 'w').close()")]
     nbformat.write(new_notebook(cells=cells, metadata={"kernelspec": KERNELSPEC}), tmp_path / "cells.ipynb")
     done = nbval("-c", REPOSITORY / "pyproject.toml", f"--nbval-cell-timeout={limit}", tmp_path / "cells.ipynb")
-    assert says(done.stdout, f"Cell 1 … {cause} … {code} … 1 failed, 1 passed, 1 skipped")
+    assert says(done.stdout, f"Cell 1 … {cause} … 1 failed, 1 passed, 1 skipped")
     assert not (tmp_path / "has run").exists()
