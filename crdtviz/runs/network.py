@@ -1,4 +1,4 @@
-"""Step the replicas of one version through a schedule. Only search/twins.py has its own, cached way to do that."""
+"""Step the replicas of one version through a schedule. Every run uses this, except those in search/twins.py."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass

@@ -44,6 +44,7 @@ def test_the_lines_for_a_rule_are_long_enough_to_write_code(chromium, tmp_path):
         widths = []
         for name in LESSONS:
             page.goto((tmp_path / f"{name}.html").as_uri())
-            widths += [line.bounding_box()["width"] for line in page.locator(".rule code + .line").all()]
+            for line in page.locator(".rule code + .line").all():
+                widths.append(line.bounding_box()["width"])
     pixels_per_centimetre = 96 / 2.54
     assert min(widths) >= 9 * pixels_per_centimetre

@@ -121,7 +121,7 @@ def pytest_runtest_call_watching_the_kernel(item: Any) -> Generator[None]:
             with suppress(Empty):
                 return get_message(stream, timeout=1)
             if not kernel.is_alive():
-                item.parent.timed_out = True
+                item.parent.timed_out = True  # so that the later cells are skipped
                 item.raise_cell_error("The kernel died while it ran this cell.")
         raise Empty
 

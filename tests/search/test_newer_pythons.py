@@ -106,7 +106,8 @@ def test_a_count_without_the_name_of_the_replica_gets_the_same_counterexample_as
 
 
 def test_a_class_that_copies_its_own_count_fails_as_it_does_elsewhere(tmp_path):
-    source = _changed("import copy, itertools", **COUNTS | {"step": "copy.deepcopy(self.counter)"})
+    parts = COUNTS | {"step": "copy.deepcopy(self.counter)"}
+    source = _changed("import copy, itertools", **parts)
     with pytest.raises(ScheduleError, match="cannot pickle.*itertools.count"):
         hunt("or_set", _loaded(source, tmp_path), max_events=1)
 
