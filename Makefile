@@ -108,11 +108,12 @@ lab: $(LESSONS) ## Open your copies of the lessons, in crdtviz-lessons, in Jupyt
 edit: $(LESSONS) ## Open the lessons themselves, in notebooks, to change the course
 	@$(IN_CLONE) $(BIN) -m crdtviz lab notebooks $(ARGS_ALL)
 
-test: $(TESTS) ## Run the tests: unit, records, notebooks, browser
-	@$(PYTEST) -m "not slow" $(ARGS_ALL)
+# With -rs, pytest lists only the skipped tests, because tests/failures.py lists the failed ones.
+test: $(TESTS) ## Run the quick tests, the replay of the lessons, the linter and the type checker
+	@$(PYTEST) -rs -m "not slow" $(ARGS_ALL)
 
 test-all: $(NODE_TOOLS) $(SITE) ## Run all slow tests too: other Pythons, clients and installations, and the web site
-	@$(PYTEST) $(ARGS_ALL)
+	@$(PYTEST) -rs $(ARGS_ALL)
 
 eslint: $(NODE_TOOLS) ## Check the scripts of the pictures and widgets; needs Node.js
 	@node_modules/.bin/eslint --config .ci/eslint.config.cjs
