@@ -36,12 +36,12 @@ jobs:
         run: .ci/run
       - if: github.event_name == 'schedule'
         run: .ci/run all
-      - name: Keep the figures that have changed
+      - name: Keep the screenshots of failed tests, and the figures that have changed
         if: failure()
         uses: actions/upload-artifact@v7
         with:
-          name: changed-figures-python-${{ matrix.python }}
-          path: test-results/nbval
+          name: test-results-python-${{ matrix.python }}
+          path: test-results
           if-no-files-found: ignore
   newest:
     # Users of pip and hubs get versions that binder/constraints.txt does not list yet.

@@ -1,18 +1,19 @@
 """A real JupyterLab in a real Chromium, both private to the tests: see lab.py for what a page can do."""
 
 import os
+import re
 import threading
-from contextlib import closing
+from contextlib import closing, suppress
 from pathlib import Path
 
 import pytest
-from playwright.sync_api import expect, sync_playwright
+from playwright.sync_api import Page, expect, sync_playwright
 
 from tests.browser.firefox import FIREFOX, Firefox
 from tests.browser.lab import RESULTS, Lab, LabPage
 from tests.browser.servers import NGINX, PLAIN_HOST, Quiet, plain_nginx, python_server
 from tests.browser.site import build
-from tests.browser.visitors import Chromium
+from tests.browser.visitors import Chromium, Visitor
 from tests.browser.webkit import DRIVER, XVFB, WebKit
 from tools.site.browser_python import TOOLS
 from tools.worksheets.pdfs import find_browser
@@ -110,13 +111,34 @@ def tab(shared_tab, lab):
 @pytest.hookimpl(wrapper=True)
 def pytest_runtest_makereport(item, call):
     report = yield
-    if call.when == "call":
-        item.report = report
-        if report.failed:
-            for lab_page in {fixture for fixture in item.funcargs.values() if isinstance(fixture, LabPage)}:
-                lab_page.reusable = False  # a dialog that was left open would make the next tests fail too
-                lab_page.keep(item.name)
+    if report.failed and call.when != "teardown":
+        _keep_screenshots(item)
     return report
+
+
+def _keep_screenshots(item: pytest.Function) -> None:
+    """Save what each page of a failed test shows."""
+    screens = set()
+    for fixture in item.funcargs.values():
+        if isinstance(fixture, LabPage):
+            fixture.reusable = False  # a dialog that was left open would make the next tests fail too
+            screens.add(fixture.raw)
+        elif isinstance(fixture, Visitor):
+            screens.add(fixture.window)
+        elif isinstance(fixture, Page | Chromium | Firefox | WebKit):
+            screens.add(fixture)
+    RESULTS.mkdir(exist_ok=True)
+    name = re.sub(r"[^\w.-]+", "_", item.name)[:200]
+    for number, screen in enumerate(screens, start=1):
+        with suppress(Exception):  # the browser may have crashed, and an error here would end the whole run
+            screen.screenshot(path=RESULTS / f"{name}-{number}.png")
+
+
+@pytest.fixture
+def phone(chromium):
+    """A phone with Chromium, which has stored nothing yet."""
+    with closing(Chromium(chromium)) as window:
+        yield window
 
 
 @pytest.fixture(params=["chromium", "firefox"])
@@ -131,10 +153,6 @@ def window(request, tmp_path):
         require(FIREFOX, "apt install firefox-esr, or name a browser in FIREFOX")
         window = Firefox(tmp_path / "profile")
     yield window
-    report = getattr(request.node, "report", None)
-    if report is not None and report.failed:
-        RESULTS.mkdir(exist_ok=True)
-        window.screenshot(RESULTS / f"{request.node.originalname}-{request.param}.png")
     window.close()
 
 

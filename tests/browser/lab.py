@@ -265,13 +265,6 @@ class LabPage:
         """The serious and critical findings of axe-core inside `selector`, as axe tells them."""
         return serious_findings(self.raw, selector)
 
-    def keep(self, name: str) -> Path:
-        """Save what is on screen, for someone to look at."""
-        RESULTS.mkdir(exist_ok=True)
-        path = RESULTS / (re.sub(r"[^\w.-]+", "_", name) + ".png")
-        self.raw.screenshot(path=path)
-        return path
-
     def close(self) -> None:
         self.raw.close()
 

@@ -216,24 +216,22 @@ class NewRemove(NumberedRemoves):
 Exercise("remove", NewRemove)"""
 
 
-def test_the_check_of_lesson_04_works(chromium, address):
-    with closing(Chromium(chromium)) as window:
-        learner = Visitor(window)
-        window.goto(f"{address}live/notebooks/index.html?path=04_causal_context.ipynb#design")
-        learner.wait(READY)
-        for body, verdict in [("while True: pass", "infinite loop"), ("return super().rem(element)", "✓ Solved")]:
-            assert window.run(RUN % ('"design"', json.dumps(NEW_REMOVE % body)))
-            learner.see(verdict)
+def test_the_check_of_lesson_04_works(phone, address):
+    learner = Visitor(phone)
+    phone.goto(f"{address}live/notebooks/index.html?path=04_causal_context.ipynb#design")
+    learner.wait(READY)
+    for body, verdict in [("while True: pass", "infinite loop"), ("return super().rem(element)", "✓ Solved")]:
+        assert phone.run(RUN % ('"design"', json.dumps(NEW_REMOVE % body)))
+        learner.see(verdict)
 
 
-def test_the_check_of_lesson_01_works(chromium, address):
-    with closing(Chromium(chromium)) as window:
-        learner = Visitor(window)
-        window.goto(f"{address}live/notebooks/index.html?path=01_lww_element_set.ipynb#repair")
-        learner.wait(READY)
-        code = 'from crdtviz import Exercise\nfrom crdtviz.models import LwwFixed\nExercise("one-pair", LwwFixed)'
-        assert window.run(RUN % ('"repair"', json.dumps(code)))
-        learner.see("stores too much")
+def test_the_check_of_lesson_01_works(phone, address):
+    learner = Visitor(phone)
+    phone.goto(f"{address}live/notebooks/index.html?path=01_lww_element_set.ipynb#repair")
+    learner.wait(READY)
+    code = 'from crdtviz import Exercise\nfrom crdtviz.models import LwwFixed\nExercise("one-pair", LwwFixed)'
+    assert phone.run(RUN % ('"repair"', json.dumps(code)))
+    learner.see("stores too much")
 
 
 class RunningLesson(Visitor):
@@ -389,7 +387,7 @@ def test_networkx_comes_with_its_licence_and_without_its_tests(site):
 
 
 @pytest.mark.parametrize("file", ["config-utils.js", "live.js", "comlink.worker", "pyodide.asm.wasm", "crdtviz-"])
-def test_the_page_says_which_file_could_not_be_loaded(chromium, site, file):
+def test_the_page_says_which_file_could_not_be_loaded(phone, site, file):
     class Incomplete(Quiet):
         def do_GET(self) -> None:
             if file in self.path:
@@ -397,63 +395,55 @@ def test_the_page_says_which_file_could_not_be_loaded(chromium, site, file):
             else:
                 super().do_GET()
 
-    window = Chromium(chromium)
     with python_server(site, Incomplete) as server:
-        window.goto(f"{server}live/notebooks/index.html?path=01_lww_element_set.ipynb")
-        Visitor(window).tap("If that does not help")
-        Visitor(window).see(file)
-        text = window.run("document.body.innerText")
-        window.close()
+        phone.goto(f"{server}live/notebooks/index.html?path=01_lww_element_set.ipynb")
+        Visitor(phone).tap("If that does not help")
+        Visitor(phone).see(file)
+        text = phone.run("document.body.innerText")
     assert says(text, "could not be loaded … reload") and "is loading" not in text
 
 
-def test_no_single_key_deletes_a_cell(chromium, without_python):
-    window = Chromium(chromium)
-    learner, count = Visitor(window), "jupyterapp.shell.currentWidget.content.widgets.length"
-    window.goto(f"{without_python}live/notebooks/index.html?path=01_lww_element_set.ipynb")
+def test_no_single_key_deletes_a_cell(phone, without_python):
+    learner, count = Visitor(phone), "jupyterapp.shell.currentWidget.content.widgets.length"
+    phone.goto(f"{without_python}live/notebooks/index.html?path=01_lww_element_set.ipynb")
     learner.see("Reset lesson")
-    cells = window.run(count)
+    cells = phone.run(count)
     learner.tap("one list, two phones", ".jp-MarkdownCell")
     for key in ("x", "d", "d", "a", "Control+x", "Escape", "x"):
-        window.press(key)
-    assert window.run(count) == cells
-    window.close()
+        phone.press(key)
+    assert phone.run(count) == cells
 
 
-def test_shift_enter_keeps_an_answer_while_python_is_loading(chromium, without_python):
-    window = Chromium(chromium)
-    learner, active = Visitor(window), "jupyterapp.shell.currentWidget.content.activeCellIndex"
-    window.goto(f"{without_python}live/notebooks/index.html?path=01_lww_element_set.ipynb")
+def test_shift_enter_keeps_an_answer_while_python_is_loading(phone, without_python):
+    learner, active = Visitor(phone), "jupyterapp.shell.currentWidget.content.activeCellIndex"
+    phone.goto(f"{without_python}live/notebooks/index.html?path=01_lww_element_set.ipynb")
     learner.see("Reset lesson")
     learner.wait(RENDERED)
     learner.tap("", ".ask label")
-    question = window.run(active)
-    window.press("Shift+Enter")
+    question = phone.run(active)
+    phone.press("Shift+Enter")
     learner.wait(f"{active} == {question + 1}", seconds=30)
-    assert window.run("document.querySelectorAll('.ask :checked').length") == 1
-    window.close()
+    assert phone.run("document.querySelectorAll('.ask :checked').length") == 1
 
 
-def test_an_updated_lesson_says_so_and_keeps_what_was_written(chromium, without_python):
-    window = Chromium(chromium)
-    learner, model = Visitor(window), "jupyterapp.shell.currentWidget.content.model"
-    window.goto(f"{without_python}live/notebooks/index.html?path=01_lww_element_set.ipynb")
+def test_an_updated_lesson_says_so_and_keeps_what_was_written(phone, without_python):
+    learner, model = Visitor(phone), "jupyterapp.shell.currentWidget.content.model"
+    phone.goto(f"{without_python}live/notebooks/index.html?path=01_lww_element_set.ipynb")
     learner.see("Reset lesson")
-    assert window.run("!document.body.innerText.includes('was updated')")
+    assert phone.run("!document.body.innerText.includes('was updated')")
     learner.tap("Workshop", f"{EXERCISE} .cm-content")
     learner.write("mine ")
-    window.run(f"{model}.setMetadata('lesson', 'made from an older edition')")
+    phone.run(f"{model}.setMetadata('lesson', 'made from an older edition')")
     learner.wait(f"!{model}.dirty")
 
-    window.run("location.reload()")
+    phone.run("location.reload()")
     learner.see("This lesson was updated since you started it.")
     learner.see("mine")
     learner.tap("Open the new one")
     learner.see("My copy 1")
-    assert window.run("!/mine|was updated/.test(document.body.innerText)")
+    assert phone.run("!/mine|was updated/.test(document.body.innerText)")
     learner.tap("My copy 1")
     learner.see("mine")
-    window.close()
 
 
 CELLS = "jupyterapp.shell.currentWidget.content.model.toJSON().cells.map(cell => [cell.id, cell.source])"
@@ -462,43 +452,39 @@ SAVE = """jupyterapp.serviceManager.contents
   .then(() => true)"""
 
 
-def test_a_saved_playground_keeps_its_counter_which_still_runs(chromium, address):
-    window = Chromium(chromium)
-    learner, saved = Visitor(window), saved_playground()
+def test_a_saved_playground_keeps_its_counter_which_still_runs(phone, address):
+    learner, saved = Visitor(phone), saved_playground()
     cells = [[cell.id, cell.source] for cell in saved.cells]
-    window.goto(f"{address}live/notebooks/index.html?path=00_start_here.ipynb")
+    phone.goto(f"{address}live/notebooks/index.html?path=00_start_here.ipynb")
     learner.see("Reset lesson")
-    assert window.run(SAVE % json.dumps(saved))
+    assert phone.run(SAVE % json.dumps(saved))
 
-    window.goto(f"{address}live/notebooks/index.html?path=06_playground.ipynb#counter")  # this link runs the cell
+    phone.goto(f"{address}live/notebooks/index.html?path=06_playground.ipynb#counter")  # this link runs the cell
     learner.see("This lesson was updated since you started it.")
-    assert window.run(CELLS) == cells
+    assert phone.run(CELLS) == cells
     learner.wait("document.querySelector('.crdtviz-solved-counter')")
 
     learner.tap("Open the new one")
     learner.see("My copy 1")
-    assert "counter" not in dict(window.run(CELLS))
+    assert "counter" not in dict(phone.run(CELLS))
     learner.tap("My copy 1")
     learner.see("Back to the lesson")
-    assert window.run(CELLS) == cells
-    window.close()
+    assert phone.run(CELLS) == cells
 
 
-def test_only_the_required_links_to_do_count_as_exercises_also_below_a_banner(chromium, without_python):
-    window = Chromium(chromium)
-    learner = Visitor(window)
-    window.goto(f"{without_python}live/notebooks/index.html?path=07_counter.ipynb")
+def test_only_the_required_links_to_do_count_as_exercises_also_below_a_banner(phone, without_python):
+    learner = Visitor(phone)
+    phone.goto(f"{without_python}live/notebooks/index.html?path=07_counter.ipynb")
     learner.see("To look up")
     learner.see("Reset lesson")
     model = "jupyterapp.shell.currentWidget.content.model.sharedModel"
-    assert window.run(f"!!{model}.insertCell(0, {{ cell_type: 'markdown', source: 'CS 451' }})")
+    assert phone.run(f"!!{model}.insertCell(0, {{ cell_type: 'markdown', source: 'CS 451' }})")
     marks = {"text/html": "<i class=crdtviz-solved-counter hidden></i><i class=crdtviz-solved-game hidden></i>"}
     outputs = json.dumps([{"output_type": "display_data", "data": marks, "metadata": {}}])
-    window.run(f"{model}.cells.find(cell => cell.id == 'counter').setOutputs({outputs})")
+    phone.run(f"{model}.cells.find(cell => cell.id == 'counter').setOutputs({outputs})")
     learner.see("Your work is only in this browser")
     learner.tap("All lessons")
     learner.see("Continue: 1 of 2 solved")  # two counters; the game is one of three optional exercises
-    window.close()
 
 
 ALL_DRAWN = """document.fonts.status == "loaded" && jupyterapp.shell.currentWidget.content.widgets.every(cell => {
@@ -507,15 +493,14 @@ ALL_DRAWN = """document.fonts.status == "loaded" && jupyterapp.shell.currentWidg
 })"""
 
 
-def test_a_link_on_a_page_starts_an_exercise_and_one_to_a_heading_shows_that_heading(chromium, without_python):
-    window = Chromium(chromium)
-    learner, live = Visitor(window), f"{without_python}live/notebooks/index.html"
-    window.goto(f"{without_python}07_counter.html")
+def test_a_link_on_a_page_starts_an_exercise_and_one_to_a_heading_shows_that_heading(phone, without_python):
+    learner, live = Visitor(phone), f"{without_python}live/notebooks/index.html"
+    phone.goto(f"{without_python}07_counter.html")
     learner.tap("Run this part live", "a[href$='#counter']")  # the place to which the reader would come back
     learner.see("Reset lesson")
     learner.see("Then your code runs.")
-    assert window.run("location.search") == "?path=07_counter.ipynb"
-    window.goto(f"{live}?path=08_text.ipynb")
+    assert phone.run("location.search") == "?path=07_counter.ipynb"
+    phone.goto(f"{live}?path=08_text.ipynb")
     learner.see("Reset lesson")
     learner.tap("glossary", "a")
     learner.see("Counter: the concert hall")
@@ -523,18 +508,16 @@ def test_a_link_on_a_page_starts_an_exercise_and_one_to_a_heading_shows_that_hea
     learner.wait(ALL_DRAWN)  # until then, the pictures above it grow
     top = "document.querySelector('[data-jupyter-id=Glossary]').getBoundingClientRect().top"
     learner.wait(f"0 < {top} && {top} < 800")
-    window.close()
 
 
 @pytest.mark.everyday
-def test_a_lesson_never_upgrades_its_database(chromium, without_python):
+def test_a_lesson_never_upgrades_its_database(phone, without_python):
     """An upgrade closes the database. If JupyterLite reads at that moment, it waits forever."""
-    with closing(Chromium(chromium)) as window:
-        learner = Visitor(window)
-        window.goto(f"{without_python}live/notebooks/index.html?path=01_lww_element_set.ipynb")
-        learner.tap("Reset lesson")
-        learner.see("starts again")
-        assert [database["version"] for database in window.run("indexedDB.databases()")] == [1]
+    learner = Visitor(phone)
+    phone.goto(f"{without_python}live/notebooks/index.html?path=01_lww_element_set.ipynb")
+    learner.tap("Reset lesson")
+    learner.see("starts again")
+    assert [database["version"] for database in phone.run("indexedDB.databases()")] == [1]
 
 
 @pytest.mark.everyday

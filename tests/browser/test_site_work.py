@@ -95,12 +95,11 @@ def without_https(address: str) -> str:
 
 
 @pytest.fixture
-def student(chromium, without_python):
+def student(phone, without_python):
     """A student in lesson 01, on a site without HTTPS. Python never starts."""
-    with closing(Chromium(chromium)) as window:
-        visitor = Student(window, without_https(without_python))
-        visitor.open()
-        yield visitor
+    visitor = Student(phone, without_https(without_python))
+    visitor.open()
+    return visitor
 
 
 @pytest.mark.parametrize("window", BOTH_BROWSERS, indirect=True)
@@ -349,65 +348,63 @@ def test_a_file_that_is_no_lesson_gets_one_sentence_and_changes_nothing(student,
 
 
 @pytest.mark.everyday
-def test_typed_chosen_and_tapped_steps_and_a_win_are_still_there_after_a_reload(chromium, address):
+def test_typed_chosen_and_tapped_steps_and_a_win_are_still_there_after_a_reload(phone, address):
     game, playground = (f".jp-CodeCell:has-text('{call}(')" for call in ("BreakIt", "Playground"))
-    with closing(Chromium(chromium)) as window:
-        student, page = Student(window, address), window.page
-        field = page.get_by_role("textbox", name="Steps")
+    student, page = Student(phone, address), phone.page
+    field = page.get_by_role("textbox", name="Steps")
+    student.open()
+    student.tap("What if", ".views button")
+    field.fill("add ana tea at 1", timeout=120_000)
+    field.press("Enter")
+    page.get_by_role("combobox", name="Then").select_option("ben merges ana's copy")
+    expect(page.locator(".crdtviz-live [name=step]")).to_have_count(3)
+    steps = field.input_value()
+    assert "not saved" not in page.locator(".crdtviz-controls").inner_text()
+    student.wait(f"JSON.stringify({MODEL}.toJSON()).includes({json.dumps(steps)})")
+    page.get_by_role("combobox", name="Example").select_option(index=1)  # only a look at it
+    page.locator(f"{game} .run-cell").click()
+    for choice in ("ana adds milk", "ana removes milk", "ana merges ben's copy"):
+        page.locator(game).get_by_title(choice).click()
+    student.see("Your work is only in this browser")
+    page.locator(game).get_by_role("button", name="Undo").click()
+    page.locator(f"{playground} .run-cell").click()
+    page.locator(playground).get_by_title("ben removes milk").click()
+    expect(page.locator(f"{playground} [name=step]")).to_have_count(4)
+
+    student.open()  # at once
+    page.locator(f"{game} .run-cell").click()
+    student.see("2 steps, and every screen is right")
+    expect(page.locator(f"{game} .jp-RenderedHTML .crdtviz-solved-game")).to_be_attached()
+    page.locator(f"{playground} .run-cell").click()
+    expect(page.locator(f"{playground} [name=step]")).to_have_count(4)
+    student.tap("What if", ".views button")
+    expect(field).to_have_value(steps)
+    expect(page.locator(".crdtviz-live [name=step]")).to_have_count(3)
+
+
+def test_after_a_reload_an_accepted_name_takes_part_and_any_other_is_asked_about_again(phone, address):
+    student, page = Student(phone, address), phone.page
+    field = page.get_by_role("textbox", name="Steps")
+    button = page.get_by_role("button", name="Add Anna")
+    steps = page.locator(".crdtviz-live [name=step]")
+
+    def open_controls():
         student.open()
         student.tap("What if", ".views button")
-        field.fill("add ana tea at 1", timeout=120_000)
-        field.press("Enter")
-        page.get_by_role("combobox", name="Then").select_option("ben merges ana's copy")
-        expect(page.locator(".crdtviz-live [name=step]")).to_have_count(3)
-        steps = field.input_value()
-        assert "not saved" not in page.locator(".crdtviz-controls").inner_text()
-        student.wait(f"JSON.stringify({MODEL}.toJSON()).includes({json.dumps(steps)})")
-        page.get_by_role("combobox", name="Example").select_option(index=1)  # only a look at it
-        page.locator(f"{game} .run-cell").click()
-        for choice in ("ana adds milk", "ana removes milk", "ana merges ben's copy"):
-            page.locator(game).get_by_title(choice).click()
-        student.see("Your work is only in this browser")
-        page.locator(game).get_by_role("button", name="Undo").click()
-        page.locator(f"{playground} .run-cell").click()
-        page.locator(playground).get_by_title("ben removes milk").click()
-        expect(page.locator(f"{playground} [name=step]")).to_have_count(4)
+        expect(field).to_be_editable(timeout=120_000)
 
-        student.open()  # at once
-        page.locator(f"{game} .run-cell").click()
-        student.see("2 steps, and every screen is right")
-        expect(page.locator(f"{game} .jp-RenderedHTML .crdtviz-solved-game")).to_be_attached()
-        page.locator(f"{playground} .run-cell").click()
-        expect(page.locator(f"{playground} [name=step]")).to_have_count(4)
-        student.tap("What if", ".views button")
-        expect(field).to_have_value(steps)
-        expect(page.locator(".crdtviz-live [name=step]")).to_have_count(3)
-
-
-def test_after_a_reload_an_accepted_name_takes_part_and_any_other_is_asked_about_again(chromium, address):
-    with closing(Chromium(chromium)) as window:
-        student, page = Student(window, address), window.page
-        field = page.get_by_role("textbox", name="Steps")
-        button = page.get_by_role("button", name="Add Anna")
-        steps = page.locator(".crdtviz-live [name=step]")
-
-        def open_controls():
-            student.open()
-            student.tap("What if", ".views button")
-            expect(field).to_be_editable(timeout=120_000)
-
-        open_controls()
-        field.fill("add Anna tea at 1; Anna -> ana")
-        field.press("Enter")
-        expect(button).to_be_visible()
-        open_controls()
-        expect(button).to_be_visible()
-        page.wait_for_timeout(1000)  # in which the page would have accepted the name
-        button.click()
-        expect(steps).to_have_count(3)
-        open_controls()
-        expect(steps).to_have_count(3)
-        expect(button).to_be_hidden()
+    open_controls()
+    field.fill("add Anna tea at 1; Anna -> ana")
+    field.press("Enter")
+    expect(button).to_be_visible()
+    open_controls()
+    expect(button).to_be_visible()
+    page.wait_for_timeout(1000)  # in which the page would have accepted the name
+    button.click()
+    expect(steps).to_have_count(3)
+    open_controls()
+    expect(steps).to_have_count(3)
+    expect(button).to_be_hidden()
 
 
 def playground_of(page):
@@ -419,72 +416,70 @@ def wait_until_saved(student, text):
 
 
 @pytest.mark.everyday
-def test_a_playground_gets_its_data_type_back_after_a_reload_or_a_stop_and_changed_code_wins(chromium, address):
-    with closing(Chromium(chromium)) as window:
-        student, page = Student(window, address), window.page
-        cell = playground_of(page)
-        field, kind = cell.locator("textarea"), cell.get_by_label("Data type", exact=True).locator("option:checked")
+def test_a_playground_gets_its_data_type_back_after_a_reload_or_a_stop_and_changed_code_wins(phone, address):
+    student, page = Student(phone, address), phone.page
+    cell = playground_of(page)
+    field, kind = cell.locator("textarea"), cell.get_by_label("Data type", exact=True).locator("option:checked")
 
-        def run():
-            cell.locator(".run-cell").click()
-            expect(field).to_be_visible(timeout=120_000)
+    def run():
+        cell.locator(".run-cell").click()
+        expect(field).to_be_visible(timeout=120_000)
 
-        student.open(PLAYGROUND)
-        run()
-        cell.get_by_text("Data type, public reports").click()
-        cell.get_by_label("Data type", exact=True).select_option(label=FAMILIES["or_set"].title)
-        cell.get_by_role("button", name="New schedule").click()
-        expect(field).to_have_value("")
-        cell.get_by_title("ben adds milk").click()
-        wait_until_saved(student, "add ben milk")
-        student.open(PLAYGROUND)
-        run()
-        expect(field).to_have_value("add ben milk")
-        expect(cell.locator("[name=step]")).to_have_count(2)
+    student.open(PLAYGROUND)
+    run()
+    cell.get_by_text("Data type, public reports").click()
+    cell.get_by_label("Data type", exact=True).select_option(label=FAMILIES["or_set"].title)
+    cell.get_by_role("button", name="New schedule").click()
+    expect(field).to_have_value("")
+    cell.get_by_title("ben adds milk").click()
+    wait_until_saved(student, "add ben milk")
+    student.open(PLAYGROUND)
+    run()
+    expect(field).to_have_value("add ben milk")
+    expect(cell.locator("[name=step]")).to_have_count(2)
 
-        former = field.element_handle()
-        window.run("document.querySelector('#lesson-now button').click()")  # Stop, which shows only during a long run
-        student.see("Python was stopped")
-        student.wait("document.getElementById('lesson-now').hidden")
-        run()
-        former.wait_for_element_state("hidden")
-        expect(field).to_have_value("add ben milk")
+    former = field.element_handle()
+    phone.run("document.querySelector('#lesson-now button').click()")  # Stop, which shows only during a long run
+    student.see("Python was stopped")
+    student.wait("document.getElementById('lesson-now').hidden")
+    run()
+    former.wait_for_element_state("hidden")
+    expect(field).to_have_value("add ben milk")
 
-        student.open(PLAYGROUND)
-        cell.locator(".cm-content").fill('from crdtviz import Playground\nPlayground("counter")  # not Playground()')
-        run()
-        expect(field).to_have_value(re.compile("increment"))
-        page.wait_for_timeout(1000)  # in which the page gives the saved steps to Python
-        expect(field).to_have_value(re.compile("increment"))
-        cell.get_by_role("button", name="Undo").click()
-        expect(field).to_have_value("add ben milk")
-        cell.get_by_text("Data type, public reports").click()
-        expect(kind).to_have_text(FAMILIES["or_set"].title)
+    student.open(PLAYGROUND)
+    cell.locator(".cm-content").fill('from crdtviz import Playground\nPlayground("counter")  # not Playground()')
+    run()
+    expect(field).to_have_value(re.compile("increment"))
+    page.wait_for_timeout(1000)  # in which the page gives the saved steps to Python
+    expect(field).to_have_value(re.compile("increment"))
+    cell.get_by_role("button", name="Undo").click()
+    expect(field).to_have_value("add ben milk")
+    cell.get_by_text("Data type, public reports").click()
+    expect(kind).to_have_text(FAMILIES["or_set"].title)
 
 
-def test_a_story_that_was_changed_in_the_code_wins_over_saved_steps(chromium, address):
+def test_a_story_that_was_changed_in_the_code_wins_over_saved_steps(phone, address):
     code = 'from crdtviz import Walkthrough\nWalkthrough("or_set", "add ana {}", ["ana", "ben"])'
-    with closing(Chromium(chromium)) as window:
-        student, page = Student(window, address), window.page
-        cell = page.locator(EXERCISE).first
-        field = cell.get_by_role("textbox", name="Steps")
+    student, page = Student(phone, address), phone.page
+    cell = page.locator(EXERCISE).first
+    field = cell.get_by_role("textbox", name="Steps")
 
-        def run(item):
-            student.open()
-            cell.locator(".cm-content").fill(code.format(item))
-            cell.locator(".run-cell").click()
-            expect(field).to_be_editable(timeout=120_000)
+    def run(item):
+        student.open()
+        cell.locator(".cm-content").fill(code.format(item))
+        cell.locator(".run-cell").click()
+        expect(field).to_be_editable(timeout=120_000)
 
-        run("tea")
-        field.fill("add ana tea; ana -> ben")
-        field.press("Enter")
-        wait_until_saved(student, "ana -> ben")
-        run("jam")
-        page.wait_for_timeout(3000)  # in which the page gives the saved steps to Python, and would miss its answer
-        expect(field).to_have_value("add ana jam")
-        expect(cell.locator(".crdtviz-live [name=step], .crdtviz-refused")).to_have_count(0)
-        run("tea")
-        expect(field).to_have_value("add ana tea; ana -> ben")
+    run("tea")
+    field.fill("add ana tea; ana -> ben")
+    field.press("Enter")
+    wait_until_saved(student, "ana -> ben")
+    run("jam")
+    page.wait_for_timeout(3000)  # in which the page gives the saved steps to Python, and would miss its answer
+    expect(field).to_have_value("add ana jam")
+    expect(cell.locator(".crdtviz-live [name=step], .crdtviz-refused")).to_have_count(0)
+    run("tea")
+    expect(field).to_have_value("add ana tea; ana -> ben")
 
 
 WALKTHROUGH = f"""[...{MODEL}.cells].find(cell => cell.sharedModel.getSource().includes("Walkthrough("))"""
@@ -502,22 +497,21 @@ def test_a_picture_whose_cell_has_not_finished_is_still_there_after_a_reload(win
     student.tap("What if", ".views button")
 
 
-def test_an_output_from_a_file_is_not_trusted_because_its_cell_has_begun_to_run(chromium, without_python, tmp_path):
+def test_an_output_from_a_file_is_not_trusted_because_its_cell_has_begun_to_run(phone, without_python, tmp_path):
     file = Path(shutil.copy(REPOSITORY / "notebooks" / LESSON, tmp_path))
     add_scripts(file)
-    with closing(Chromium(chromium)) as window:
-        student = Student(window, without_python)
-        student.open()
-        student.choose(file)
-        student.see("from your file")
-        student.wait_for_lesson()
-        cell = window.page.locator(EXERCISE).first
-        cell.locator(".run-cell").click()
-        expect(cell.get_by_text("a stored result")).to_have_count(0)
-        student.add(SECOND, "more")
-        student.open()
-        expect(cell.get_by_text("a stored result")).to_have_count(1)
-        assert not window.run("window.hasRun")
+    student = Student(phone, without_python)
+    student.open()
+    student.choose(file)
+    student.see("from your file")
+    student.wait_for_lesson()
+    cell = phone.page.locator(EXERCISE).first
+    cell.locator(".run-cell").click()
+    expect(cell.get_by_text("a stored result")).to_have_count(0)
+    student.add(SECOND, "more")
+    student.open()
+    expect(cell.get_by_text("a stored result")).to_have_count(1)
+    assert not phone.run("window.hasRun")
 
 
 @pytest.mark.parametrize("window", BOTH_BROWSERS, indirect=True)
@@ -551,20 +545,19 @@ AS_IN_0_16 = """async ([lesson, steps]) => {
 
 
 @pytest.mark.everyday
-def test_steps_and_answers_that_release_0_16_has_saved_come_back(chromium, address):
+def test_steps_and_answers_that_release_0_16_has_saved_come_back(phone, address):
     steps = {"cell-12": "add kim tea at 1; kim -> ana", "cell-14": '[["add", "ana", "milk", 1]]'}
-    with closing(Chromium(chromium)) as window:
-        student, page = Student(window, address), window.page
-        window.goto(address)
-        page.evaluate(AS_IN_0_16, [LESSON, steps])
-        for _ in range(2):  # the first visit converts them
-            student.open()
-            student.wait(CHOSEN)
-            student.wait(f"!{MODEL}.dirty")
-        student.tap("What if", ".views button")
-        expect(page.locator(".crdtviz-live [name=step]")).to_have_count(3, timeout=120_000)
-        page.locator(".jp-CodeCell:has-text('BreakIt(') .run-cell").click()
-        student.see("1 step, and every screen is right")
+    student, page = Student(phone, address), phone.page
+    phone.goto(address)
+    page.evaluate(AS_IN_0_16, [LESSON, steps])
+    for _ in range(2):  # the first visit converts them
+        student.open()
+        student.wait(CHOSEN)
+        student.wait(f"!{MODEL}.dirty")
+    student.tap("What if", ".views button")
+    expect(page.locator(".crdtviz-live [name=step]")).to_have_count(3, timeout=120_000)
+    page.locator(".jp-CodeCell:has-text('BreakIt(') .run-cell").click()
+    student.see("1 step, and every screen is right")
 
 
 def test_answers_that_are_chosen_in_two_tabs_all_stay(student):

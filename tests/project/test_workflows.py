@@ -4,7 +4,8 @@ import pytest
 import yaml
 
 from tests import REPOSITORY, says
-from tests.notebooks.nbval_figures import RESULTS
+from tests.browser.lab import RESULTS as SCREENSHOTS
+from tests.notebooks.nbval_figures import RESULTS as FIGURES
 from tests.project.repository import make
 
 TEACHERS, MAINTAINERS = "pages.yml", "tests.yml"
@@ -44,9 +45,12 @@ def test_a_workflow_has_few_permissions_and_ends(name):
     assert all("timeout-minutes" in job for job in settings["jobs"].values())
 
 
-@pytest.mark.parametrize(("name", "job"), [(TEACHERS, "build"), (MAINTAINERS, "test"), (MAINTAINERS, "newest")])
-def test_a_job_that_fails_keeps_the_changed_figures(name, job):
+@pytest.mark.parametrize(
+    ("name", "job", "folders"),
+    [(TEACHERS, "build", [FIGURES]), (MAINTAINERS, "test", [FIGURES, SCREENSHOTS]), (MAINTAINERS, "newest", [FIGURES])],
+)
+def test_a_job_that_fails_keeps_its_changed_figures_and_screenshots(name, job, folders):
     steps = workflow(name)["jobs"][job]["steps"]
     (upload,) = [step for step in steps if step.get("uses", "").startswith("actions/upload-artifact")]
     assert upload["if"] == "failure()"
-    assert upload["with"]["path"] == RESULTS.as_posix()
+    assert all(folder.is_relative_to(upload["with"]["path"]) for folder in folders)
