@@ -40,3 +40,11 @@ IS_FOUND_IN_VIEW = """(() => {
   const {x, y, width, height} = getSelection().getRangeAt(0).getBoundingClientRect();
   return getSelection().anchorNode.parentElement.contains(document.elementFromPoint(x + width / 2, y + height / 2));
 })()"""
+# Wait until an element has stayed in its place for ten frames.
+WAIT_UNTIL_AT_REST = """async element => {
+  for (let frames = 0; frames < 10; frames++) {
+    const before = element.getBoundingClientRect().top;
+    await new Promise(requestAnimationFrame);
+    if (element.getBoundingClientRect().top != before) frames = 0;
+  }
+}"""

@@ -32,7 +32,7 @@ def animated(chromium: Browser, lab: Lab) -> Iterator[LabPage]:
 
 
 def draws_frames(tab: LabPage) -> bool:
-    """Return whether the page keeps drawing frames. A few are for JupyterLab, which polls its server."""
+    """Return whether the page draws more than a few frames in a second. Those are for JupyterLab's polls."""
     browser = tab.raw.context.browser
     browser.start_tracing(page=tab.raw, categories=["disabled-by-default-devtools.timeline.frame"])
     tab.raw.wait_for_timeout(SECOND)
@@ -41,6 +41,7 @@ def draws_frames(tab: LabPage) -> bool:
 
 
 def becomes_idle(tab: LabPage) -> bool:
+    """Wait for a second without frames."""
     return any(not draws_frames(tab) for _ in range(20))
 
 

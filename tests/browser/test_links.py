@@ -8,8 +8,8 @@ import nbformat
 import pytest
 from playwright.sync_api import Locator, expect
 
-from tests.browser.lab import PATIENCE, SECOND, LabPage
-from tests.browser.measures import FIND, IS_AT_TOP, IS_FOUND_IN_VIEW
+from tests.browser.lab import PATIENCE, LabPage
+from tests.browser.measures import FIND, IS_AT_TOP, IS_FOUND_IN_VIEW, WAIT_UNTIL_AT_REST
 from tests.browser.walkthrough import comparison
 from tests.cases import everyday
 from tests.notebooks.execute import CORE, NOTEBOOKS
@@ -20,14 +20,6 @@ LESSON = "03_mv_register.ipynb"
 EACH_LESSON = [everyday(path.name) if path.name == LESSON else path.name for path in CORE]
 OPEN_WITHOUT_KERNEL = """path => {
   jupyterapp.commands.execute('docmanager:open', {path, kernelPreference: {shouldStart: false}});
-}"""
-# Wait until an element has stayed in its place for ten frames.
-WAIT_UNTIL_AT_REST = """async element => {
-  for (let frames = 0; frames < 10; frames++) {
-    const before = element.getBoundingClientRect().top;
-    await new Promise(requestAnimationFrame);
-    if (element.getBoundingClientRect().top != before) frames = 0;
-  }
 }"""
 NEXT_CELL_IN_VIEW = "[...document.querySelectorAll('.jp-Cell')].find(one => one.getBoundingClientRect().top > 100)"
 
@@ -47,8 +39,9 @@ def heading(tab: LabPage, target: str) -> Locator:
 
 def is_at_the_top(target: Locator) -> None:
     expect(target).to_be_in_viewport()
+    target.page.wait_for_function(IS_AT_TOP, arg=target.element_handle())
     target.evaluate(WAIT_UNTIL_AT_REST)
-    assert target.evaluate(IS_AT_TOP), f"{target.inner_text()} is at {target.bounding_box()}"
+    assert target.evaluate(IS_AT_TOP), f"{target.inner_text()} has moved on to {target.bounding_box()}"
 
 
 def has_arrived(tab: LabPage, name: str, target: str) -> None:
@@ -61,7 +54,7 @@ def has_arrived(tab: LabPage, name: str, target: str) -> None:
 
 
 @pytest.mark.parametrize("name", EACH_LESSON)
-def test_each_link_at_the_top_arrives_one_second_after_it_has_appeared_and_later(tab, name):
+def test_each_link_at_the_top_arrives_as_soon_as_its_heading_exists_and_later(tab, name):
     targets = targets_at_the_top(NOTEBOOKS / name)
     assert targets
     tab.switch(name, width=1366, height=768, kernel=False)
@@ -73,8 +66,7 @@ def test_each_link_at_the_top_arrives_one_second_after_it_has_appeared_and_later
     for target in targets:
         tab.close_notebooks()
         tab.raw.evaluate(OPEN_WITHOUT_KERNEL, name)
-        link_to(tab, target).wait_for()
-        tab.raw.wait_for_timeout(SECOND)
+        heading(tab, target).wait_for(state="attached")
         link_to(tab, target).click()
         has_arrived(tab, name, target)
 

@@ -170,9 +170,10 @@ def test_a_lesson_opens_over_a_slow_network_at_the_first_visit_and_after_an_upda
     learner.see("Reset lesson")
 
 
-# Looks for another service worker. The variable that it sets is lost if the page is loaded again.
+# Looks for another service worker. The site's own listener comes first, and a reload announces itself at once.
 UPDATE = """(() => {
-  navigator.serviceWorker.addEventListener("controllerchange", () => setTimeout(() => (window.replaced = true), 2000));
+  navigation.addEventListener("navigate", () => (window.isLeaving = true));
+  navigator.serviceWorker.addEventListener("controllerchange", () => (window.hasStayed = !window.isLeaving));
   navigator.serviceWorker.ready.then(registration => registration.update());
 })()"""
 
@@ -186,7 +187,9 @@ def test_an_update_of_the_site_does_not_reload_an_open_lesson(window, slow_site)
         learner.see("Reset lesson")
     updated.set()
     window.run(UPDATE)
-    learner.wait("window.replaced")
+    learner.wait("window.hasStayed")
+    learner.tap("nobody", ".jp-Notebook label")
+    assert window.run("window.hasStayed"), "the page was loaded again"
 
 
 # Replaces the code of the cell with an id, and presses its ▶.
@@ -302,6 +305,23 @@ sources = [inspect.getsource(one).split()[0] for one in (json.loads, networkx.Di
 print("compiled:", compiling.call_count, json.__file__.rpartition(".")[2], *sources)"""
 
 
+WAITS_FOR_THE_TEST = """import asyncio, js
+may_finish, channel = asyncio.Event(), js.BroadcastChannel.new("test")
+channel.onmessage = lambda _: may_finish.set()
+await may_finish.wait()
+channel.close()"""
+# After a run, the result fades in. The page scrolls to it meanwhile, if it does.
+LET_IT_FINISH = """async result => {
+  const channel = new BroadcastChannel("test");
+  await Promise.all(result.getAnimations().map(animation => animation.finished));
+  while (!result.getAnimations().length) {
+    channel.postMessage("finish");
+    await new Promise(requestAnimationFrame);
+  }
+  await result.getAnimations()[0].finished;
+}"""
+
+
 class TestInOneRunningLesson:
     """These tests share a page, because Python takes long to start. None of them may leave or reload it."""
 
@@ -360,13 +380,12 @@ class TestInOneRunningLesson:
     def test_the_page_scrolls_to_a_result_unless_the_learner_has_moved_on(self, running, moves_on):
         page = running.window.page
         long_comment = "#\n" * 80  # the result is out of sight below it
-        running.run(SPARE, f"{long_comment}import time; print('Begun', {moves_on}, flush=True); time.sleep(2)")
+        running.run(SPARE, f"{long_comment}print('Begun', {moves_on}, flush=True)\n{WAITS_FOR_THE_TEST}")
         running.see(f"Begun {moves_on}")
         cell = page.locator(".jp-CodeCell", has_text=f"Begun {moves_on}")
         place = page.locator(".jp-MarkdownCell h1") if moves_on else cell.locator(".run-cell")
         place.evaluate("element => element.scrollIntoView({ block: 'center' })")
-        running.wait(READY)
-        page.wait_for_timeout(1000)  # the page scrolls a moment after the run
+        cell.locator(".jp-OutputArea").evaluate(LET_IT_FINISH)
         expect(place if moves_on else cell.locator(".jp-OutputArea")).to_be_in_viewport()
 
     def test_libraries_are_loaded_from_bytecode_and_keep_their_sources(self, running):

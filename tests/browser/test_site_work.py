@@ -6,7 +6,6 @@ import re
 import shutil
 import subprocess
 import sys
-import time
 from contextlib import closing
 from pathlib import Path
 
@@ -19,6 +18,7 @@ from tests import REPOSITORY, says
 from tests.browser.servers import PLAIN_HOST, python_server
 from tests.browser.site import EXERCISE, READY, RENDERED
 from tests.browser.visitors import Chromium, Visitor
+from tests.browser.walkthrough import EXECUTE
 from tests.cases import everyday
 from tests.project.repository import committed
 from tools.site.browser_python import TOOLS
@@ -34,6 +34,15 @@ BAR = "document.getElementById('lesson-bar').innerText"
 TAKES_KEYS = "!document.querySelector('.jp-Notebook[inert]')"  # a page that is about to be loaded again does not
 # Texts in the first lines of two cells of that lesson
 FIRST, SECOND = "import Workshop", "import BreakIt"
+# Notes when the site begins to save a lesson (see storage.js), and when it gives steps to a widget (see schedules.js).
+WATCH = """(() => {
+  const { transaction } = IDBDatabase.prototype;
+  IDBDatabase.prototype.transaction = function (stores, ...rest) {
+    if (Array.isArray(stores)) window.hasBegunToSave = true;
+    return transaction.call(this, stores, ...rest);
+  };
+  addEventListener("change", ({ target }) => (window.hasGivenSteps ||= target.matches(".crdtviz-saved *")), true);
+})()"""
 BOTH_BROWSERS = [everyday("chromium"), everyday("webkit")]
 
 
@@ -51,16 +60,23 @@ class Student(Visitor):
     def wait_for_lesson(self) -> None:
         self.wait(f"document.getElementById('lesson-bar') && {BAR}.includes('Download') && {RENDERED} && {TAKES_KEYS}")
         self.window.run("dispatchEvent(new Event('wheel'))")  # or it keeps scrolling to the place of the last visit
+        self.window.run(WATCH)
 
     def put_cursor(self, line: str) -> None:
         self.tap(line, ".cm-line")
         self.window.press("End")
 
     def type(self, text: str) -> None:
-        """Type at the speed of an ordinary typist, so that saves happen in between."""
-        for letter in text:
-            self.window.press(letter)
-            time.sleep(0.12)
+        """Type word by word, and let a save begin after each."""
+        for word in re.findall(r" *\S+", text):
+            self.window.run("window.hasBegunToSave = false")
+            self.write(word)
+            self.wait("window.hasBegunToSave", seconds=30)
+
+    def wait_for_saved_steps(self) -> None:
+        """Wait until the page has given saved steps to Python, and Python has dealt with them."""
+        self.wait("window.hasGivenSteps")
+        self.window.page.evaluate(EXECUTE, "pass")  # the kernel handles its messages in order
 
     def add(self, line: str, text: str) -> None:
         """Type a text at the end of a line, and wait until it is saved."""
@@ -148,8 +164,8 @@ def test_nothing_is_lost_by_leaving_at_once_or_by_going_back(window, without_pyt
     student.open()
     student.see("hasty")
     student.add(FIRST, "second visit")
-    window.run("history.go(-2)")
-    time.sleep(1)
+    window.run("(window.isSecondVisit = true, history.go(-2))")
+    student.wait("!window.isSecondVisit")
     student.wait_for_lesson()
     student.add(SECOND, "after going back")
     lesson, *_ = student.stored()
@@ -399,7 +415,7 @@ def test_after_a_reload_an_accepted_name_takes_part_and_any_other_is_asked_about
     expect(button).to_be_visible()
     open_controls()
     expect(button).to_be_visible()
-    page.wait_for_timeout(1000)  # in which the page would have accepted the name
+    student.wait_for_saved_steps()
     button.click()
     expect(steps).to_have_count(3)
     open_controls()
@@ -450,7 +466,7 @@ def test_a_playground_gets_its_data_type_back_after_a_reload_or_a_stop_and_chang
     cell.locator(".cm-content").fill('from crdtviz import Playground\nPlayground("counter")  # not Playground()')
     run()
     expect(field).to_have_value(re.compile("increment"))
-    page.wait_for_timeout(1000)  # in which the page gives the saved steps to Python
+    student.wait_for_saved_steps()
     expect(field).to_have_value(re.compile("increment"))
     cell.get_by_role("button", name="Undo").click()
     expect(field).to_have_value("add ben milk")
@@ -475,7 +491,7 @@ def test_a_story_that_was_changed_in_the_code_wins_over_saved_steps(phone, addre
     field.press("Enter")
     wait_until_saved(student, "ana -> ben")
     run("jam")
-    page.wait_for_timeout(3000)  # in which the page gives the saved steps to Python, and would miss its answer
+    student.wait_for_saved_steps()
     expect(field).to_have_value("add ana jam")
     expect(cell.locator(".crdtviz-live [name=step], .crdtviz-refused")).to_have_count(0)
     run("tea")

@@ -39,6 +39,7 @@ _AIM_AT = """(element => {
 })"""
 # Stops watching, so that no later click is cancelled, and returns whether the tap has missed.
 _HAS_MISSED = "(window.aim?.abort(), window.aim?.hasMissed)"
+_SOME_FRAMES = "(async () => { for (let count = 0; count < 10; count++) await new Promise(requestAnimationFrame) })()"
 # A point in the first element with a text or a title, which is scrolled to the middle of the window.
 POINT = """(() => {
   const text = one => `${one.innerText} ${one.title}`.replace(/[\\u2066-\\u2069]/g, "");
@@ -109,11 +110,11 @@ class Visitor:
         raise AssertionError(f"{text!r} moves away from each tap")
 
     def _when_at_rest(self, point: str) -> list[float]:
-        """Wait until a point stays in its place, and return it."""
+        """Wait until a point stays in its place for some frames, and return it."""
         before, now = None, self.wait(point)
         # After a run, the page still scrolls to the result. Firefox centres on half a pixel one way, then the other.
         while not before or dist(before, now) > 1:
-            time.sleep(0.4)
+            self.window.run(_SOME_FRAMES)
             before, now = now, self.wait(point)
         return now
 
