@@ -31,11 +31,17 @@ def play(player: Locator) -> None:
     """Answers a player's question, if it asks one, and steps it to its end by keys."""
     expect(player).to_be_visible()
     if (guess := player.locator("[name=guess]")).count():
-        guess.last.check(force=True)
+        guess.last.check()
         player.get_by_text("Show answer").click()
         expect(player.locator(".reply").last).to_be_visible()
     list(step_through(player))
     expect(player.locator(".say").last).to_be_visible()
+
+
+def go_to(step: Locator) -> None:
+    """Choose a step of a player by key. A forced click on its hidden input would miss while the page moves."""
+    step.press("Space")
+    expect(step).to_be_checked()
 
 
 def step_through(player: Locator) -> Iterator[tuple[int, float]]:

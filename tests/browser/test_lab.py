@@ -12,6 +12,10 @@ from tests.browser.lab import Lab, tiny
 
 GAME = "from crdtviz import BreakIt\n\nBreakIt('lww_element_set', 'broken', ['ana', 'ben'], ['milk'])"
 WON = "<i class=crdtviz-solved-game … ana adds milk … ana removes milk … ben merges"
+HAS_MARKS = """expected => {
+  const links = [...jupyterapp.shell.currentWidget.node.querySelectorAll('.jp-MarkdownCell p a')];
+  return links.map(link => getComputedStyle(link, '::after').content.includes('✓')).join() == expected.join();
+}"""
 
 
 @pytest.mark.slow
@@ -37,25 +41,23 @@ def test_a_solved_exercise_is_marked_at_the_top_also_after_the_notebook_was_save
     notebook.cells[0].source = f"# Tiny\n\n{saved_link} [share](#heading=Try-it) [break](#heading=Break-it)"
     name = lab.add("marks.ipynb", notebook)
 
-    def marks() -> list[bool]:
-        return tab.notebook.locator(".jp-MarkdownCell p a").evaluate_all(
-            "all => all.map(a => getComputedStyle(a, '::after').content.includes('✓'))"
-        )
+    def has_marks(*marks: bool) -> None:
+        tab.raw.wait_for_function(HAS_MARKS, arg=marks)
 
     tab.switch(name)
-    assert marks() == [False, False, False]
+    has_marks(False, False, False)
     tab.run_all()
-    assert marks() == [True, False, False]
+    has_marks(True, False, False)
     tab.notebook.get_by_role("button", name="Add milk").first.click()
     tab.notebook.get_by_role("button", name="Add milk").last.click()
     tab.notebook.get_by_role("button", name="Merge ana's copy").click()
     tab.notebook.get_by_role("button", name="Merge ben's copy").click()
     expect(tab.notebook.get_by_text("they have converged")).to_be_visible()
-    assert marks() == [True, True, False]
+    has_marks(True, True, False)
     tab.command("docmanager:save")
     lab.shutdown_kernels({name})
     tab.open(name)
-    assert marks() == [True, True, False]
+    has_marks(True, True, False)
     expect(tab.notebook.get_by_text("To use this, run the cell")).to_be_visible()
     expect(tab.notebook.get_by_text("Loading widget").locator("visible=true")).to_have_count(0)
 

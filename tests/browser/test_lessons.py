@@ -4,8 +4,9 @@ import pytest
 from playwright.sync_api import expect
 
 from crdtviz.pictures.graphs.model import StateGraph
-from tests.browser.lab import PATIENCE, step_through
-from tests.browser.measures import HEIGHT, MOST, PLACES, SMALLEST
+from tests.browser.lab import PATIENCE, go_to, step_through
+from tests.browser.measures import HEIGHT, MOST, PLACES, SMALLEST, WAIT_UNTIL_AT_REST
+from tests.browser.players import click_next
 from tests.browser.screens import LEGIBLE, SCREENS, VIEWS, choose, smallest, whole
 from tests.browser.walkthrough import EXECUTE, comparison, fills, leave, run_it, what_if
 from tests.notebooks.answers import worked
@@ -105,7 +106,8 @@ def is_inside_the_window(tab):
     area = comparison(tab)
     expect(area).to_be_in_viewport(ratio=0.998)
     expect(area.locator("[data-projector]:visible")).to_have_count(1)
-    assert area.locator(".crdtviz:visible").evaluate(SMALLEST) >= 12
+    player = area.locator(".crdtviz:visible").element_handle()
+    tab.raw.wait_for_function(f"player => ({SMALLEST})(player) >= 12", arg=player)
 
 
 def the_comparison_fits_the_window_from_its_first_step(tab, path):
@@ -113,21 +115,23 @@ def the_comparison_fits_the_window_from_its_first_step(tab, path):
     area = comparison(tab)
     player = area.locator(".crdtviz:visible")
     expect(player.locator(".corner")).to_be_in_viewport(ratio=1)
-    player.locator(".run").click(position={"x": 85, "y": 15}, force=True)  # Next
+    player.evaluate(WAIT_UNTIL_AT_REST)
+    click_next(player)
     expect(player.locator("[name=step]").nth(1)).to_be_checked()
     is_inside_the_window(tab)
 
     graphs = [StateGraph(trace) for trace in player_of(path).traces]
-    player.locator("[name=step]").first.check(force=True)
+    go_to(player.locator("[name=step]").first)
     for k, _ in step_through(player):
         assert player.locator(".say svg:visible").evaluate_all(PLACES) == [graph.places[k] for graph in graphs]
-    assert player.locator(".version:visible").all_inner_texts() == ["broken", "attempt", "fixed"]
-    assert player.locator(".lane:visible").count() == len(graphs[0].trace.replicas)
+    expect(player.locator(".version:visible")).to_have_text(["broken", "attempt", "fixed"], use_inner_text=True)
+    expect(player.locator(".lane:visible")).to_have_count(len(graphs[0].trace.replicas))
     choose(player, "Phones")
     expect(player.locator(".phones:visible")).to_have_count(3)
     is_inside_the_window(tab)
     choose(player, "Code")
-    assert player.locator(".listing:visible").count() == 3 and player.locator(".at-fault:visible").count() == 2
+    expect(player.locator(".listing:visible")).to_have_count(3)
+    expect(player.locator(".at-fault:visible")).to_have_count(2)
     is_inside_the_window(tab)
     choose(player, "Merge graph")
 
@@ -201,5 +205,6 @@ def each_verdict_comes_into_view_below_a_cell_at_the_bottom_of_the_window(tab, p
         expect(card).to_be_in_viewport(ratio=1)
         if "Workshop" in source:
             expect(cell.locator(".step:last-child .worlds .phones").first).to_be_in_viewport(ratio=1)
+            cell.evaluate(WAIT_UNTIL_AT_REST)
             assert cell.evaluate(HEIGHT) <= MOST
     assert tab.errors == []

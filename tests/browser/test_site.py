@@ -15,6 +15,7 @@ from playwright.sync_api import expect
 
 from crdtviz import Trace, timeline
 from tests import says
+from tests.browser.lab import go_to
 from tests.browser.measures import IS_AT_TOP
 from tests.browser.servers import Quiet, python_server
 from tests.browser.site import EXERCISE, READY, RENDERED, build
@@ -573,7 +574,7 @@ def test_what_if_waits_for_python_and_keeps_the_step(window, address):
     learner.see("Python is loading")
     page.get_by_role("link", name="compare the three versions").click()
     area = page.locator(".jp-OutputArea:has(.crdtviz-walkthrough)")
-    area.locator("[name=step]").nth(3).check(force=True)
+    go_to(area.locator("[name=step]").nth(3))
     area.get_by_role("button", name="What if").click()
     learner.see("Edit the steps")
     expect(area.locator("[name=step]").nth(3)).to_be_checked()
@@ -594,7 +595,7 @@ def test_a_learner_asks_what_if(window, address):
     learner.see("mia should show only Lake")
     page.get_by_role("combobox", name="Then").select_option("pia merges noah's copy")
     learner.see("noah -> pia")
-    assert page.locator(".jp-Cell:has(.crdtviz-walkthrough) .crdtviz:visible").count() == 1
+    expect(page.locator(".jp-Cell:has(.crdtviz-walkthrough) .crdtviz:visible")).to_have_count(1)
 
     # the edit is still on offer after the cell has run again
     learner.tap("▶", f"{EXERCISE} button")
@@ -605,7 +606,7 @@ def test_a_learner_asks_what_if(window, address):
     expect(page.locator(".crdtviz-live [name=step]")).to_have_count(6)  # the new picture can move the controls
     learner.tap("yours", ".crdtviz-controls label")
     learner.see("run by 4 versions")
-    page.locator(".crdtviz-live [name=step]").last.check(force=True)
+    go_to(page.locator(".crdtviz-live [name=step]").last)
     learner.see("mia should show only Lake")
     page.set_viewport_size({"width": 1366, "height": 768})
     learner.tap("Full screen")

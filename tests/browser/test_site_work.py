@@ -375,7 +375,7 @@ def test_typed_chosen_and_tapped_steps_and_a_win_are_still_there_after_a_reload(
     page.get_by_role("combobox", name="Then").select_option("ben merges ana's copy")
     expect(page.locator(".crdtviz-live [name=step]")).to_have_count(3)
     steps = field.input_value()
-    assert "not saved" not in page.locator(".crdtviz-controls").inner_text()
+    expect(page.locator(".crdtviz-controls")).not_to_contain_text("not saved", use_inner_text=True)
     student.wait(f"JSON.stringify({MODEL}.toJSON()).includes({json.dumps(steps)})")
     page.get_by_role("combobox", name="Example").select_option(index=1)  # only a look at it
     page.locator(f"{game} .run-cell").click()

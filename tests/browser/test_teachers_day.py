@@ -7,7 +7,7 @@ from itertools import pairwise
 import pytest
 from playwright.sync_api import expect
 
-from tests.browser.lab import LabPage
+from tests.browser.lab import LabPage, go_to
 from tests.browser.screens import choose, whole
 from tests.browser.walkthrough import EXECUTE, comparison, edit, fills, leave, run_it, shows_its_steps, what_if
 from tests.notebooks.lessons import LESSONS, cell_of
@@ -94,7 +94,7 @@ def test_a_teacher_presents_edits_and_saves_a_lesson_and_nbval_still_passes(tab,
     fills(tab, 3)
     expect(steps.nth(2)).to_be_checked()
     leave(tab)
-    assert tab.notebook.locator(".jp-Cell").count() == cells
+    expect(tab.notebook.locator(".jp-Cell")).to_have_count(cells)
 
     edit(tab, REHEARSED)
     start_the_game(tab)
@@ -236,7 +236,7 @@ def test_a_restart_or_a_shutdown_of_the_kernel_keeps_the_picture(page, name):
     shows_its_steps(page, published)
     expect(area.locator(".graph:visible")).to_have_count(4)
 
-    steps.nth(1).check(force=True)
+    go_to(steps.nth(1))
     run_it(page)
     shows_its_steps(page, published)
     expect(steps.nth(1)).to_be_checked()

@@ -7,7 +7,7 @@ from playwright.sync_api import expect
 
 from tests.browser.conftest import require
 from tests.browser.firefox import FIREFOX, Firefox
-from tests.browser.lab import PATIENCE, LateKernel
+from tests.browser.lab import PATIENCE, LateKernel, go_to
 from tests.browser.players import document
 from tests.browser.screens import LEGIBLE, MEASURE, VIEWS, smallest
 from tests.browser.visitors import Visitor
@@ -31,14 +31,14 @@ def test_ticking_a_version_keeps_the_step_that_an_example_or_an_edit_has_shown(p
     graphs = area.locator(".graph:visible")
     broken = area.get_by_role("checkbox", name="broken")
 
-    steps.nth(3).check(force=True)
+    go_to(steps.nth(3))
     area.get_by_role("combobox", name="Example").select_option("The opening story")
     expect(steps.first).to_be_checked()
     broken.uncheck()
     expect(graphs).to_have_count(2)
     expect(steps.first).to_be_checked()
 
-    steps.nth(1).check(force=True)
+    go_to(steps.nth(1))
     edit(page, "write mia Park; mia -> noah; write noah Zoo")
     broken.check()
     expect(graphs).to_have_count(3)

@@ -70,7 +70,7 @@ def test_the_link_shows_a_comparison_that_steps_by_mouse_and_by_key_and_fills_th
     for key, step in [("ArrowRight", 2), ("ArrowRight", 3), ("ArrowLeft", 2)]:
         window.press(key)
         teacher.see_step(step)
-    assert window.run(IS_WHOLE)
+    teacher.wait(IS_WHOLE, PATIENCE)
 
     teacher.tap("Full screen")
     teacher.wait("document.querySelector('.crdtviz-full') != null", PATIENCE)
@@ -107,7 +107,7 @@ def test_steps_are_edited_with_the_names_of_the_lesson_and_the_menu_keeps_its_ke
     teacher.tap("What if", ".views button")
     window.press("Tab")
     window.press("ArrowDown")
-    assert window.run("document.activeElement.matches('.crdtviz-controls select')")
+    teacher.wait("document.activeElement.matches('.crdtviz-controls select')", PATIENCE)
 
 
 def test_in_full_screen_tab_goes_on_from_the_field(teacher, window, lab):
@@ -125,7 +125,7 @@ def test_in_full_screen_tab_goes_on_from_the_field(teacher, window, lab):
     teacher.see("correct it", PATIENCE)
     window.press("Tab")
     window.press("Tab")
-    assert window.run("document.activeElement.matches('.crdtviz-new-names')")
+    teacher.wait("document.activeElement.matches('.crdtviz-new-names')", PATIENCE)
 
 
 def test_a_long_story_keeps_its_sentence_in_sight_and_its_labels_whole(teacher, window, lab):
@@ -136,7 +136,7 @@ def test_a_long_story_keeps_its_sentence_in_sight_and_its_labels_whole(teacher, 
     teacher.tap("Merge graph")
     teacher.wait(f"{PLAYER}.querySelector('[value=graph]').checked", PATIENCE)
     window.run(f"{PLAYER}.scrollIntoView({{block: 'end'}})")
-    assert window.run(f"{PLAYER}.querySelector('.corner').getBoundingClientRect().bottom < {FRAME}.top")
+    teacher.wait(f"{PLAYER}.querySelector('.corner').getBoundingClientRect().bottom < {FRAME}.top", PATIENCE)
     teacher.click_next()
     teacher.see_step(1)
 
