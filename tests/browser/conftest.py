@@ -1,5 +1,6 @@
 """A real JupyterLab in a real Chromium, both private to the tests: see lab.py for what a page can do."""
 
+import fcntl
 import os
 import re
 import threading
@@ -158,9 +159,21 @@ def window(request, tmp_path):
 
 @pytest.fixture(scope="session")
 def site(tmp_path_factory):
-    """The folder of the site, two levels below a server's root, as a page of somebody's project would be."""
+    """The folder of the site, two levels below a server's root, as a page of somebody's project would be.
+
+    The first worker that needs it builds it for all.
+    """
     require(TOOLS, "make test-all installs it")
-    return build(tmp_path_factory.mktemp("server") / "people" / "course")
+    shared = tmp_path_factory.getbasetemp()
+    if "PYTEST_XDIST_WORKER" in os.environ:
+        shared = shared.parent
+    folder, finished = shared / "server" / "people" / "course", shared / "site.finished"
+    with (shared / "site.lock").open("w") as lock:
+        fcntl.flock(lock, fcntl.LOCK_EX)
+        if not finished.exists():
+            build(folder)
+            finished.touch()
+    return folder
 
 
 @pytest.fixture(scope="session")

@@ -220,24 +220,6 @@ class NewRemove(NumberedRemoves):
 Exercise("remove", NewRemove)"""
 
 
-def test_the_check_of_lesson_04_works(phone, address):
-    learner = Visitor(phone)
-    phone.goto(f"{address}live/notebooks/index.html?path=04_causal_context.ipynb#design")
-    learner.wait(READY)
-    for body, verdict in [("while True: pass", "infinite loop"), ("return super().rem(element)", "✓ Solved")]:
-        assert phone.run(RUN % ('"design"', json.dumps(NEW_REMOVE % body)))
-        learner.see(verdict)
-
-
-def test_the_check_of_lesson_01_works(phone, address):
-    learner = Visitor(phone)
-    phone.goto(f"{address}live/notebooks/index.html?path=01_lww_element_set.ipynb#repair")
-    learner.wait(READY)
-    code = 'from crdtviz import Exercise\nfrom crdtviz.models import LwwFixed\nExercise("one-pair", LwwFixed)'
-    assert phone.run(RUN % ('"repair"', json.dumps(code)))
-    learner.see("stores too much")
-
-
 class RunningLesson(Visitor):
     """A learner in lesson 08, once Python is ready. They pressed Ctrl+Enter in the exercise as soon as it appeared."""
 
@@ -251,6 +233,12 @@ class RunningLesson(Visitor):
 
     def run(self, cell: str, code: str) -> None:
         assert self.window.run(RUN % (json.dumps(cell), json.dumps(code)))
+
+    def see_result(self, code: str, text: str) -> None:
+        """Run some code in the spare cell, and wait for a text in its result."""
+        self.run(SPARE, code)
+        cell = f"jupyterapp.shell.currentWidget.content.widgets.find(cell => cell.model.id == '{SPARE}')"
+        self.wait(f"{cell}.outputArea.node.textContent.includes({json.dumps(text)})")
 
     def solve(self, sources: dict[str, str], name: str, fix: str, cell: str) -> None:
         """Run an exercise with its lesson's own solution in a cell, and wait until it is marked as solved."""
@@ -345,6 +333,14 @@ class TestInOneRunningLesson:
     def test_a_learner_solves_the_counters(self, running):
         running.solve(COUNTER, "counter", "counter-fix", cell=SPARE)
         running.solve(COUNTER, "operations", "operations-fix", cell=SPARE)
+
+    def test_the_check_of_lesson_01_works(self, running):
+        code = 'from crdtviz import Exercise\nfrom crdtviz.models import LwwFixed\nExercise("one-pair", LwwFixed)'
+        running.see_result(code, "stores too much")
+
+    def test_the_check_of_lesson_04_works(self, running):
+        running.see_result(NEW_REMOVE % "while True: pass", "infinite loop")
+        running.see_result(NEW_REMOVE % "return super().rem(element)", "✓ Solved")
 
     def test_a_file_that_a_cell_writes_can_be_downloaded(self, running):
         running.run(SPARE, "from crdtviz import Player; Player(ask='who-sees-milk').save_html('talk.html')")

@@ -6,7 +6,6 @@ import re
 import shutil
 import subprocess
 import sys
-from contextlib import closing
 from pathlib import Path
 
 import nbformat
@@ -15,9 +14,10 @@ from playwright.sync_api import expect
 
 from crdtviz import FAMILIES
 from tests import REPOSITORY, says
+from tests.browser.lab import PATIENCE
 from tests.browser.servers import PLAIN_HOST, python_server
 from tests.browser.site import EXERCISE, READY, RENDERED
-from tests.browser.visitors import Chromium, Visitor
+from tests.browser.visitors import Visitor
 from tests.browser.walkthrough import EXECUTE
 from tests.cases import everyday
 from tests.project.repository import committed
@@ -83,6 +83,11 @@ class Student(Visitor):
         self.put_cursor(line)
         self.type(f" {text}")
         self.wait(f"!{MODEL}.dirty", seconds=30)
+
+    def stop_python(self) -> None:
+        self.window.run("document.querySelector('#lesson-now button').click()")  # it shows only during a long run
+        self.see("Python was stopped")
+        self.wait("document.getElementById('lesson-now').hidden")
 
     def stored(self) -> list[str]:
         """Open the lesson and each copy that it links to, and return their code."""
@@ -296,36 +301,127 @@ def add_scripts(path: Path) -> None:
     nbformat.write(notebook, path)
 
 
-@pytest.mark.everyday
-def test_a_downloaded_lesson_opens_in_an_empty_browser_and_its_scripts_do_not_run(chromium, address, tmp_path):
-    with closing(Chromium(chromium)) as window:
-        student = Student(window, address)
-        student.open()
-        student.wait(READY)
-        assert LESSON not in window.run("Object.values(localStorage).join()"), "opening a lesson saves nothing"
-        window.page.locator(f"{EXERCISE} .cm-content").first.fill(SOLUTION)
-        student.tap("▶", f"{EXERCISE} button")
-        student.see("Your work is only in this browser")
-        file = student.download(tmp_path / "renamed (1).ipynb")
-    add_scripts(file)
+# Stores work as release 0.16.0 did: steps without their origin, and answers in localStorage.
+AS_IN_0_16 = """async ([lesson, steps]) => {
+  const { withFiles } = await import("./live/storage.js");
+  const content = await (await fetch(`live/files/${lesson}`)).json();
+  for (const cell of content.cells) if (cell.id in steps) cell.metadata.schedule = steps[cell.id];
+  await withFiles(async files => files.put(lesson, content));
+  const question = content.cells.find(cell => JSON.stringify(cell.outputs ?? "").includes("Show answer"));
+  const key = `answers in ${location.pathname}live/notebooks/index.html?path=${lesson}`;
+  localStorage.setItem(key, JSON.stringify([`${question.id} 1`]));
+}"""
+GAME_CELL, PLAYGROUND_CELL = ".jp-CodeCell:has-text('BreakIt(')", ".jp-CodeCell:has-text('Playground(')"
+LIVE_STEPS = ".crdtviz-live [name=step]"
 
-    with closing(Chromium(chromium)) as window:
-        student = Student(window, address)
-        window.goto(address)
-        student.choose(file)
-        for text in ("my own solution", "✓ Solved", "a stored result"):
-            student.see(text)
-        student.wait(IS_TICKED)
-        student.tap("nobody", ".jp-Notebook label")  # the questions work
-        student.tap("Show answer", ".jp-Notebook label")
-        student.see("Correct.")
-        student.add(SECOND, "more")
-        assert not window.run("window.hasRun")
+
+@pytest.mark.everyday
+def test_work_survives_an_update_a_reload_a_stop_and_a_download(phone, address, without_python, tmp_path):
+    """This is one test, because each start of Python takes long."""
+    student = Student(phone, address)
+    what_release_0_16_has_saved_comes_back(student)
+    steps = type_and_choose_steps(student)
+    win_the_game_and_tap_a_step_in_the_playground(student)
+    student.open()  # at once
+    the_steps_and_the_win_are_back(student, steps)
+    the_playground_gets_its_steps_again_after_a_stop(student)
+    solve_the_exercise(student)
+    file = student.download(tmp_path / "renamed (1).ipynb")
+    add_scripts(file)
+    elsewhere = Student(phone, without_python)  # for this address, the browser has stored nothing
+    the_file_has_the_work_and_its_scripts_do_not_run(elsewhere, file)
+
+
+def what_release_0_16_has_saved_comes_back(student):
+    page = student.window.page
+    steps = {"cell-12": "add kim tea at 1; kim -> ana", "cell-14": '[["add", "ana", "milk", 1]]'}
+    student.window.goto(student.address)
+    page.evaluate(AS_IN_0_16, [LESSON, steps])
+    for _ in range(2):  # the first visit converts them
         student.open()
-        student.see("a stored result")
-        assert not window.run("window.hasRun")
-        student.tap("All lessons")
-        student.see("✓ Solved")
+        student.wait(CHOSEN)
+        student.wait(f"!{MODEL}.dirty")
+    student.tap("What if", ".views button")
+    expect(page.locator(LIVE_STEPS)).to_have_count(3, timeout=PATIENCE)
+    page.locator(f"{GAME_CELL} .run-cell").click()
+    student.see("1 step, and every screen is right")
+
+
+def type_and_choose_steps(student):
+    """Return the steps of the walkthrough."""
+    page = student.window.page
+    field = page.get_by_role("textbox", name="Steps")
+    field.fill("add ana tea at 1")
+    field.press("Enter")
+    expect(page.locator(LIVE_STEPS)).to_have_count(2)
+    page.get_by_role("combobox", name="Then").select_option("ben merges ana's copy")
+    expect(page.locator(LIVE_STEPS)).to_have_count(3)
+    expect(field).to_have_value(re.compile("ben"))
+    steps = field.input_value()
+    expect(page.locator(".crdtviz-controls")).not_to_contain_text("not saved", use_inner_text=True)
+    student.wait(f"JSON.stringify({MODEL}.toJSON()).includes({json.dumps(steps)})")
+    page.get_by_role("combobox", name="Example").select_option(index=1)  # only a look at it
+    return steps
+
+
+def win_the_game_and_tap_a_step_in_the_playground(student):
+    page = student.window.page
+    game, playground = page.locator(GAME_CELL), page.locator(PLAYGROUND_CELL)
+    for choice in ("ana removes milk", "ana merges ben's copy"):
+        game.get_by_title(choice).click()
+    student.see("Your work is only in this browser")
+    game.get_by_role("button", name="Undo").click()
+    playground.locator(".run-cell").click()
+    playground.get_by_title("ben removes milk").click()
+    expect(playground.locator("[name=step]")).to_have_count(4)
+
+
+def the_steps_and_the_win_are_back(student, steps):
+    page = student.window.page
+    game, playground = page.locator(GAME_CELL), page.locator(PLAYGROUND_CELL)
+    game.locator(".run-cell").click()
+    student.see("2 steps, and every screen is right")
+    expect(game.locator(".jp-RenderedHTML .crdtviz-solved-game")).to_be_attached()
+    playground.locator(".run-cell").click()
+    expect(playground.locator("[name=step]")).to_have_count(4)
+    student.tap("What if", ".views button")
+    expect(page.get_by_role("textbox", name="Steps")).to_have_value(steps)
+    expect(page.locator(LIVE_STEPS)).to_have_count(3)
+
+
+def the_playground_gets_its_steps_again_after_a_stop(student):
+    playground = student.window.page.locator(PLAYGROUND_CELL)
+    former = playground.locator(".crdtviz-panel").element_handle()
+    student.stop_python()
+    playground.locator(".run-cell").click()
+    former.wait_for_element_state("hidden", timeout=PATIENCE)
+    expect(playground.locator("[name=step]")).to_have_count(4, timeout=PATIENCE)
+
+
+def solve_the_exercise(student):
+    student.window.page.locator(f"{EXERCISE} .cm-content").first.fill(SOLUTION)
+    student.tap("▶", f"{EXERCISE} button")
+    student.see("✓ Solved")
+    student.see("Your work is only in this browser")
+
+
+def the_file_has_the_work_and_its_scripts_do_not_run(student, file):
+    student.window.goto(student.address)
+    student.choose(file)
+    for text in ("my own solution", "✓ Solved", "a stored result"):
+        student.see(text)
+    student.wait_for_lesson()
+    student.wait(IS_TICKED)
+    student.tap("nobody", ".jp-Notebook label")  # the questions work
+    student.tap("Show answer", ".jp-Notebook label")
+    student.see("Correct.")
+    student.add(SECOND, "more")
+    assert not student.window.run("window.hasRun")
+    student.open()
+    student.see("a stored result")
+    assert not student.window.run("window.hasRun")
+    student.tap("All lessons")
+    student.see("✓ Solved")
 
 
 def test_a_file_replaces_nothing_without_a_copy_and_runs_no_script_in_another_tab(student, tmp_path):
@@ -363,51 +459,16 @@ def test_a_file_that_is_no_lesson_gets_one_sentence_and_changes_nothing(student,
     assert "Workshop mine" in lesson
 
 
-@pytest.mark.everyday
-def test_typed_chosen_and_tapped_steps_and_a_win_are_still_there_after_a_reload(phone, address):
-    game, playground = (f".jp-CodeCell:has-text('{call}(')" for call in ("BreakIt", "Playground"))
-    student, page = Student(phone, address), phone.page
-    field = page.get_by_role("textbox", name="Steps")
-    student.open()
-    student.tap("What if", ".views button")
-    field.fill("add ana tea at 1", timeout=120_000)
-    field.press("Enter")
-    page.get_by_role("combobox", name="Then").select_option("ben merges ana's copy")
-    expect(page.locator(".crdtviz-live [name=step]")).to_have_count(3)
-    steps = field.input_value()
-    expect(page.locator(".crdtviz-controls")).not_to_contain_text("not saved", use_inner_text=True)
-    student.wait(f"JSON.stringify({MODEL}.toJSON()).includes({json.dumps(steps)})")
-    page.get_by_role("combobox", name="Example").select_option(index=1)  # only a look at it
-    page.locator(f"{game} .run-cell").click()
-    for choice in ("ana adds milk", "ana removes milk", "ana merges ben's copy"):
-        page.locator(game).get_by_title(choice).click()
-    student.see("Your work is only in this browser")
-    page.locator(game).get_by_role("button", name="Undo").click()
-    page.locator(f"{playground} .run-cell").click()
-    page.locator(playground).get_by_title("ben removes milk").click()
-    expect(page.locator(f"{playground} [name=step]")).to_have_count(4)
-
-    student.open()  # at once
-    page.locator(f"{game} .run-cell").click()
-    student.see("2 steps, and every screen is right")
-    expect(page.locator(f"{game} .jp-RenderedHTML .crdtviz-solved-game")).to_be_attached()
-    page.locator(f"{playground} .run-cell").click()
-    expect(page.locator(f"{playground} [name=step]")).to_have_count(4)
-    student.tap("What if", ".views button")
-    expect(field).to_have_value(steps)
-    expect(page.locator(".crdtviz-live [name=step]")).to_have_count(3)
-
-
 def test_after_a_reload_an_accepted_name_takes_part_and_any_other_is_asked_about_again(phone, address):
     student, page = Student(phone, address), phone.page
     field = page.get_by_role("textbox", name="Steps")
     button = page.get_by_role("button", name="Add Anna")
-    steps = page.locator(".crdtviz-live [name=step]")
+    steps = page.locator(LIVE_STEPS)
 
     def open_controls():
         student.open()
         student.tap("What if", ".views button")
-        expect(field).to_be_editable(timeout=120_000)
+        expect(field).to_be_editable(timeout=PATIENCE)
 
     open_controls()
     field.fill("add Anna tea at 1; Anna -> ana")
@@ -439,9 +500,11 @@ def test_a_playground_gets_its_data_type_back_after_a_reload_or_a_stop_and_chang
 
     def run():
         cell.locator(".run-cell").click()
-        expect(field).to_be_visible(timeout=120_000)
+        expect(field).to_be_visible(timeout=PATIENCE)
 
     student.open(PLAYGROUND)
+    student.wait(READY)
+    assert PLAYGROUND not in phone.run("Object.values(localStorage).join()"), "opening a lesson saves nothing"
     run()
     cell.get_by_text("Data type, public reports").click()
     cell.get_by_label("Data type", exact=True).select_option(label=FAMILIES["or_set"].title)
@@ -455,9 +518,7 @@ def test_a_playground_gets_its_data_type_back_after_a_reload_or_a_stop_and_chang
     expect(cell.locator("[name=step]")).to_have_count(2)
 
     former = field.element_handle()
-    phone.run("document.querySelector('#lesson-now button').click()")  # Stop, which shows only during a long run
-    student.see("Python was stopped")
-    student.wait("document.getElementById('lesson-now').hidden")
+    student.stop_python()
     run()
     former.wait_for_element_state("hidden")
     expect(field).to_have_value("add ben milk")
@@ -484,7 +545,7 @@ def test_a_story_that_was_changed_in_the_code_wins_over_saved_steps(phone, addre
         student.open()
         cell.locator(".cm-content").fill(code.format(item))
         cell.locator(".run-cell").click()
-        expect(field).to_be_editable(timeout=120_000)
+        expect(field).to_be_editable(timeout=PATIENCE)
 
     run("tea")
     field.fill("add ana tea; ana -> ben")
@@ -546,34 +607,6 @@ def test_chosen_answers_go_into_the_copy_of_a_reset_and_come_back_with_it(window
     student.tap("Use as the lesson")
     student.see("Your copy is now the lesson")
     assert "nobody" in student.wait(CHOSEN)
-
-
-# Stores work as release 0.16.0 did: steps without their origin, and answers in localStorage.
-AS_IN_0_16 = """async ([lesson, steps]) => {
-  const { withFiles } = await import("./live/storage.js");
-  const content = await (await fetch(`live/files/${lesson}`)).json();
-  for (const cell of content.cells) if (cell.id in steps) cell.metadata.schedule = steps[cell.id];
-  await withFiles(async files => files.put(lesson, content));
-  const question = content.cells.find(cell => JSON.stringify(cell.outputs ?? "").includes("Show answer"));
-  const key = `answers in ${location.pathname}live/notebooks/index.html?path=${lesson}`;
-  localStorage.setItem(key, JSON.stringify([`${question.id} 1`]));
-}"""
-
-
-@pytest.mark.everyday
-def test_steps_and_answers_that_release_0_16_has_saved_come_back(phone, address):
-    steps = {"cell-12": "add kim tea at 1; kim -> ana", "cell-14": '[["add", "ana", "milk", 1]]'}
-    student, page = Student(phone, address), phone.page
-    phone.goto(address)
-    page.evaluate(AS_IN_0_16, [LESSON, steps])
-    for _ in range(2):  # the first visit converts them
-        student.open()
-        student.wait(CHOSEN)
-        student.wait(f"!{MODEL}.dirty")
-    student.tap("What if", ".views button")
-    expect(page.locator(".crdtviz-live [name=step]")).to_have_count(3, timeout=120_000)
-    page.locator(".jp-CodeCell:has-text('BreakIt(') .run-cell").click()
-    student.see("1 step, and every screen is right")
 
 
 def test_answers_that_are_chosen_in_two_tabs_all_stay(student):

@@ -7,7 +7,7 @@ from tests.browser.measures import FIND, IS_AT_TOP, IS_FOUND_IN_VIEW
 from tests.browser.site import READY
 from tests.browser.visitors import BOX, Visitor
 
-pytestmark = [pytest.mark.slow, pytest.mark.everyday, pytest.mark.parametrize("window", ["webkit"], indirect=True)]
+pytestmark = [pytest.mark.slow, pytest.mark.parametrize("window", ["webkit"], indirect=True)]
 
 AREA = "document.querySelector('.jp-OutputArea:has(.crdtviz-walkthrough)')"
 PLAYER = f"{AREA}.querySelector('.crdtviz')"  # a live picture comes before the stored one
@@ -62,8 +62,27 @@ def teacher(window, lab):
     lab.shutdown_kernels(started)
 
 
-def test_the_link_shows_a_comparison_that_steps_by_mouse_and_by_key_and_fills_the_screen(teacher, window, lab):
+@pytest.mark.everyday
+def test_a_teacher_presents_a_lesson(teacher, window, lab):
     teacher.open(lab, "03_mv_register.ipynb")
+    a_link_the_table_of_contents_and_the_search_of_the_browser_arrive(teacher, window)
+    the_comparison_steps_by_mouse_and_by_key_and_fills_the_screen(teacher, window)
+    in_full_screen_tab_goes_on_from_the_field(teacher, window)
+
+
+def a_link_the_table_of_contents_and_the_search_of_the_browser_arrive(teacher, window):
+    teacher.tap("fix the program")
+    teacher.see_at_the_top("Your-turn")
+    teacher.wait("document.querySelector('[data-jupyter-id=What-this-leaves-out]') != null")  # the last heading
+    window.run("void jupyterapp.commands.execute('toc:show-panel')")
+    teacher.tap("Problems", ".jp-tocItem-content")
+    teacher.see_at_the_top("Problems")
+    assert window.run(FIND % "Mattern")
+    teacher.wait(IS_FOUND_IN_VIEW, PATIENCE)
+    window.run("void jupyterapp.commands.execute('application:toggle-left-area')")
+
+
+def the_comparison_steps_by_mouse_and_by_key_and_fills_the_screen(teacher, window):
     teacher.follow_the_link()
     teacher.click_next()
     teacher.see_step(1)
@@ -81,16 +100,18 @@ def test_the_link_shows_a_comparison_that_steps_by_mouse_and_by_key_and_fills_th
     teacher.see_step(3)
 
 
-def test_a_link_the_table_of_contents_and_the_search_of_the_browser_arrive(teacher, window, lab):
-    teacher.open(lab, "03_mv_register.ipynb")
-    teacher.tap("fix the program")
-    teacher.see_at_the_top("Your-turn")
-    teacher.wait("document.querySelector('[data-jupyter-id=What-this-leaves-out]') != null")  # the last heading
-    window.run("void jupyterapp.commands.execute('toc:show-panel')")
-    teacher.tap("Problems", ".jp-tocItem-content")
-    teacher.see_at_the_top("Problems")
-    assert window.run(FIND % "Mattern")
-    teacher.wait(IS_FOUND_IN_VIEW, PATIENCE)
+def in_full_screen_tab_goes_on_from_the_field(teacher, window):
+    teacher.tap("Full screen", ".views button")
+    teacher.wait("document.querySelector('.crdtviz-full') != null", PATIENCE)
+    teacher.tap("What if", ".views button")
+    teacher.tap("", FIELD)
+    window.press("Control+End")
+    teacher.write("; write tom Zoo")
+    window.press("Enter")
+    teacher.see("correct it", PATIENCE)
+    window.press("Tab")
+    window.press("Tab")
+    teacher.wait("document.activeElement.matches('.crdtviz-new-names')", PATIENCE)
 
 
 def test_steps_are_edited_with_the_names_of_the_lesson_and_the_menu_keeps_its_keys(teacher, window, lab):
@@ -108,24 +129,6 @@ def test_steps_are_edited_with_the_names_of_the_lesson_and_the_menu_keeps_its_ke
     window.press("Tab")
     window.press("ArrowDown")
     teacher.wait("document.activeElement.matches('.crdtviz-controls select')", PATIENCE)
-
-
-def test_in_full_screen_tab_goes_on_from_the_field(teacher, window, lab):
-    code = "from crdtviz import Walkthrough\nWalkthrough('or_set', 'add ana tea', ['ana', 'ben'])"
-    teacher.open(lab, lab.add("webkit_names.ipynb", tiny(code)))
-    teacher.tap("", ".jp-CodeCell .jp-InputPrompt")
-    window.press("Control+Enter")
-    teacher.tap("Full screen", ".views button")
-    teacher.wait("document.querySelector('.crdtviz-full') != null", PATIENCE)
-    teacher.tap("What if", ".views button")
-    teacher.tap("", FIELD)
-    window.press("End")
-    teacher.write("; add tom tea")
-    window.press("Enter")
-    teacher.see("correct it", PATIENCE)
-    window.press("Tab")
-    window.press("Tab")
-    teacher.wait("document.activeElement.matches('.crdtviz-new-names')", PATIENCE)
 
 
 def test_a_long_story_keeps_its_sentence_in_sight_and_its_labels_whole(teacher, window, lab):
