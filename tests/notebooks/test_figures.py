@@ -12,12 +12,13 @@ from PIL import Image, ImageDraw
 
 from crdtviz import Player, draw_merge_graph
 from crdtviz.pictures.primitives.palette import small_png
-from tests import REPOSITORY, says
+from tests import says
 from tests.notebooks.execute import EVERY, EXERCISE, RESULTS, run
 from tests.notebooks.figures import figures_in, look_the_same, save_comparison
 from tests.notebooks.lessons import code_cells, read
+from tests.notebooks.nbval_figures import RESULTS as PICTURES
 from tests.notebooks.renderer import DRAWN_WITH
-from tests.notebooks.replay import nbval
+from tests.notebooks.replay import replay_together
 from tests.project.requirements import pinned_versions
 
 SET_UP = """
@@ -35,6 +36,7 @@ painter.Picture.__init__ = without_an_arrow"""
 BLANK = "painter.Picture.draw = lambda *_: None"
 NO_PNG = "canvas._notebook_png = lambda *_: b''"
 OTHER_STEPS = 'trace = Trace("or_set", "fixed", "add ana tea", ["ana", "ben"])'
+FAULTS = {"missing arrow": NO_ARROW, "blank": BLANK, "other steps": OTHER_STEPS}
 FILES = {"stored.png", "new.png", "difference.png"}
 NOTE = "Pixels were not compared"
 
@@ -119,15 +121,6 @@ def with_fault(stored, fault):
     return notebook
 
 
-def replay(folder, *notebooks, options=()):
-    """Replay some notebooks. If there are several, each gets its own process, as with `make nbval`."""
-    for number, notebook in enumerate(notebooks):
-        nbformat.write(notebook, folder / f"lesson{number}.ipynb")
-    if len(notebooks) > 1:
-        options = [*options, "-n", len(notebooks), "--dist", "loadfile"]
-    return nbval("-c", REPOSITORY / "pyproject.toml", "--rootdir", folder, "-rN", *options, ".", folder=folder)
-
-
 def install_kernel(folder, name, python):
     """Write the files of a kernel that sets the variable MY_KERNEL."""
     command = [python, "-m", "ipykernel_launcher", "-f", "{connection_file}"]
@@ -137,59 +130,111 @@ def install_kernel(folder, name, python):
     path.write_text(json.dumps(settings))
 
 
+def install_kernels(folder, monkeypatch):
+    """Install the kernel "mine", and a broken one in place of the usual one."""
+    install_kernel(folder, "python3", python="/deleted/bin/python")
+    install_kernel(folder, "mine", python=sys.executable)
+    monkeypatch.setenv("JUPYTER_PATH", str(folder))
+
+
+def for_a_missing_kernel(stored, runs_in_mine):
+    """A notebook that names a kernel that does not exist. Its second figure is wrong."""
+    notebook = with_fault(stored, "")
+    notebook.metadata.kernelspec.name = "conda-env-course-py"
+    notebook.cells[2].source = NO_ARROW + "\n" + notebook.cells[2].source
+    notebook.cells.append(new_code_cell(f"import os\nassert ('MY_KERNEL' in os.environ) == {runs_in_mine}"))
+    return notebook
+
+
+def failed_cells(replayed, name):
+    return [number for number, failure in enumerate(replayed.failures(name)) if failure]
+
+
+def why_pixels_were_not_compared(replayed, name):
+    return "".join(reason for cell in replayed.cells[name] for reason in cell.properties.values())
+
+
+@pytest.fixture(scope="module")
+def folder(tmp_path_factory):
+    return tmp_path_factory.mktemp("figures")
+
+
+@pytest.fixture(scope="module")
+def replayed(stored, folder):
+    """One run for all cases that need no other option or variable. It has two processes, as `make nbval` has."""
+    notebooks = {name: with_fault(stored, fault) for name, fault in FAULTS.items()}
+
+    notebooks["fixed"] = with_fault(stored, "")
+    former_picture = folder / PICTURES / "fixed/cell-1/figure-1/new.png"
+    former_picture.parent.mkdir(parents=True)
+    former_picture.touch()
+
+    notebooks["no figure"] = with_fault(stored, NO_PNG)
+    notebooks["no figure"].cells[1].metadata.tags = [EXERCISE]
+    notebooks["older"] = with_fault(stored, NO_ARROW)
+    notebooks["older"].metadata[DRAWN_WITH] = "matplotlib 3.0.0"
+    notebooks["unknown"] = with_fault(stored, OTHER_STEPS)
+    del notebooks["unknown"].metadata[DRAWN_WITH]
+    notebooks["missing kernel"] = for_a_missing_kernel(stored, runs_in_mine=False)
+
+    (folder / "styled").mkdir()
+    (folder / "styled/matplotlibrc").write_text("font.family: serif")
+    notebooks["styled/serif"] = with_fault(stored, "")
+
+    with pytest.MonkeyPatch.context() as monkeypatch:
+        install_kernels(folder, monkeypatch)
+        return replay_together(folder, notebooks, "-n", "2", "--dist", "loadfile")
+
+
 @pytest.mark.slow
 @pytest.mark.everyday
-class TestReplay:
-    @pytest.mark.parametrize("options", [[], ["--nbval-kernel-name=mine"]], ids=["default", "named"])
-    def test_the_kernel_that_a_lesson_names_need_not_exist(self, stored, tmp_path, monkeypatch, options):
-        install_kernel(tmp_path, "python3", python="/deleted/bin/python")
-        install_kernel(tmp_path, "mine", python=sys.executable)
-        monkeypatch.setenv("JUPYTER_PATH", str(tmp_path))
-        notebook = with_fault(stored, "")
-        notebook.metadata.kernelspec.name = "conda-env-course-py"
-        notebook.cells[2].source = NO_ARROW + "\n" + notebook.cells[2].source
-        notebook.cells.append(new_code_cell(f"import os\nassert ('MY_KERNEL' in os.environ) == {bool(options)}"))
-        report = replay(tmp_path, notebook, options=options).stdout
-        assert "1 failed, 3 passed" in report and "A figure looks different" in report
+class TestInOneReplay:
+    def test_the_kernel_that_a_lesson_names_need_not_exist(self, replayed):
+        assert failed_cells(replayed, "missing kernel") == [2]
+        assert "A figure looks different" in replayed.failures("missing kernel")[2]
 
-    @pytest.mark.parametrize("fault", [NO_ARROW, BLANK, OTHER_STEPS], ids=["missing arrow", "blank", "other steps"])
-    def test_a_wrong_figure_fails_and_leaves_three_pictures_until_it_is_fixed(self, stored, tmp_path, fault):
-        report = replay(tmp_path, with_fault(stored, fault)).stdout
-        assert "2 failed" in report
-        folders = sorted(path.parent for path in tmp_path.glob("test-results/nbval/**/new.png"))
-        for code, folder in zip(DRAWINGS, folders, strict=True):
-            assert says(report, f"{code} … {folder.relative_to(tmp_path)} … make notebooks")
-            assert {path.name for path in folder.iterdir()} == FILES
+    @pytest.mark.parametrize("name", FAULTS)
+    def test_a_wrong_figure_fails_and_leaves_three_pictures(self, replayed, folder, name):
+        _, *failures = replayed.failures(name)
+        places = sorted(path.parent for path in (folder / PICTURES / name).rglob("new.png"))
+        for code, failure, place in zip(DRAWINGS, failures, places, strict=True):
+            assert says(failure, f"{code} … {place.relative_to(folder)} … make notebooks")
+            assert {path.name for path in place.iterdir()} == FILES
 
-        fixed = replay(tmp_path, with_fault(stored, ""))
-        assert fixed.returncode == 0 and NOTE not in fixed.stdout
-        assert not list(tmp_path.rglob("*.png"))
+    def test_the_pictures_are_removed_once_the_figure_is_fixed(self, replayed, folder):
+        assert failed_cells(replayed, "fixed") == []
+        assert why_pixels_were_not_compared(replayed, "fixed") == ""
+        assert not list((folder / PICTURES / "fixed").rglob("*.png"))
 
-    def test_a_missing_figure_fails_unless_the_output_is_ignored(self, stored, tmp_path):
-        notebook = with_fault(stored, NO_PNG)
-        notebook.cells[1].metadata.tags = [EXERCISE]
-        assert says(replay(tmp_path, notebook).stdout, f"{DRAWINGS[1]} … 1 failed")
+    def test_a_missing_figure_fails_unless_the_output_is_ignored(self, replayed):
+        assert failed_cells(replayed, "no figure") == [2]
 
-    def test_with_another_or_an_unknown_matplotlib_only_texts_are_compared(self, stored, tmp_path):
-        older = with_fault(stored, NO_ARROW)
-        older.metadata[DRAWN_WITH] = "matplotlib 3.0.0"
-        unknown = with_fault(stored, OTHER_STEPS)
-        del unknown.metadata[DRAWN_WITH]
-        report = replay(tmp_path, older, unknown).stdout
-        assert says(report, "ana adds tea … 3.0.0 … 2 failed, 4 passed")
-        assert report.count(NOTE) == 1
+    def test_with_another_or_an_unknown_matplotlib_only_texts_are_compared(self, replayed):
+        assert failed_cells(replayed, "older") == []
+        assert failed_cells(replayed, "unknown") == [1, 2]
+        assert says(replayed.printed, f"ana adds tea … {NOTE} … 3.0.0")
+        assert replayed.printed.count(NOTE) == 1
 
-    @pytest.mark.parametrize(
-        ("file", "setting"),
-        [
-            ("matplotlibrc", "font.family: serif"),
-            ("profile_default/startup/style.py", "import matplotlib; matplotlib.rc('text', antialiased=False)"),
-        ],
-    )
-    def test_other_settings_are_no_failure(self, stored, tmp_path, monkeypatch, file, setting):
-        monkeypatch.setenv("IPYTHONDIR", str(tmp_path))
-        (tmp_path / file).parent.mkdir(parents=True, exist_ok=True)
-        (tmp_path / file).write_text(setting)
-        done = replay(tmp_path, with_fault(stored, ""))
-        assert done.returncode == 0, done.stdout
-        assert done.stdout.count(NOTE) == 1
+    def test_other_settings_in_the_folder_are_no_failure(self, replayed):
+        assert failed_cells(replayed, "serif") == []
+        assert "changed settings" in why_pixels_were_not_compared(replayed, "serif")
+
+
+@pytest.mark.slow
+def test_another_kernel_can_be_named(stored, tmp_path, monkeypatch):
+    install_kernels(tmp_path, monkeypatch)
+    notebooks = {"lesson": for_a_missing_kernel(stored, runs_in_mine=True)}
+    replayed = replay_together(tmp_path, notebooks, "--nbval-kernel-name=mine")
+    assert failed_cells(replayed, "lesson") == [2]
+    assert "A figure looks different" in replayed.printed
+
+
+@pytest.mark.slow
+def test_other_settings_from_a_start_up_file_are_no_failure(stored, tmp_path, monkeypatch):
+    monkeypatch.setenv("IPYTHONDIR", str(tmp_path))
+    file = tmp_path / "profile_default/startup/style.py"
+    file.parent.mkdir(parents=True)
+    file.write_text("import matplotlib; matplotlib.rc('text', antialiased=False)")
+    replayed = replay_together(tmp_path, {"lesson": with_fault(stored, "")})
+    assert failed_cells(replayed, "lesson") == []
+    assert replayed.printed.count(NOTE) == 1

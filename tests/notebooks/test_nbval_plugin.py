@@ -1,18 +1,19 @@
-"""`make nbval` notices stripped outputs and errors in ignored cells, and shows a changed output line by line."""
+"""`make nbval` ignores styles, notices stripped outputs and errors, and shows a changed output line by line."""
 
 import re
-from xml.etree import ElementTree
 
 import nbformat
 import pytest
 from nbformat.v4 import new_code_cell, new_notebook, new_output
 
-from crdtviz import program
+from crdtviz import Player, Walkthrough, program
 from crdtviz.models import OrSet
+from crdtviz.pictures.primitives.colours import REPLICAS
 from crdtviz.widgets.exercises.source import Program
+from crdtviz.widgets.walkthrough.walkthrough import _page
 from tests import REPOSITORY, says
 from tests.notebooks.execute import EVERY, EXERCISE, KERNELSPEC, RESULTS
-from tests.notebooks.replay import nbval
+from tests.notebooks.replay import nbval, replay_together
 
 pytestmark = [pytest.mark.slow, pytest.mark.everyday]
 IMPORTS = "from crdtviz import Player, program\nfrom crdtviz.models import OrFixed, OrSet\n"
@@ -28,6 +29,45 @@ def changed_program(code: str, shown: Program, old: str) -> nbformat.NotebookNod
     """A cell with a program, whose stored output has the word `former` in place of `old`."""
     forms = {"text/plain": repr(shown), "text/markdown": shown._repr_markdown_()}
     return stored(code, {form: text.replace(old, "former") for form, text in forms.items()})
+
+
+def changed_player(old: str, new: str) -> nbformat.NotebookNode:
+    """A cell with a player, in whose stored output a pattern is replaced."""
+    arguments = "or_set", "add ana milk; ana -> ben", ["ana", "ben"]
+    right = Player(*arguments)._repr_mimebundle_()
+    forms = {form: re.sub(old, new, text) for form, text in right.items()}
+    assert forms != right
+    code = f"from crdtviz import Player\nPlayer{arguments}"
+    return stored(code, forms)
+
+
+def changed_second_page(old: str, new: str) -> nbformat.NotebookNode:
+    """A cell with two pages that have scripts. In its stored output, the second one is changed."""
+    page = _page(Walkthrough("or_set", "add ana milk").player)
+    assert old in page
+    code = f"display({{'text/html': {page + page!r}}}, raw=True)"
+    return stored(code, {"text/html": page + page.replace(old, new)})
+
+
+def changed_pictures() -> dict[str, nbformat.NotebookNode]:
+    return {
+        "another size": changed_player("14px", "\n15px"),
+        "another class": changed_player(r"\bcz\w{6}", "cz012345"),
+        "another colour": changed_player(REPLICAS[0], "#000000"),
+        "another script": changed_second_page("<script>", "<script>\nvoid 0;\n"),
+        "another item": changed_player("milk", "tea"),
+        "another row": changed_player("grid-row:2;--c", "grid-row:7;--c"),
+        "another item between two scripts": changed_second_page("milk", "tea"),
+    }
+
+
+def notebook_of(*cells: nbformat.NotebookNode) -> nbformat.NotebookNode:
+    return new_notebook(cells=list(cells), metadata={"kernelspec": KERNELSPEC})
+
+
+def interrupted_by(code: str) -> nbformat.NotebookNode:
+    """A notebook whose second cell has some code that never ends, and whose third one leaves a file."""
+    return notebook_of(new_code_cell(""), new_code_cell(code), new_code_cell("open('has run', 'w').close()"))
 
 
 CELLS = {
@@ -46,13 +86,40 @@ CELLS = {
 
 
 @pytest.fixture(scope="module")
-def reports(tmp_path_factory):
+def folder(tmp_path_factory):
+    return tmp_path_factory.mktemp("nbval")
+
+
+@pytest.fixture(scope="module")
+def cells():
+    return changed_pictures() | CELLS  # in this order, because the first of the CELLS changes a model
+
+
+@pytest.fixture(scope="module")
+def replayed(folder, cells):
+    notebooks = {"cells": notebook_of(*cells.values()), "dead": interrupted_by("import os; os._exit(1)")}
+    return replay_together(folder, notebooks)
+
+
+@pytest.fixture(scope="module")
+def reports(cells, replayed):
     """What nbval reports for each of the cells, or "" if it passes."""
-    folder = tmp_path_factory.mktemp("nbval")
-    nbformat.write(new_notebook(cells=[*CELLS.values()], metadata={"kernelspec": KERNELSPEC}), folder / "cells.ipynb")
-    nbval("-c", REPOSITORY / "pyproject.toml", "--junit-xml", folder / "report.xml", folder / "cells.ipynb")
-    cases = ElementTree.parse(folder / "report.xml").iter("testcase")
-    return {name: case.findtext("failure", "") for name, case in zip(CELLS, cases, strict=True)}
+    return dict(zip(cells, replayed.failures("cells"), strict=True))
+
+
+@pytest.mark.parametrize("name", ["another size", "another class", "another colour", "another script"])
+def test_another_style_or_script_passes(reports, name):
+    assert reports[name] == ""
+
+
+@pytest.mark.parametrize(
+    ("name", "change"),
+    [("another item", "ana adds tea"), ("another row", "grid-row:7"), ("another item between two scripts", "tea")],
+)
+def test_other_content_fails_with_a_short_report(reports, name, change):
+    assert says(reports[name], f"{change} … make notebooks")
+    _, *difference = reports[name].splitlines()  # the first line quotes the cell
+    assert len("\n".join(difference)) < 2000
 
 
 @pytest.mark.parametrize("name", ["stripped player", "stripped print", "stripped but counted"])
@@ -84,18 +151,19 @@ def test_a_changed_text_is_compared_line_by_line(reports, name):
     assert max(map(len, reports[name].splitlines())) <= 130
 
 
-@pytest.mark.parametrize(
-    ("code", "limit", "cause"),
-    [
-        ("import os; os._exit(1)", 2000, "kernel died"),
-        ("while True: pass", 15, "Timeout"),
-        ("try:\n    while True: pass\nexcept KeyboardInterrupt: pass", 15, "Timeout"),
-    ],
-    ids=["dead kernel", "infinite loop", "caught interrupt"],
-)
-def test_a_cell_that_never_ends_is_named_and_later_cells_are_not_run(tmp_path, code, limit, cause):
-    cells = [new_code_cell(""), new_code_cell(code), new_code_cell("open('has run', 'w').close()")]
-    nbformat.write(new_notebook(cells=cells, metadata={"kernelspec": KERNELSPEC}), tmp_path / "cells.ipynb")
-    done = nbval("-c", REPOSITORY / "pyproject.toml", f"--nbval-cell-timeout={limit}", tmp_path / "cells.ipynb")
-    assert says(done.stdout, f"Cell 1 … {cause} … 1 failed, 1 passed, 1 skipped")
+def test_a_cell_whose_kernel_dies_is_named_and_later_cells_are_not_run(replayed, folder):
+    before, dying, after = replayed.cells["dead"]
+    assert not before.failure and says(dying.failure, "Cell 1 … kernel died") and after.is_skipped
+    assert not (folder / "has run").exists()
+
+
+def test_a_cell_that_never_ends_is_named_and_later_cells_are_not_run(tmp_path):
+    notebooks = {
+        "infinite loop": interrupted_by("while True: pass"),
+        "caught interrupt": interrupted_by("try:\n    while True: pass\nexcept KeyboardInterrupt: pass"),
+    }
+    replayed = replay_together(tmp_path, notebooks, "--nbval-cell-timeout=15")
+    for name in notebooks:
+        before, endless, after = replayed.cells[name]
+        assert not before.failure and says(endless.failure, "Cell 1 … Timeout") and after.is_skipped, name
     assert not (tmp_path / "has run").exists()
