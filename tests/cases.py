@@ -26,6 +26,16 @@ def everyday_except(values: Iterable, *quick: Any) -> list:
     return _marked_except(everyday, values, quick)
 
 
+def selected(request: pytest.FixtureRequest, argument: str) -> list:
+    """The values that an argument has in the selected tests of a file. A fixture can prepare them all at once."""
+    values = []
+    for test in request.session.items:
+        arguments = test.callspec.params if hasattr(test, "callspec") else {}
+        if test.path == request.path and argument in arguments and arguments[argument] not in values:
+            values.append(arguments[argument])
+    return values
+
+
 def _marked_except(mark: Callable, values: Iterable, quick: tuple) -> list:
     values = [*values]
     assert all(value in values for value in quick), f"{quick} are not all among the cases"

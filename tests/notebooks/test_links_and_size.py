@@ -4,11 +4,9 @@ import json
 import re
 from urllib.parse import urlsplit
 
-import nbformat
 import pytest
 
-from tests.notebooks.answers import EXERCISES, worked
-from tests.notebooks.execute import CORE, EVERY, client
+from tests.notebooks.execute import CORE, EVERY
 from tests.notebooks.lessons import code_cells, prose
 
 LIMIT = 570_000  # bytes of a notebook's outputs; lesson 04 has two pictures of the dots besides its players and figures
@@ -32,27 +30,3 @@ def test_a_notebook_loads_over_a_slow_network(path):
     """Its text is not counted, because that is a small part of the file."""
     outputs = [cell.outputs for cell in code_cells(path)]
     assert len(json.dumps(outputs, ensure_ascii=False).encode()) < LIMIT
-
-
-def size_after_running(notebook, folder):
-    """The bytes of the file. The request that saves it is a little smaller, because it is not indented."""
-    client(notebook, folder).execute()
-    return len(nbformat.writes(notebook).encode())
-
-
-@pytest.mark.slow
-@pytest.mark.everyday
-@pytest.mark.parametrize("path", CORE, ids=lambda path: path.stem)
-def test_an_unsolved_lesson_leaves_room_for_the_answers(path, tmp_path):
-    assert size_after_running(nbformat.read(path, as_version=4), tmp_path) < 900_000
-
-
-@pytest.mark.slow
-@pytest.mark.everyday
-@pytest.mark.parametrize("path", [path for path in CORE if path.stem[:2] in EXERCISES], ids=lambda path: path.stem)
-def test_a_worked_lesson_can_be_saved_within_the_default_limit_of_nginx(path, tmp_path):
-    notebook = worked(path)
-    assert size_after_running(notebook, tmp_path) < 1024 * 1024
-    for cell in notebook.cells:
-        if cell.id in EXERCISES[path.stem[:2]]:
-            assert "Solved" in cell.outputs[-1].data["text/plain"]
