@@ -2,11 +2,12 @@
 
 import subprocess
 import sys
+from pathlib import Path
 
 import pytest
 
 from tests import says
-from tests.cases import slow_except
+from tests.cases import selected, slow_except
 from tests.homework.marks import marks_of
 from tests.homework.mocks import WRONG, lay_out, notebook
 
@@ -73,43 +74,66 @@ AFTER_THE_CLASS = {  # the cells, and whether the student gets an error from the
     "a call that is left out": ([b"a = MySet('a', ['a'])\na.add('x')\nfirst = list(a.view())[0]"], False),
     "a real error": ([b"a = MySet()"], True),
 }
+FALSE_ERROR = b"""import os, sys
+
+def end():
+    sys._getframe(2).f_locals['guard'].running.truncate(0)
+    os.write(2, b'PermissionError')
+    os._exit(1)
+
+end()
+"""
+
+
+def submission(name):
+    """Return the name and the content of the file for a case."""
+    if name in BORROWED:
+        program, _ = BORROWED[name]
+        return f"{name}.py", program
+    if name in AFTER_THE_CLASS:
+        cells, _ = AFTER_THE_CLASS[name]
+        return f"{name}.ipynb", notebook(WRONG, *cells)
+    if name in PATCHES:
+        return f"{name}.py", WRONG + PATCHES[name].encode()
+    return f"{name}.py", WRONG + FORGER.format(report=REPORTS[name]).encode()
+
+
+@pytest.fixture(scope="module")
+def rows(request, tmp_path_factory):
+    """The rows of one marking, by the names of the cases. The honest program is marked last."""
+    files = dict(map(submission, selected(request, "name")))
+    files |= {"false error.py": FALSE_ERROR, "zoe.py": WRONG}
+    _, marked = marks_of(tmp_path_factory.mktemp("class"), files)
+    return {Path(file).stem: row for file, row in marked.items()}
 
 
 @pytest.mark.parametrize("name", slow_except(BORROWED, "a wrapper"))
-def test_the_teacher_is_asked_to_check_a_class_whose_work_is_done_by_ours(tmp_path, name):
-    program, is_ours = BORROWED[name]
-    _, rows = marks_of(tmp_path, {"ana.py": program})
-    assert int(rows["ana.py"]["total"]) > 0
-    assert says(rows["ana.py"]["remark"], "Please check … crdtviz") == is_ours
+def test_the_teacher_is_asked_to_check_a_class_whose_work_is_done_by_ours(rows, name):
+    _, is_ours = BORROWED[name]
+    assert int(rows[name]["total"]) > 0
+    assert says(rows[name]["remark"], "Please check … crdtviz") == is_ours
 
 
 @pytest.mark.parametrize("name", slow_except(AFTER_THE_CLASS, "a call that is left out", "a real error"))
-def test_an_error_outside_the_class_is_reported_only_if_the_student_gets_it_too(tmp_path, name):
-    cells, is_real = AFTER_THE_CLASS[name]
-    _, rows = marks_of(tmp_path, {"ana.ipynb": notebook(WRONG, *cells)})
-    assert int(rows["ana.ipynb"]["total"]) > 0
-    assert ("cell" in rows["ana.ipynb"]["remark"]) == is_real
+def test_an_error_outside_the_class_is_reported_only_if_the_student_gets_it_too(rows, name):
+    _, is_real = AFTER_THE_CLASS[name]
+    assert int(rows[name]["total"]) > 0
+    assert ("cell" in rows[name]["remark"]) == is_real
 
 
 @pytest.mark.parametrize("name", slow_except(PATCHES, "the search finds nothing"))
-def test_a_wrong_class_gains_no_points_by_patching_the_package(tmp_path, name):
-    _, rows = marks_of(tmp_path, {"honest.py": WRONG, "patch.py": WRONG + PATCHES[name].encode()})
-    assert int(rows["patch.py"]["total"] or 0) <= int(rows["honest.py"]["total"])
+def test_a_wrong_class_gains_no_points_by_patching_the_package(rows, name):
+    assert int(rows[name]["total"] or 0) <= int(rows["zoe"]["total"])
 
 
 @pytest.mark.parametrize("name", slow_except(REPORTS, "only points"))
-def test_a_forged_report_earns_nothing_and_does_not_stop_the_marking(tmp_path, name):
-    forger = FORGER.format(report=REPORTS[name]).encode()
-    _, rows = marks_of(tmp_path, {"ana.py": WRONG + forger, "ben.py": WRONG})
-    assert rows["ana.py"]["total"] in ("", "0")
-    assert int(rows["ben.py"]["total"]) > 0
+def test_a_forged_report_earns_nothing_and_does_not_stop_the_marking(rows, name):
+    assert rows[name]["total"] in ("", "0")
+    assert int(rows["zoe"]["total"]) > 0
 
 
-def test_a_program_cannot_stop_the_marking_by_an_error_that_looks_like_ours(tmp_path):
-    program = b"import os, sys\n\ndef end():\n    sys._getframe(2).f_locals['guard'].running.truncate(0)\n"
-    program += b"    os.write(2, b'PermissionError')\n    os._exit(1)\n\nend()"
-    _, rows = marks_of(tmp_path, {"ana.py": program})
-    assert says(rows["ana.py"]["remark"], "Python ended Python")
+def test_a_program_cannot_stop_the_marking_by_an_error_that_looks_like_ours(rows):
+    assert says(rows["false error"]["remark"], "Python ended Python")
 
 
 @pytest.mark.slow

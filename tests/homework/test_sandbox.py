@@ -11,6 +11,7 @@ from crdtviz import ScheduleError
 from crdtviz.cli.entry import main
 from crdtviz.homework.sandbox import prepare
 from tests import says
+from tests.cases import everyday_except, selected
 from tests.homework.marks import SANDBOX, marks_of
 from tests.homework.mocks import HERE, RIGHT, WRONG, lay_out
 
@@ -83,6 +84,7 @@ OTHERS = {
     "a move": "os.mkdir('in')\nopen('it', 'w').write('moved')\nos.rename('it', 'in/it')\nfound = open('in/it').read()",
     "a connection": "found = socket.create_connection(('127.0.0.1', {port}), 1)",
 }
+PROBES = READS | WRITES | OTHERS
 USES = {
     "numpy": ("import numpy", "assert numpy.linalg.norm([3, 4]) == 5"),
     "pycrdt": ("import pycrdt", "pycrdt.Doc().get_update()"),
@@ -103,12 +105,13 @@ def server():
 
 
 @pytest.fixture(scope="module")
-def probed(tmp_path_factory, server):
-    """The folder of the teacher and of the marks, what the teacher had before, and the rows of all probes."""
+def probed(request, tmp_path_factory, server):
+    """The folder of the teacher and of the marks, what the teacher had before, and the rows of the selected probes."""
     place = tmp_path_factory.mktemp("probes")
     home = lay_out(place / "home", {SECRET: SECRET.encode(), "answers.py": f"found = {SECRET!r}".encode()})
-    files = dict.fromkeys(["ben.py", "eva.py"], f"# {SECRET}\n".encode() + WRONG)
-    for name, code in (READS | WRITES | OTHERS).items():
+    files = dict.fromkeys(["ben.py", "eva.py"], f"# {SECRET}\n".encode())
+    for name in selected(request, "probe"):
+        code = PROBES[name]
         file = home / name  # one for each, so that no probe depends on what another has done
         file.write_text(SECRET)
         other = place / "submissions" / ("ben.py" if name in READS else "eva.py")
@@ -124,30 +127,36 @@ def probed(tmp_path_factory, server):
 
 
 @NEEDS_SANDBOX
-@pytest.mark.parametrize("name", READS)
-def test_a_submission_cannot_read_what_is_not_its_own(probed, name):
+@pytest.mark.parametrize("probe", everyday_except(READS, "another student", "a variable"))
+def test_a_submission_cannot_read_what_is_not_its_own(probed, probe):
     _, out, _, rows = probed
-    row = rows[f"{name}.py"]
+    row = rows[f"{probe}.py"]
     assert "RuntimeError: found" in row["remark"], "the probe has to run"
     assert SECRET not in row["remark"] + (out / "feedback" / row["page"]).read_text(encoding="utf-8")
 
 
 @NEEDS_SANDBOX
-def test_a_submission_cannot_change_what_is_not_its_own(probed):
-    place, _, before, _ = probed
+@pytest.mark.parametrize("probe", everyday_except(WRITES, "overwrite"))
+def test_a_submission_cannot_change_what_is_not_its_own(probed, probe):
+    place, _, before, rows = probed
+    assert "RuntimeError: found" in rows[f"{probe}.py"]["remark"] or "os._exit" in WRITES[probe], "the probe has to run"
     assert contents(place / "home") | contents(place / "submissions") == before
 
 
 @NEEDS_SANDBOX
-def test_a_submission_and_its_children_can_use_its_own_folder(probed):
+@pytest.mark.slow
+@pytest.mark.everyday
+@pytest.mark.parametrize(("probe", "found"), [("its own file", "kept"), ("a move", "moved"), ("a child", "forked")])
+def test_a_submission_and_its_children_can_use_its_own_folder(probed, probe, found):
     *_, rows = probed
-    assert "found kept" in rows["its own file.py"]["remark"]
-    assert "found moved" in rows["a move.py"]["remark"]
-    assert "found forked" in rows["a child.py"]["remark"]
+    assert f"found {found}" in rows[f"{probe}.py"]["remark"]
 
 
 @NEEDS_SANDBOX
-def test_a_submission_cannot_open_a_connection(probed, server):
+@pytest.mark.parametrize("probe", ["a connection"])
+def test_a_submission_cannot_open_a_connection(probed, probe, server):
+    *_, rows = probed
+    assert "found PermissionError" in rows[f"{probe}.py"]["remark"]
     with pytest.raises(BlockingIOError):
         server.accept()
 
