@@ -1,12 +1,32 @@
 """A slow machine makes an exercise take longer, and changes nothing that a learner is told."""
 
-import time
+import sys
 
 import pytest
 
 from tests.notebooks.execute import RESULTS
 from tests.notebooks.learner import Learner
 from tests.notebooks.lessons import code_cells
+
+SECONDS_PER_CALL = 1e-5  # of a Python function; about ten times as long as on the machine of the benchmarks
+
+
+@pytest.fixture
+def slow_machine(monkeypatch):
+    """Let the clock of the time limits count calls. Unlike the real one, it is the same on a busy machine."""
+    calls = 0
+
+    def count(*_):
+        nonlocal calls
+        calls += 1
+
+    monkeypatch.setattr("crdtviz.user_code.limits.clock", lambda: calls * SECONDS_PER_CALL)
+    tool, start = sys.monitoring.PROFILER_ID, sys.monitoring.events.PY_START
+    sys.monitoring.use_tool_id(tool, "slow machine")
+    sys.monitoring.register_callback(tool, start, count)
+    sys.monitoring.set_events(tool, start)
+    yield
+    sys.monitoring.free_tool_id(tool)
 
 
 def exercises():
@@ -20,10 +40,8 @@ def exercises():
 
 
 @pytest.mark.slow
-@pytest.mark.everyday
 @pytest.mark.parametrize(("opening", "cell"), list(exercises()))
-def test_starter_and_solution_get_the_stored_results_if_all_takes_ten_times_as_long(opening, cell, monkeypatch, capsys):
-    monkeypatch.setattr("crdtviz.user_code.limits.clock", lambda: 10 * time.process_time())
+def test_starter_and_solution_get_the_stored_results_on_a_slow_machine(opening, cell, slow_machine, capsys):
     exec(f"{opening}\n{cell.source}", {"Learner": Learner})
     told = capsys.readouterr().out
     (stored,) = cell.outputs
