@@ -88,9 +88,11 @@ def test_every_sentence_is_read_or_gets_one_line(family, header, sentences):
 def test_whatever_is_asked_ends_in_an_answer_or_in_one_line(family, version, arguments):
     for call in (solve, Trace) if len(arguments) == 2 else (solve,):
         try:
-            call(family, version, *arguments)
+            answer = call(family, version, *arguments)
         except ScheduleError as error:
             one_line(error)
+        else:
+            assert answer is not None
 
 
 @pytest.mark.parametrize("family", RECORDS)

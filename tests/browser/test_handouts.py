@@ -59,8 +59,9 @@ def test_a_page_needs_nothing_but_itself(chromium, site, name):
 def test_the_players_of_a_page_step_by_keys(plain, site):
     plain.set_content((site / f"{LESSONS[1]}.html").read_text(encoding="utf-8"))
     players = plain.locator(".crdtviz:has([name=step])")
-    play(players.first)
-    play(players.last)
+    for player in (players.first, players.last):
+        play(player)
+        assert player.locator("[name=step]").last.is_checked()
 
 
 @pytest.mark.slow

@@ -4,6 +4,7 @@ import subprocess
 import sys
 from importlib.util import find_spec
 from pathlib import Path
+from types import ModuleType
 
 import pytest
 
@@ -81,12 +82,17 @@ def test_a_page_has_its_merge_graph_or_says_that_it_needs_networkx(crdtviz, tmp_
 @pytest.mark.everyday
 def test_timelines_do_not_need_networkx():
     code = "import sys; sys.modules['networkx'] = None; from crdtviz import Trace, timeline; "
-    code += "trace = Trace('or_set', 'broken', 'add a x; add b y'); timeline(trace); timeline(trace, states=True)"
-    subprocess.run([sys.executable, "-c", code], check=True, timeout=60)
+    code += "trace = Trace('or_set', 'broken', 'add a x; add b y'); "
+    code += "print([type(timeline(trace, states=states)).__name__ for states in (False, True)])"
+    done = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, timeout=60)
+    assert done.stdout == "['Axes', 'Axes']\n", done.stderr
 
 
 def test_in_a_browser_the_advice_on_loading_matplotlib_is_an_import_that_works():
     code = "import sys, crdtviz; sys.platform = 'emscripten'; sys.modules['matplotlib'] = None; crdtviz.save(0, '')"
     done = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, timeout=60)
     _, line, _ = done.stderr.splitlines()[-1].split("`")
-    exec(line, {})
+    names = {}
+    exec(line, names)
+    imported = [value.__name__ for value in names.values() if isinstance(value, ModuleType)]
+    assert any(name.startswith("matplotlib") for name in imported), line

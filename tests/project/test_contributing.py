@@ -90,7 +90,7 @@ def insert(file, after, new):
 
 
 def run_tests(folder, *arguments):
-    run(folder, "-m", "pytest", "-p", "no:cacheprovider", "--assert=plain", *arguments)
+    return run(folder, "-m", "pytest", "-p", "no:cacheprovider", "--assert=plain", *arguments)
 
 
 @pytest.mark.slow
@@ -132,4 +132,5 @@ def test_a_new_lesson_needs_only_the_steps_of_the_page(copy):
     insert(copy / "crdtviz/cli/lab.py", f'    "{EVERY[-1].stem}",', '    "97_short",\n    "98_tags",\n')
     run(copy, "-m", "tests.notebooks.execute", *lessons)
     about_all = "tables_of_lessons or every_lesson or subtitle or target_of_a_link or asked_once"
-    run_tests(copy, "-m", "not slow", "-k", f"97_short or 98_tags or {about_all}")
+    report = run_tests(copy, "-v", "-m", "not slow", "-k", f"97_short or 98_tags or {about_all}")
+    assert all(f"[{name}] PASSED" in report for name in lessons), report

@@ -51,8 +51,10 @@ def test_another_tool_with_a_command_marks_still_finds_its_modules(tmp_path, sta
     (tmp_path / "gradecrdtviz").mkdir()
     (tmp_path / "gradecrdtviz" / "__init__.py").write_text("import crdtviz")
     (tmp_path / "gradecrdtviz" / "__main__.py").write_text("import neighbour")
-    (tmp_path / "neighbour.py").touch()
-    subprocess.run([sys.executable, *start, "marks", "crdtviz"], cwd=tmp_path, check=True, timeout=60)
+    (tmp_path / "neighbour.py").write_text("print('found')")
+    command = [sys.executable, *start, "marks", "crdtviz"]
+    done = subprocess.run(command, cwd=tmp_path, capture_output=True, text=True, timeout=60)
+    assert done.stdout == "found\n", done.stderr
 
 
 @pytest.mark.parametrize("name", crdtviz.__all__)

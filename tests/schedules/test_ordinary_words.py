@@ -115,6 +115,7 @@ def test_ordinary_words_and_first_names_are_read_and_few_need_quotes(words, shar
 @pytest.mark.parametrize("spelling", [str.lower, str.capitalize])
 def test_no_word_that_means_something_to_the_reader_is_misread(spelling):
     chance = random.Random(1)
+    refused = []
     for word in words_that_the_reader_knows():
-        for template in chance.sample(TEMPLATES, 30):
-            is_refused(spelling(word), template)
+        refused += [is_refused(spelling(word), template) for template in chance.sample(TEMPLATES, 30)]
+    assert any(refused) and not all(refused), "some of these words need quotes, and some do not"

@@ -61,7 +61,8 @@ def test_a_limit_on_tombstones_is_found(short_hunts, little_shrinking):
 @pytest.mark.slow
 @pytest.mark.parametrize("version", [subject("right_text_node_tree"), PycrdtUpdates], ids=["tree", "pycrdt"])
 def test_a_right_text_is_accepted(version):
-    verify("text", version)
+    found = verify("text", version)
+    assert found.schedule is None and found.tried > 0
 
 
 @pytest.mark.slow

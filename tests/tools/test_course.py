@@ -85,4 +85,5 @@ def test_a_wheel_has_only_lessons(fork, tmp_path):
 
 
 def test_the_checks_of_style_leave_other_notebooks_alone(fork):
-    python(fork, "-m", "pytest", "tests/project/test_style.py", "-k", "not mypy")
+    report = python(fork, "-m", "pytest", "-v", "tests/project/test_style.py", "-k", "not mypy")
+    assert "test_style[ruff check" in report and "FAILED" not in report

@@ -49,8 +49,10 @@ def test_a_solved_exercise_stops_the_command(tmp_path, name):
 
 @pytest.mark.parametrize("body", ["return element", "...", "raise NotImplementedError", "return (", "return input()"])
 def test_other_starter_code_is_published(tmp_path, body):
-    answer(tmp_path, "tag", f"def tag(self, replica, element, counter):\n    {body}\n")
-    stop_if_solved("site", tmp_path)
+    file = answer(tmp_path, "tag", f"def tag(self, replica, element, counter):\n    {body}\n")
+    saved = (tmp_path / file).read_text(encoding="utf-8")
+    stop_if_solved("site", tmp_path)  # it would raise SystemExit
+    assert body in saved and (tmp_path / file).read_text(encoding="utf-8") == saved
 
 
 @pytest.mark.parametrize("is_exercise", [True, False])

@@ -14,7 +14,8 @@ from tests.types.flag import FlagAttempt, FlagFixed, flag
 
 
 def test_a_flag_is_verified():
-    verify(flag(), FlagFixed)
+    found = verify(flag(), FlagFixed)
+    assert found.schedule is None and found.tried > 0
 
 
 @pytest.mark.parametrize("more", [{}, {"single": bool}])
