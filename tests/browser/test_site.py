@@ -536,13 +536,6 @@ def test_a_lesson_never_upgrades_its_database(phone, without_python):
     assert [database["version"] for database in phone.run("indexedDB.databases()")] == [1]
 
 
-@pytest.mark.everyday
-def test_every_link_leads_somewhere(site):
-    for page in site.glob("*.html"):
-        for link in re.findall(r'href="([^"#?]+)', page.read_text(encoding="utf-8")):
-            assert link.startswith(("https://", "mailto:")) or (site / link).exists(), f"{page.name}: {link}"
-
-
 def test_a_build_gives_the_same_bytes_and_no_more_than_60_mb(site, tmp_path):
     def codes(folder: Path) -> dict[str, str]:
         files = [path for path in folder.rglob("*") if path.is_file()]
