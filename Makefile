@@ -110,7 +110,7 @@ edit: $(LESSONS) ## Open the lessons themselves, in notebooks, to change the cou
 
 # With -rs, pytest lists only the skipped tests, because tests/failures.py lists the failed ones.
 test: $(TESTS) ## Run the quick tests, the replay of the lessons, the linter and the type checker
-	@$(PYTEST) -rs -m "not slow" $(ARGS_ALL)
+	@$(PYTEST) -rs -m "not everyday and not slow" $(ARGS_ALL)
 
 test-all: $(NODE_TOOLS) $(SITE) ## Run all slow tests too: other Pythons, clients and installations, and the web site
 	@$(PYTEST) -rs $(ARGS_ALL)

@@ -1,4 +1,4 @@
-"""Mark tests and their cases: `make test` leaves out slow ones."""
+"""Mark the cases of a test: `make test` leaves out everyday and slow ones, and .ci/run leaves out slow ones."""
 
 from collections.abc import Callable, Iterable
 from typing import Any
@@ -6,24 +6,24 @@ from typing import Any
 import pytest
 
 
-def slow(*arguments: Any) -> Any:
-    """A slow case, as in `[1366, slow(390)]` or `[("or_set", 4), slow("text", 5)]`."""
-    return pytest.param(*arguments, marks=pytest.mark.slow)
+def slow(*arguments: Any, **options: Any) -> Any:
+    """A case that only `make test-all` runs, as in `[1366, slow(390)]` or `[("or_set", 4), slow("text", 5)]`."""
+    return pytest.param(*arguments, marks=pytest.mark.slow, **options)
 
 
 def everyday(*arguments: Any, **options: Any) -> Any:
-    """A slow case that .ci/run includes."""
-    return pytest.param(*arguments, marks=[pytest.mark.slow, pytest.mark.everyday], **options)
+    """A case that .ci/run includes, and `make test` does not."""
+    return pytest.param(*arguments, marks=pytest.mark.everyday, **options)
 
 
-def slow_except(values: Iterable, *quick: Any) -> list:
-    """The values of one argument, of which only some are quick, as in `slow_except(FAMILIES, "or_set")`."""
-    return _marked_except(slow, values, quick)
+def slow_except(values: Iterable, *kept: Any) -> list:
+    """The values of one argument, all slow but some, as in `slow_except(FAMILIES, "or_set")`."""
+    return _marked_except(slow, values, kept)
 
 
-def everyday_except(values: Iterable, *quick: Any) -> list:
-    """Like `slow_except`, but .ci/run includes the slow values."""
-    return _marked_except(everyday, values, quick)
+def everyday_except(values: Iterable, *kept: Any) -> list:
+    """Like `slow_except`, but .ci/run includes the other values."""
+    return _marked_except(everyday, values, kept)
 
 
 def selected(request: pytest.FixtureRequest, argument: str) -> list:
@@ -36,7 +36,7 @@ def selected(request: pytest.FixtureRequest, argument: str) -> list:
     return values
 
 
-def _marked_except(mark: Callable, values: Iterable, quick: tuple) -> list:
+def _marked_except(mark: Callable, values: Iterable, kept: tuple) -> list:
     values = [*values]
-    assert all(value in values for value in quick), f"{quick} are not all among the cases"
-    return [value if value in quick else mark(value) for value in values]
+    assert all(value in values for value in kept), f"{kept} are not all among the cases"
+    return [value if value in kept else mark(value) for value in values]

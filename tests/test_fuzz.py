@@ -56,6 +56,7 @@ def one_line(error):
     assert all(line.startswith((b"event ", b"line ")) for line in others), error
 
 
+@pytest.mark.everyday
 @given(
     st.sampled_from([*FAMILIES]), st.lists(LINES, max_size=9).map("\n".join) | st.lists(ODD, max_size=4).map(as_json)
 )
@@ -84,6 +85,7 @@ def test_every_sentence_is_read_or_gets_one_line(family, header, sentences):
         one_line(warning.message)
 
 
+@pytest.mark.everyday
 @given(st.sampled_from([*FAMILIES]) | ODD, st.sampled_from(["broken", "fixed"]) | ODD, st.lists(ODD, max_size=5))
 def test_whatever_is_asked_ends_in_an_answer_or_in_one_line(family, version, arguments):
     for call in (solve, Trace) if len(arguments) == 2 else (solve,):
@@ -95,6 +97,7 @@ def test_whatever_is_asked_ends_in_an_answer_or_in_one_line(family, version, arg
             assert answer is not None
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("family", RECORDS)
 def test_one_wrong_argument_in_a_published_case_is_one_line(family):
     arguments = fixtures(family)[0].args
@@ -185,7 +188,6 @@ def test_classes_that_lie(short_limits, family, data):
     judged(family, type("Lies", (fixed,), {name: data.draw(st.sampled_from(DOES)) for name in names}))
 
 
-@pytest.mark.slow
 @pytest.mark.everyday
 @FEW
 @given(st.sampled_from([*FAMILIES]), st.sampled_from(DOES))

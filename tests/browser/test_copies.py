@@ -17,7 +17,7 @@ from tests.notebooks.replay import nbval
 from tests.project.manual import read
 from tests.project.repository import committed, git, make
 
-pytestmark = [pytest.mark.slow, pytest.mark.everyday]
+pytestmark = pytest.mark.everyday
 WORKED, OPENED, UNTOUCHED, ADDED = "02_or_set", "01_lww_element_set", "03_mv_register", "09_added"
 ANSWER, NEWS = "my own answer", "A sentence from the teacher."
 
@@ -49,6 +49,7 @@ def change_the_course(course):
     git(course, "commit", "--message", "Change the course")
 
 
+@pytest.mark.slow
 def test_answers_stay_out_of_the_course_and_survive_a_pull(context, tmp_path):
     course, clone = committed(tmp_path / "course"), tmp_path / "clone"
     git(tmp_path, "clone", course, clone)

@@ -1,5 +1,7 @@
 """A game or a playground is readable on a dark page that has none of JupyterLab's variables."""
 
+import pytest
+
 from crdtviz import Playground
 from tests.browser.accessibility import unreadable
 
@@ -11,6 +13,7 @@ def as_html(widget):
     return f'<div class="{" ".join(widget._dom_classes)}">{text}{inside}</div>'
 
 
+@pytest.mark.slow
 def test_a_panel_is_readable_on_a_dark_page(context):
     panel = as_html(Playground("or_set", "add ana milk"))
     with context.new_page() as page:

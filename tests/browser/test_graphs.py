@@ -13,7 +13,7 @@ from tests.browser.firefox import FIREFOX, Firefox
 from tests.browser.lab import step_through
 from tests.browser.measures import PLACES, SMALLEST
 from tests.browser.players import MOST_WITH_CODE, THEMES, document, shown
-from tests.cases import everyday, slow, slow_except
+from tests.cases import slow, slow_except
 from tests.notebooks.lessons import LESSONS, WITH_VERSIONS
 from tests.notebooks.pictures import player_of
 
@@ -25,6 +25,7 @@ LOOKS = """player => [...player.querySelectorAll('*')].map(part => {
 })"""
 
 
+@pytest.mark.everyday
 @each_lesson
 @pytest.mark.parametrize("view", ["Merge graph", slow("Phones")])
 def test_next_to_the_list_of_files_the_columns_are_side_by_side_and_fit(plain, path, view):
@@ -37,7 +38,8 @@ def test_next_to_the_list_of_files_the_columns_are_side_by_side_and_fit(plain, p
     assert len(columns) == 3 and len({column.bounding_box()["y"] for column in columns}) == 1
 
 
-@pytest.mark.parametrize("width", [254, everyday(914)])
+@pytest.mark.everyday
+@pytest.mark.parametrize("width", [254, 914])
 def test_without_scripts_each_view_is_one_click_away_and_has_its_own_legend(plain, width):
     plain.set_content(document([player_of(LESSONS[2])], width))
     plain.locator("[name=step]").last.check(force=True)
@@ -52,6 +54,7 @@ def test_without_scripts_each_view_is_one_click_away_and_has_its_own_legend(plai
     assert len(legends) == 3 and all("!" in legend and "✗" in legend for legend in legends)
 
 
+@pytest.mark.everyday
 def test_without_graphs_and_on_paper_code_needs_no_click(plain):
     with_graphs = player_of(LESSONS[2])
     plain.set_content(document([Player("mv_register", with_graphs.schedule, code=True)]))
@@ -61,6 +64,7 @@ def test_without_graphs_and_on_paper_code_needs_no_click(plain):
     assert plain.locator(".listing:visible").count() == plain.locator(".plot:visible").count() == 3
 
 
+@pytest.mark.everyday
 def test_versions_that_do_the_same_have_one_group_of_phones_in_the_middle(plain):
     plain.set_content(document([player_of(LESSONS[2])], 914))
     plain.get_by_label("Phones", exact=True).check()
@@ -70,6 +74,7 @@ def test_versions_that_do_the_same_have_one_group_of_phones_in_the_middle(plain)
     assert phones["x"] + phones["width"] / 2 == pytest.approx(run["x"] + run["width"] / 2, abs=2)
 
 
+@pytest.mark.everyday
 @each_lesson
 def test_the_graphs_stay_where_they_are_from_step_to_step(plain, path):
     plain.set_content(document([player_of(path)], 914))
@@ -77,6 +82,7 @@ def test_the_graphs_stay_where_they_are_from_step_to_step(plain, path):
     assert len({plot.bounding_box()["y"] for _ in step_through(plain.locator(".crdtviz"))}) == 1
 
 
+@pytest.mark.everyday
 @each_lesson
 @pytest.mark.parametrize("view", [slow("Merge graph"), slow("Code"), "Phones"])
 def test_on_a_phone_each_version_follows_its_name_and_is_whole(plain, path, view):
@@ -100,6 +106,7 @@ def test_a_click_on_the_chosen_view_keeps_it(plain):
         assert plain.locator(".plot:visible").count() == graphs
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("width", [254, slow(914)])
 @pytest.mark.parametrize("view", [slow("Merge graph"), "Phones"])
 def test_the_style_sheets_of_later_cells_do_not_change_a_player(plain, width, view):
@@ -125,6 +132,7 @@ def test_on_a_narrow_page_a_phone_has_room_for_a_word(plain, replicas):
     assert len(phones) == replicas and all(phone["width"] >= 65 for phone in phones)
 
 
+@pytest.mark.everyday
 def test_the_timeline_says_whose_its_marks_are(plain):
     plain.set_content(document([player_of(LESSONS[4])], 914))
     plain.locator("[name=step]").last.check(force=True)
@@ -180,7 +188,6 @@ def test_firefox_puts_them_side_by_side_again_after_it_has_tried_a_larger_size(t
         assert len(set(window.run(tops))) == 1 and window.run("parseFloat(player.style.zoom)") > 100
 
 
-@pytest.mark.slow
 @pytest.mark.everyday
 def test_the_fixed_rule_is_not_in_sight_below_the_exercise_until_a_step_is_taken(plain):
     plain.set_content(document([player_of(WITH_VERSIONS[-1])]))

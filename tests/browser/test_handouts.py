@@ -54,7 +54,6 @@ def test_a_page_needs_nothing_but_itself(chromium, site, name):
         assert asked == [path.as_uri()]
 
 
-@pytest.mark.slow
 @pytest.mark.everyday
 def test_the_players_of_a_page_step_by_keys(plain, site):
     plain.set_content((site / f"{LESSONS[1]}.html").read_text(encoding="utf-8"))
@@ -81,7 +80,6 @@ def test_on_paper_only_the_last_page_answers_a_question(chromium, site, name):
             assert picture.locator(".phone .is:visible, .told:visible, .flag:visible").count() == 0
 
 
-@pytest.mark.slow
 @pytest.mark.everyday
 def test_the_index_leads_to_every_lesson_and_no_link_is_dead(site):
     pages = {path.name: path.read_text(encoding="utf-8") for path in Path(site).iterdir()}

@@ -8,7 +8,6 @@ import pytest
 from playwright.sync_api import Browser
 
 from tests.browser.lab import SECOND, Lab, LabPage
-from tests.cases import everyday
 from tests.notebooks.execute import CORE
 
 pytestmark = pytest.mark.slow
@@ -45,13 +44,12 @@ def becomes_idle(tab: LabPage) -> bool:
     return any(not draws_frames(tab) for _ in range(20))
 
 
-@pytest.mark.parametrize("name", [everyday(path.stem) if path.stem == "07_counter" else path.stem for path in CORE])
+@pytest.mark.parametrize("name", [path.stem for path in CORE])
 def test_a_lesson_becomes_idle_after_it_has_opened(animated, name):
     animated.switch(name, width=1366, height=768, kernel=False)
     assert becomes_idle(animated)
 
 
-@pytest.mark.everyday
 def test_a_lesson_becomes_idle_after_an_animation_in_a_picture_that_is_out_of_view(animated):
     animated.switch("03_mv_register", width=1366, height=768, kernel=False)
     picture = animated.notebook.locator(".crdtviz", has=animated.raw.locator("[name=step]")).nth(1)

@@ -6,14 +6,13 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.browser.lab import tiny
-from tests.cases import everyday
 
 pytestmark = pytest.mark.slow
 QUESTION = 'Player(ask="who-sees-milk")'
 WALKTHROUGH = 'Walkthrough("or_set", "add ana milk; ana -> ben; rem ben milk")'
 # The code of a cell, and what the reader clicks in its output
 CONTROLS = [
-    everyday(WALKTHROUGH, [".step:last-child .head b"], id="step"),
+    pytest.param(WALKTHROUGH, [".step:last-child .head b"], id="step"),
     pytest.param(WALKTHROUGH, ["[value=code]"], id="view"),
     pytest.param(WALKTHROUGH, ["[name=legend]"], id="legend"),
     pytest.param(WALKTHROUGH, ["[name=view]", ".more"], id="storage"),
@@ -26,7 +25,7 @@ CONTROLS = [
     pytest.param('Playground("or_set")', [".jupyter-widget-Collapse-header"], id="fold"),
 ]
 ANSWERS = [
-    everyday(QUESTION, [".ask label"], id="answer"),
+    pytest.param(QUESTION, [".ask label"], id="answer"),
     pytest.param(QUESTION, [".ask label", ".reveal"], id="show answer"),
     pytest.param(QUESTION, [".ask label", ".reveal", ".reply"], id="text of the reply"),
     pytest.param('Quiz("later-time")', [".quiz label"], id="quiz"),
@@ -106,7 +105,7 @@ def test_the_folded_tools_of_a_playground_open_by_keyboard(tab):
 @pytest.mark.parametrize(
     ("code", "field", "typed", "result"),
     [
-        everyday(WALKTHROUGH, "Steps", "; add ben jam", "ben adds jam", id="steps"),
+        pytest.param(WALKTHROUGH, "Steps", "; add ben jam", "ben adds jam", id="steps"),
         pytest.param('Playground("or_set", "add ben tea")', "The schedule", "\nadd ben jam", "adds jam", id="schedule"),
         pytest.param("Editors()", "ana", "Q", "Q", id="editor"),
     ],

@@ -19,7 +19,6 @@ HAS_MARKS = """expected => {
 
 
 @pytest.mark.slow
-@pytest.mark.everyday
 def test_a_notebook_opens_and_runs_with_no_question(page, lab):
     page.open(lab.add("tiny.ipynb", tiny("6 * 7", "import ipywidgets\nipywidgets.IntSlider(3)")), "dark", 700)
     page.wait_idle()
@@ -32,7 +31,6 @@ def test_a_notebook_opens_and_runs_with_no_question(page, lab):
 
 
 @pytest.mark.slow
-@pytest.mark.everyday
 def test_a_solved_exercise_is_marked_at_the_top_also_after_the_notebook_was_saved(tab, lab):
     exercise = "from crdtviz import Exercise\n\nExercise('numbers', {'mia': 1, 'noah': 2})"
     game = "from crdtviz import BreakIt\n\nBreakIt('or_set', 'fixed', ['ana', 'ben'], ['milk'])"
@@ -63,7 +61,6 @@ def test_a_solved_exercise_is_marked_at_the_top_also_after_the_notebook_was_save
 
 
 @pytest.mark.slow
-@pytest.mark.everyday
 def test_a_win_stays_after_shift_enter_and_in_a_new_kernel(tab, lab):
     name = lab.add("won.ipynb", tiny(GAME, "6 * 7"))
     tab.switch(name)
@@ -88,7 +85,6 @@ def test_a_win_stays_after_shift_enter_and_in_a_new_kernel(tab, lab):
         assert says(str(lab.read("won").cells[1].outputs), WON)
 
 
-@pytest.mark.slow
 @pytest.mark.everyday
 def test_a_win_after_a_reload_is_saved_with_its_steps(tab, lab):
     name = lab.add("reloaded.ipynb", tiny(GAME))

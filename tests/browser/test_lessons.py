@@ -9,6 +9,7 @@ from tests.browser.measures import HEIGHT, MOST, PLACES, SMALLEST, WAIT_UNTIL_AT
 from tests.browser.players import click_next
 from tests.browser.screens import LEGIBLE, SCREENS, VIEWS, choose, smallest, whole
 from tests.browser.walkthrough import EXECUTE, comparison, fills, leave, run_it, what_if
+from tests.cases import slow_except
 from tests.notebooks.answers import worked
 from tests.notebooks.execute import CORE
 from tests.notebooks.invited import INVITED, changed_cell
@@ -22,9 +23,8 @@ HAS_OUTPUT = """([place, text]) => {
 }"""
 
 
-@pytest.mark.slow
 @pytest.mark.everyday
-@pytest.mark.parametrize("path", CORE, ids=lambda path: path.stem)
+@pytest.mark.parametrize("path", slow_except(CORE, *LESSONS), ids=lambda path: path.stem)
 def test_a_lesson_works_from_its_first_screen_to_its_verdicts(tab, path):
     tab.switch(path.stem, width=1366, height=768)
     # JupyterLab starts with the list of files open, which makes the lines of text shorter.

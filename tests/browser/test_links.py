@@ -11,13 +11,12 @@ from playwright.sync_api import Locator, expect
 from tests.browser.lab import PATIENCE, LabPage
 from tests.browser.measures import FIND, IS_AT_TOP, IS_FOUND_IN_VIEW, WAIT_UNTIL_AT_REST
 from tests.browser.walkthrough import comparison
-from tests.cases import everyday
 from tests.notebooks.execute import CORE, NOTEBOOKS
 
 pytestmark = pytest.mark.slow
 COMPARISON = "Broken,-attempt,-fixed"
 LESSON = "03_mv_register.ipynb"
-EACH_LESSON = [everyday(path.name) if path.name == LESSON else path.name for path in CORE]
+EACH_LESSON = [path.name for path in CORE]
 OPEN_WITHOUT_KERNEL = """path => {
   jupyterapp.commands.execute('docmanager:open', {path, kernelPreference: {shouldStart: false}});
 }"""
@@ -84,7 +83,6 @@ def test_each_entry_of_the_table_of_contents_arrives(tab, name):
         is_at_the_top(heading(tab, target))
 
 
-@pytest.mark.everyday
 def test_a_link_needs_no_trust_works_twice_and_lets_the_reader_scroll_on(tab, lab):
     name = lab.untrusted(LESSON)
     tab.switch(name, width=1366, height=768, kernel=False)
@@ -95,7 +93,6 @@ def test_a_link_needs_no_trust_works_twice_and_lets_the_reader_scroll_on(tab, la
         is_at_the_top(tab.notebook.locator("h1"))
 
 
-@pytest.mark.everyday
 def test_a_link_leads_into_another_lesson_whether_that_is_open_or_not(tab):
     other = "01_lww_element_set.ipynb"
     tab.switch(LESSON, width=1366, height=768, kernel=False)
@@ -109,7 +106,6 @@ def test_a_link_leads_into_another_lesson_whether_that_is_open_or_not(tab):
         tab.raw.get_by_role("tab", name=LESSON).click()
 
 
-@pytest.mark.everyday
 def test_a_word_near_the_end_is_found_and_stays_where_the_search_shows_it(tab):
     tab.switch(LESSON, width=1366, height=768, kernel=False)
     paragraph = tab.notebook.locator("p", has_text="Mattern")
@@ -119,7 +115,6 @@ def test_a_word_near_the_end_is_found_and_stays_where_the_search_shows_it(tab):
     assert tab.raw.evaluate(IS_FOUND_IN_VIEW)
 
 
-@pytest.mark.everyday
 def test_the_page_does_not_jump_while_the_reader_scrolls_back_from_a_link(tab):
     tab.switch(LESSON, width=1366, height=768, kernel=False)
     link_to(tab, "Problems").click()

@@ -8,7 +8,6 @@ from tests.browser.lab import tiny
 from tests.browser.players import TITLES, click_next, document, shown
 from tests.browser.screens import choose
 from tests.browser.walkthrough import comparison, leave
-from tests.cases import everyday
 
 DESK = (
     "add desk Mia; desk -> gate; desk -> guard; add guard Raj; rem desk Mia; desk -> gate; ack gate desk; purge desk; "
@@ -18,7 +17,7 @@ SHOPPING = (
     "add ana milk 1; add ben eggs 2; ana -> ben; rem ben milk 3; add cleo tea 4; ben -> cleo; add ana rice 5; "
     "rem cleo eggs 6; cleo -> ana; add ben jam 7; rem ana tea 8; ana -> ben; add cleo soap 9; ben -> cleo; cleo -> ana"
 )
-STORIES = [everyday("tombstone_gc", DESK, id="12 steps"), everyday("mv_register", TITLES, id="15 steps")]
+STORIES = [pytest.param("tombstone_gc", DESK, id="12 steps"), pytest.param("mv_register", TITLES, id="15 steps")]
 # The phones of the replica that acts or, in merge graphs, its tokens
 ACTING = ".phone.here:visible, .replica:visible:has-text('{}')"
 
@@ -123,10 +122,11 @@ def test_a_view_that_the_reader_has_chosen_stays_after_an_edit(tab, view):
     expect(player.get_by_role("radio", name=view)).to_be_checked()
 
 
-@pytest.mark.parametrize("width", [940, everyday(1000), everyday(1160)])  # a playground, a walkthrough, and full screen
+@pytest.mark.everyday
+@pytest.mark.parametrize("width", [940, 1000, 1160])  # a playground, a walkthrough, and full screen
 @pytest.mark.parametrize(
     ("family", "steps"),
-    [("tombstone_gc", DESK), everyday("mv_register", TITLES), everyday("lww_element_set", SHOPPING)],
+    [("tombstone_gc", DESK), ("mv_register", TITLES), ("lww_element_set", SHOPPING)],
     ids=["desk", "titles", "shopping"],
 )
 def test_the_timeline_shows_short_items_whole_and_its_legend_explains_all_signs(plain, family, steps, width):

@@ -5,7 +5,7 @@ from playwright.sync_api import expect
 
 from tests.browser.lab import tiny
 
-pytestmark = [pytest.mark.slow, pytest.mark.everyday]
+pytestmark = pytest.mark.slow
 
 START = '"or_set", "add Ana tea", ["Ana", "Ben"]'
 

@@ -53,6 +53,7 @@ def test_without_mixed_colours_everything_can_be_read(chromium, place, scheme):
             assert colour.startswith("rgb("), "the words on Next, or Next itself, would be gone"
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("part", [":has(", "cqi"])
 def test_a_browser_that_cannot_step_says_so_and_has_the_run_as_text(chromium, part):
     player = Player("lww_element_set", STORY, ["ana", "ben"], ask=ASK)

@@ -63,6 +63,7 @@ def viewer(context):
         yield page
 
 
+@pytest.mark.everyday
 @each_lesson
 def test_a_dark_page_without_jupyters_variables_can_be_read(viewer, path):
     viewer.set_content(document(stored(path), DARK))
@@ -82,6 +83,7 @@ def test_on_a_dark_page_an_answer_and_the_result_of_an_exercise_can_be_read(view
     assert unreadable(viewer, "main") == []
 
 
+@pytest.mark.everyday
 @each_lesson
 def test_bootstrap_hides_and_moves_nothing(viewer, path):
     viewer.set_content(document(stored(path)))
@@ -93,6 +95,7 @@ def test_bootstrap_hides_and_moves_nothing(viewer, path):
     assert viewer.locator(":is(form, .cases, .crdtviz-acks):visible").count() == viewer.locator("section").count()
 
 
+@pytest.mark.everyday
 @with_and_without_hidden
 @each_lesson
 def test_without_styles_a_lesson_is_short_and_gives_no_answer_away(viewer, path, kept):
@@ -110,6 +113,7 @@ def test_without_styles_a_lesson_is_short_and_gives_no_answer_away(viewer, path,
     assert 0 < min(heights) and max(heights) < 600
 
 
+@pytest.mark.everyday
 @with_and_without_hidden
 def test_without_styles_a_player_is_a_table_and_a_question_with_a_folded_answer(viewer, kept):
     ask = {"question": "Who has <b>tea</b>?", "options": [("Ana", "No, both do."), ("both", "Correct. Ben merged.")]}

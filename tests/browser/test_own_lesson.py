@@ -18,7 +18,6 @@ display(Player("or_set", "add ana honey"))
 Workshop("or_set", lambda self, replica, element, counter: (replica, counter))"""
 
 
-@pytest.mark.everyday
 def test_nbval_replays_the_lesson_of_the_manual_and_no_exercise_erases_output(page, lab):
     cells, _ = own_lesson()
     page.open(lab.add("own_lesson.ipynb", tiny(*cells, TWO_EXERCISES)))

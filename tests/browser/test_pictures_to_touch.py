@@ -17,6 +17,7 @@ def context(page):
     return shown(page, ".moment:visible p b")
 
 
+@pytest.mark.everyday
 def test_deltas_arrive_in_the_order_of_the_taps_and_the_last_can_be_taken_back(plain):
     plain.set_content(document([Dots()]))
     deliver(plain, 4, 2)
@@ -37,6 +38,7 @@ def test_deltas_can_be_delivered_with_the_keyboard(plain):
     assert context(plain) == ["{ana: 2}", "{}"]
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("width", [252, slow(900)])
 def test_no_delta_moves_under_the_finger(plain, width):
     plain.set_content(document([Dots()], width))

@@ -4,7 +4,6 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.browser.walkthrough import comparison
-from tests.cases import everyday
 from tests.notebooks.lessons import WITH_VERSIONS
 
 pytestmark = pytest.mark.slow
@@ -27,7 +26,7 @@ def five_clicks_on_next_reach_step_five(tab):
     assert area.locator(".run").bounding_box() == place
 
 
-@pytest.mark.parametrize("lesson", [everyday(FIRST), *OTHERS])
+@pytest.mark.parametrize("lesson", [FIRST, *OTHERS])
 def test_the_link_shows_the_whole_picture_and_next_stays_in_place(tab, lesson):
     area = follow_the_link(tab, lesson)
     five_clicks_on_next_reach_step_five(tab)

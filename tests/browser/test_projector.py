@@ -71,6 +71,7 @@ def test_every_example_is_large_and_stays_in_place_in_all_views(screen, path):
             assert smallest(found) >= least, label
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("versions", [None, ["broken"]])
 def test_tall_graphs_stay_legible_and_scroll_to_the_replica_that_acts(screen, versions):
     steps = f"{TITLES}; write pia Town; pia -> mia"
@@ -99,7 +100,6 @@ def test_the_last_step_of_every_lesson_can_be_read_on_a_smaller_and_a_larger_scr
             assert smallest(whole(screen)) >= LEGIBLE * width / 1366, path.stem
 
 
-@pytest.mark.slow
 @pytest.mark.everyday
 @pytest.mark.parametrize(("width", "height"), [(1024, 768), (1920, 1080)])
 def test_other_screens_are_in_proportion(screen, width, height):
@@ -110,7 +110,6 @@ def test_other_screens_are_in_proportion(screen, width, height):
         assert smallest(whole(screen)) >= LEGIBLE * width / 1366
 
 
-@pytest.mark.slow
 @pytest.mark.everyday
 def test_a_single_graph_stands_beside_its_code_and_caption(screen):
     steps = player_of(LESSONS[2]).schedule
@@ -123,7 +122,6 @@ def test_a_single_graph_stands_beside_its_code_and_caption(screen):
         assert text["x"] + text["width"] <= graph["x"]
 
 
-@pytest.mark.slow
 @pytest.mark.everyday
 def test_code_shrinks_until_a_long_line_is_whole(screen):
     def tag(self, replica, element, count):
@@ -134,7 +132,6 @@ def test_code_shrinks_until_a_long_line_is_whole(screen):
     assert 12 < smallest(step_through(screen)) < LEGIBLE
 
 
-@pytest.mark.slow
 @pytest.mark.everyday
 def test_a_run_that_is_too_long_for_graphs_keeps_its_code_above_the_phones(screen):
     steps = [("write", "ab"[number % 2], f"x{number}") for number in range(40)]
@@ -144,6 +141,7 @@ def test_a_run_that_is_too_long_for_graphs_keeps_its_code_above_the_phones(scree
     expect(screen.locator(".run")).to_be_in_viewport(ratio=0.99)
 
 
+@pytest.mark.everyday
 def test_the_bar_works_by_keyboard_and_a_clicker_only_steps(screen):
     present(screen, player_of(LESSONS[2]))
     for key in ("Tab", "Space", "ArrowRight", "ArrowDown"):
@@ -159,7 +157,6 @@ def test_the_bar_works_by_keyboard_and_a_clicker_only_steps(screen):
     expect(screen.locator(":fullscreen")).to_have_count(0)
 
 
-@pytest.mark.slow
 @pytest.mark.everyday
 def test_a_key_does_not_repeat_a_click_on_the_bar(screen):
     present(screen, player_of(LESSONS[2]))
@@ -168,7 +165,6 @@ def test_a_key_does_not_repeat_a_click_on_the_bar(screen):
     expect(screen.get_by_role("radio", name="Code")).to_be_checked()
 
 
-@pytest.mark.slow
 @pytest.mark.everyday
 def test_after_full_screen_the_view_stays_below_one_row_of_buttons(screen):
     present(screen, player_of(LESSONS[2]))
@@ -181,7 +177,6 @@ def test_after_full_screen_the_view_stays_below_one_row_of_buttons(screen):
         assert button.bounding_box()["y"] == pytest.approx(switch["y"], abs=1)
 
 
-@pytest.mark.slow
 @pytest.mark.everyday
 def test_captions_beside_tall_graphs_have_no_broken_words(screen):
     steps = "add door tom; add door eva; door -> laptop; rem door tom; door -> laptop; ack laptop door; rem door eva"
@@ -196,7 +191,6 @@ def test_captions_beside_tall_graphs_have_no_broken_words(screen):
     assert not captions.evaluate_all("all => all.some(one => one.scrollWidth > one.clientWidth)")
 
 
-@pytest.mark.slow
 @pytest.mark.everyday
 def test_a_saved_page_has_the_same_views_and_scrolls_on_a_phone(screen):
     screen.set_content(player_of(LESSONS[2]).page())
@@ -210,7 +204,6 @@ def test_a_saved_page_has_the_same_views_and_scrolls_on_a_phone(screen):
         assert smallest(screen.evaluate(MEASURE)) >= 12
 
 
-@pytest.mark.slow
 @pytest.mark.everyday
 def test_a_saved_page_scrolls_if_its_graphs_would_be_too_small(screen):
     steps = [("write", "a", f"x{number}") for number in range(16)]
@@ -218,7 +211,6 @@ def test_a_saved_page_scrolls_if_its_graphs_would_be_too_small(screen):
     assert smallest(screen.evaluate(MEASURE)) >= 12
 
 
-@pytest.mark.slow
 @pytest.mark.everyday
 def test_full_screen_scrolls_on_an_upright_phone(screen):
     screen.set_viewport_size({"width": 390, "height": 800})

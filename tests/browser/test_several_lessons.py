@@ -6,7 +6,7 @@ from playwright.sync_api import expect
 from tests.browser.lab import OPEN, PATIENCE, play, tiny
 from tests.browser.walkthrough import comparison, edit, run_it, shows_its_steps
 
-pytestmark = [pytest.mark.slow, pytest.mark.everyday]
+pytestmark = pytest.mark.slow
 LARGE_SHEETS = """() => [...document.querySelectorAll('body style')]
   .filter(sheet => !sheet.disabled && sheet.textContent.length > 5000)
   .map(sheet => sheet.textContent)"""

@@ -21,7 +21,6 @@ from tests.browser.servers import Quiet, python_server
 from tests.browser.site import EXERCISE, READY, RENDERED, build
 from tests.browser.visitors import Chromium, Visitor
 from tests.browser.walkthrough import FILLS
-from tests.cases import everyday
 from tests.notebooks.designs import NumberedRemoves, OwnTombstones
 from tests.notebooks.invited import INVITED, changed_cell
 from tests.notebooks.lessons import COUNTER, TEXT, solution
@@ -57,7 +56,7 @@ RIGHT = "self.adds, self.removes = joined(self.adds, source.adds), joined(self.r
 
 
 @pytest.mark.parametrize(
-    ("window", "served"), [everyday("chromium", "plain_address"), ("firefox", "address")], indirect=["window"]
+    ("window", "served"), [("chromium", "plain_address"), ("firefox", "address")], indirect=["window"]
 )
 def test_a_learner_does_a_lesson(window, served, request):
     learner = Visitor(window)
@@ -115,7 +114,6 @@ def test_a_learner_does_a_lesson(window, served, request):
     learner.wait("!!document.querySelector('.crdtviz-solved-game')")  # although its cell has lost that result
 
 
-@pytest.mark.everyday
 @pytest.mark.parametrize("window", ["webkit"], indirect=True)
 def test_a_learner_solves_an_exercise_in_webkit(window, address):
     learner = Visitor(window)
@@ -157,7 +155,7 @@ def slow_site(site):
         yield f"{server}live/notebooks/index.html?path=01_lww_element_set.ipynb", updated
 
 
-@pytest.mark.parametrize("window", ["chromium", everyday("webkit")], indirect=True)
+@pytest.mark.parametrize("window", ["chromium", "webkit"], indirect=True)
 def test_a_lesson_opens_over_a_slow_network_at_the_first_visit_and_after_an_update(window, slow_site):
     lesson, updated = slow_site
     learner = Visitor(window)
@@ -526,7 +524,6 @@ def test_a_link_on_a_page_starts_an_exercise_and_one_to_a_heading_shows_that_hea
     learner.wait(f"0 < {top} && {top} < 800")
 
 
-@pytest.mark.everyday
 def test_a_lesson_never_upgrades_its_database(phone, without_python):
     """An upgrade closes the database. If JupyterLite reads at that moment, it waits forever."""
     learner = Visitor(phone)

@@ -10,7 +10,7 @@ from tests.browser.lab import PATIENCE
 from tests.browser.site import EXERCISE
 from tests.browser.student import CHOSEN, LESSON, LIVE_STEPS, MODEL, SECOND, Student, add_scripts
 
-pytestmark = [pytest.mark.slow, pytest.mark.everyday]
+pytestmark = pytest.mark.everyday
 SOLUTION = """from crdtviz import Workshop
 from crdtviz.models import joined
 

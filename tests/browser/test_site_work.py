@@ -18,14 +18,13 @@ from tests.browser.lab import PATIENCE
 from tests.browser.servers import PLAIN_HOST, python_server
 from tests.browser.site import EXERCISE, READY
 from tests.browser.student import BAR, CHOSEN, FIRST, LESSON, LIVE_STEPS, MODEL, SECOND, Student, add_scripts
-from tests.cases import everyday
 from tests.project.repository import committed
 from tools.site.browser_python import TOOLS
 
 pytestmark = pytest.mark.slow
 
 PLAYGROUND = "06_playground.ipynb"
-BOTH_BROWSERS = [everyday("chromium"), everyday("webkit")]
+BOTH_BROWSERS = ["chromium", "webkit"]
 
 
 def without_https(address: str) -> str:
@@ -264,7 +263,6 @@ def wait_until_saved(student, text):
     student.wait(f"!{MODEL}.dirty && JSON.stringify({MODEL}.toJSON().cells.map(c => c.metadata)).includes('{text}')")
 
 
-@pytest.mark.everyday
 def test_a_playground_gets_its_data_type_back_after_a_reload_or_a_stop_and_changed_code_wins(phone, address):
     student, page = Student(phone, address), phone.page
     cell = playground_of(page)

@@ -114,7 +114,6 @@ def test_votes_push_nothing_off_a_slide(projector, folder, name, votes):
     assert [state["cut"] for state in projector.evaluate(EACH_PRESS) if state["cut"]] == []
 
 
-@pytest.mark.slow
 @pytest.mark.everyday
 def test_a_comparison_has_the_large_views_of_full_screen(projector, folder):
     projector.goto((folder / "class-2.html").as_uri())
@@ -130,7 +129,6 @@ def test_a_comparison_has_the_large_views_of_full_screen(projector, folder):
     assert min(screens.whole(projector)["graphs"]) >= screens.LEGIBLE
 
 
-@pytest.mark.slow
 @pytest.mark.everyday
 def test_one_press_is_one_step_wherever_somebody_clicked(projector, folder):
     page, address = projector, (folder / "class-1.html").as_uri()
@@ -166,7 +164,6 @@ def test_one_press_is_one_step_wherever_somebody_clicked(projector, folder):
     assert page.locator("main > section").nth(11).is_visible()
 
 
-@pytest.mark.slow
 @pytest.mark.everyday
 def test_typing_the_votes_does_not_move_on(projector, folder):
     projector.goto(f"{(folder / 'class-1.html').as_uri()}#who-sees-milk")

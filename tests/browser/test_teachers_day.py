@@ -13,7 +13,7 @@ from tests.browser.walkthrough import EXECUTE, comparison, edit, fills, leave, r
 from tests.notebooks.lessons import LESSONS, cell_of
 from tests.notebooks.replay import nbval
 
-pytestmark = [pytest.mark.slow, pytest.mark.everyday]
+pytestmark = pytest.mark.everyday
 STEPS = ".crdtviz:visible [name=step]"
 REHEARSED = "write mia Park; mia -> noah; noah -> pia"
 

@@ -29,6 +29,7 @@ def test_the_results_of_typical_wrong_answers_fit_on_the_screen_with_their_first
     assert tab.findings(".crdtviz-verdict") == []
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("family", slow_except(WITH_RULES, "or_set"))
 def test_the_player_shows_the_cause_and_leaves_the_symptom_to_the_card(plain, family):
     workshop = Workshop(family, FAMILIES[family].versions["broken"])
@@ -38,6 +39,7 @@ def test_the_player_shows_the_cause_and_leaves_the_symptom_to_the_card(plain, fa
     assert told.locator("b").bounding_box()["width"] <= 1
 
 
+@pytest.mark.everyday
 def test_the_phones_agree_with_the_card_at_once(chromium):
     workshop = Workshop("or_set", lambda self, replica, element, counter: counter)
     with chromium.new_context(reduced_motion="no-preference") as profile:

@@ -3,11 +3,10 @@
 import pytest
 
 from tests.browser.visitors import Visitor
-from tests.cases import everyday
 
 pytestmark = [
     pytest.mark.slow,
-    pytest.mark.parametrize("window", [everyday("chromium"), "firefox", "webkit"], indirect=True),
+    pytest.mark.parametrize("window", ["chromium", "firefox", "webkit"], indirect=True),
 ]
 
 BUTTONS = """(() => {

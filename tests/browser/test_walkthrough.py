@@ -12,7 +12,6 @@ from tests.browser.players import document
 from tests.browser.screens import LEGIBLE, MEASURE, VIEWS, smallest
 from tests.browser.visitors import Visitor
 from tests.browser.walkthrough import FILLS, comparison, edit, run_it
-from tests.cases import everyday
 from tests.notebooks.lessons import LESSONS
 from tests.notebooks.pictures import on_main_path, player_of
 
@@ -56,6 +55,7 @@ def test_an_untrusted_notebook_has_the_table_and_no_button(tab, lab):
     expect(table.get_by_text("Expected:", exact=True).first).to_be_visible()
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize(("allowed", "buttons"), [("*", 1), ("'none'", 0)])
 def test_there_is_a_button_only_where_full_screen_is_possible(chromium, allowed, buttons):
     with chromium.new_context() as profile:
@@ -65,6 +65,7 @@ def test_there_is_a_button_only_where_full_screen_is_possible(chromium, allowed,
         assert page.frames[1].get_by_role("button", name="Full screen").count() == buttons
 
 
+@pytest.mark.slow
 def test_without_command_links_a_sentence_says_how_to_run_the_cell(context, plain):
     with context.new_page() as with_scripts:
         for page in (with_scripts, plain):
@@ -73,7 +74,7 @@ def test_without_command_links_a_sentence_says_how_to_run_the_cell(context, plai
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("client", [everyday("lab"), "notebooks"])
+@pytest.mark.parametrize("client", ["lab", "notebooks"])
 def test_what_if_runs_the_cell_by_keyboard_and_keeps_step_and_view(page, lab, client):
     name = lab.add(f"what_if_{client}.ipynb", lab.read(LESSONS[0].stem))
     page.opened.add(name)
@@ -120,7 +121,6 @@ def test_firefox_fills_the_screen_from_a_plain_page(tmp_path):
             assert bool(found["code"]) == (view == "Code")
 
 
-@pytest.mark.slow
 @pytest.mark.everyday
 def test_graphs_shrink_by_up_to_a_fifth_before_the_columns_stack(plain):
     plain.set_content(document([player_of(LESSONS[2])]))
@@ -135,6 +135,7 @@ def test_graphs_shrink_by_up_to_a_fifth_before_the_columns_stack(plain):
     assert 0.795 < min(side_by_side) < 0.84 and min(stacked) >= 1
 
 
+@pytest.mark.everyday
 def test_before_the_first_step_a_graph_has_all_its_boxes_but_not_their_contents(plain):
     plain.set_content(document([player_of(LESSONS[2])]))
     places = "all => all.map(box => JSON.stringify(box.getBoundingClientRect()))"

@@ -7,7 +7,7 @@ from tests.browser.measures import FIND, IS_AT_TOP, IS_FOUND_IN_VIEW
 from tests.browser.site import READY
 from tests.browser.visitors import BOX, Visitor
 
-pytestmark = [pytest.mark.slow, pytest.mark.parametrize("window", ["webkit"], indirect=True)]
+pytestmark = pytest.mark.parametrize("window", ["webkit"], indirect=True)
 
 AREA = "document.querySelector('.jp-OutputArea:has(.crdtviz-walkthrough)')"
 PLAYER = f"{AREA}.querySelector('.crdtviz')"  # a live picture comes before the stored one
@@ -114,6 +114,7 @@ def in_full_screen_tab_goes_on_from_the_field(teacher, window):
     teacher.wait("document.activeElement.matches('.crdtviz-new-names')", PATIENCE)
 
 
+@pytest.mark.slow
 def test_steps_are_edited_with_the_names_of_the_lesson_and_the_menu_keeps_its_keys(teacher, window, lab):
     teacher.open(lab, "01_lww_element_set.ipynb", theme="dark")
     teacher.follow_the_link()
@@ -131,6 +132,7 @@ def test_steps_are_edited_with_the_names_of_the_lesson_and_the_menu_keeps_its_ke
     teacher.wait("document.activeElement.matches('.crdtviz-controls select')", PATIENCE)
 
 
+@pytest.mark.slow
 def test_a_long_story_keeps_its_sentence_in_sight_and_its_labels_whole(teacher, window, lab):
     code = f"from crdtviz import Walkthrough\nWalkthrough('mv_register', {LONG_STORY!r})"
     teacher.open(lab, lab.add("webkit.ipynb", tiny(code)))

@@ -9,7 +9,6 @@ from playwright.sync_api import expect
 from tests import REPOSITORY
 from tests.browser.lab import PATIENCE, LateKernel
 from tests.browser.walkthrough import comparison, edit, fills, leave, run_it, what_if
-from tests.cases import everyday
 
 pytestmark = pytest.mark.slow
 RELEASE = "d9603ab"  # 0.7.0
@@ -28,7 +27,7 @@ def saved_outputs(page, code):
     return str(cells[0].outputs)
 
 
-@pytest.mark.parametrize("width", [1366, everyday(800)])
+@pytest.mark.parametrize("width", [1366, 800])
 def test_the_controls_come_with_the_kernel_and_until_then_the_picture_steps_and_is_saved(page, width):
     kernel = LateKernel(page)
     open_copy(page, "01_lww_element_set", width)

@@ -25,7 +25,6 @@ def test_each_sheet_is_short(folder):
         assert 1 <= count <= 7, pages
 
 
-@pytest.mark.slow
 @pytest.mark.everyday
 def test_a_sheet_can_be_read_on_a_phone(chromium, tmp_path):
     write_pages(tmp_path)

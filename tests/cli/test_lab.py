@@ -8,7 +8,6 @@ import pytest
 
 from crdtviz.cli.entry import main
 from tests import says
-from tests.cases import everyday
 
 
 @pytest.fixture
@@ -28,15 +27,16 @@ def lab(tmp_path, monkeypatch):
     return call
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize(
     ("words", "folder", "passed"),
     [
         ("--port 8899", "crdtviz-lessons", "--port=8899"),
-        everyday("--ServerApp.port 8899 --ip 127.0.0.1", "crdtviz-lessons", "--ServerApp.port=8899 --ip=127.0.0.1"),
+        ("--ServerApp.port 8899 --ip 127.0.0.1", "crdtviz-lessons", "--ServerApp.port=8899 --ip=127.0.0.1"),
         ("--port 8899 mine", "mine", "--port=8899"),
-        everyday("--port=8899 mine", "mine", "--port=8899"),
+        ("--port=8899 mine", "mine", "--port=8899"),
         ("--no-browser mine", "mine", "--no-browser"),
-        everyday("port --port 8899 --no-browser", "port", "--port=8899 --no-browser"),
+        ("port --port 8899 --no-browser", "port", "--port=8899 --no-browser"),
     ],
 )
 def test_the_value_of_an_option_is_not_the_folder(lab, tmp_path, words, folder, passed):
@@ -44,6 +44,7 @@ def test_the_value_of_an_option_is_not_the_folder(lab, tmp_path, words, folder, 
     assert [path.name for path in (tmp_path / "here").iterdir()] == [folder]
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("curve", [True, False])
 def test_messages_to_kernels_are_encrypted_only_where_that_is_possible(lab, monkeypatch, curve):
     monkeypatch.setattr("zmq.has", lambda feature: curve)
@@ -55,9 +56,8 @@ def root_of(arguments):
     return Path(root).resolve()
 
 
-@pytest.mark.parametrize(
-    ("folder", "inside"), [("crdtviz-lessons", "."), everyday("crdtviz-lessons", "notes"), everyday("mine", ".")]
-)
+@pytest.mark.everyday
+@pytest.mark.parametrize(("folder", "inside"), [("crdtviz-lessons", "."), ("crdtviz-lessons", "notes"), ("mine", ".")])
 def test_inside_a_students_folder_its_lessons_open(lab, monkeypatch, folder, inside):
     mine = root_of(lab(folder))
     (mine / "02_or_set.ipynb").rename(mine / "my_answers.ipynb")
@@ -67,7 +67,6 @@ def test_inside_a_students_folder_its_lessons_open(lab, monkeypatch, folder, ins
     assert not list(mine.rglob("crdtviz-lessons"))
 
 
-@pytest.mark.slow
 @pytest.mark.everyday
 @pytest.mark.parametrize("name", ["Downloads", "crdtviz-lessons"])
 def test_a_folder_with_one_download_or_just_the_usual_name_is_not_taken_for_the_students(lab, monkeypatch, name):

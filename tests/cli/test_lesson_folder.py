@@ -19,7 +19,7 @@ from crdtviz.cli.copies import lay_out
 from crdtviz.cli.lab import COURSE
 from crdtviz.cli.trust import trust
 from tests import REPOSITORY, says
-from tests.cases import everyday
+from tests.cases import slow
 from tests.notebooks.replay import nbval
 from tools.shared.course import lesson_files
 
@@ -220,7 +220,6 @@ def test_the_same_content_is_kept_once_and_work_in_a_kept_copy_stays(start, sour
     assert set(before) <= set(contents(mine))
 
 
-@pytest.mark.slow
 @pytest.mark.everyday
 def test_nbval_leaves_out_the_kept_copies(start, source, mine):
     for text in ("raise ValueError", "pass"):
@@ -248,6 +247,7 @@ def test_a_link_stays_a_link_and_is_named_if_it_is_outdated(start, source, mine,
     assert (mine / FIRST).is_symlink() and (mine / SECOND).is_symlink()
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("number", range(6))
 @pytest.mark.parametrize("code", [errno.ENOSPC, errno.EROFS, errno.EACCES])
 def test_a_failed_write_gets_one_line_and_the_next_start_makes_up_for_it(start, source, mine, code, number):
@@ -319,7 +319,7 @@ def test_the_answers_of_an_interrupted_save_are_kept_if_the_lesson_was_renamed(s
     assert answers in contents(mine)
 
 
-@pytest.mark.parametrize("seed", [0, *map(everyday, range(1, 20))])
+@pytest.mark.parametrize("seed", [0, *map(slow, range(1, 20))])
 def test_every_text_that_was_ever_in_the_folder_is_still_in_it(start, source, mine, seed):
     chance = random.Random(seed)
     ever = set()
@@ -344,7 +344,6 @@ def test_every_text_that_was_ever_in_the_folder_is_still_in_it(start, source, mi
         assert ever == present
 
 
-@pytest.mark.slow
 @pytest.mark.everyday
 def test_the_copies_of_release_0_15_stay_and_are_named(source, mine, capsys):
     for name in COURSE[:9]:
@@ -399,6 +398,7 @@ def test_lessons_are_named_if_jupyter_keeps_no_signatures(start, tmp_path):
     assert says(line, f"{FIRST} … {SECOND} … db_file")
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("content", DAMAGED)
 @pytest.mark.parametrize(("place", "remedy"), [("notebooks", "rename … restore"), ("mine", "open … rename")])
 def test_a_damaged_file_gets_one_line_and_stays_as_it_is(start, mine, tmp_path, content, place, remedy):

@@ -19,7 +19,7 @@ from crdtviz.records.cases import RECORDS, fixtures
 from crdtviz.schedules.parsing import formats
 from crdtviz.search import judge
 from tests import says
-from tests.cases import everyday, slow
+from tests.cases import slow
 
 LIST = "# a list\nadd a milk 1\nmerge a b\nrem b milk 2\nmerge b a\n"
 WORDS = """\
@@ -147,6 +147,7 @@ def test_a_schedule_is_parsed_once(cli):
     assert parser.call_count == 1
 
 
+@pytest.mark.everyday
 def test_run_reads_standard_input_and_a_byte_order_mark():
     done = process("run", "lww_element_set", "broken", "-", data=b"\xef\xbb\xbf" + LIST.encode())
     assert done.stdout.decode() == WORDS
@@ -169,7 +170,6 @@ def test_names_cannot_break_a_line_or_drive_the_terminal(cli):
     assert printable("é 🥛 ‏א") == "é 🥛 ‏א"
 
 
-@pytest.mark.slow
 @pytest.mark.everyday
 def test_hunt_finds_the_shortest_schedule(cli):
     status, out, _ = cli("hunt", "lww_element_set", "broken")
@@ -196,7 +196,6 @@ def test_an_interrupt_ends_a_hunt_at_once_and_says_how_far_it_came(cli):
     assert (hunting.returncode, out) == (130, "") and says(err, "crdtviz: stopped … steps") and err.count("\n") == 1
 
 
-@pytest.mark.slow
 @pytest.mark.everyday
 def test_a_hunt_that_finds_nothing_tries_longer_schedules(cli, small_search, limit_memory):
     limit_memory(10**6)  # unlike a time limit, this ends the hunt at the same length on every machine
@@ -316,6 +315,7 @@ def test_a_reader_that_leaves_a_full_disk_and_a_terminal_without_the_marks():
     assert process(*command, encoding="ascii").stdout.startswith("✓ fixed".encode())
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize(
     ("encoding", "element"),
     [slow("utf-8", "é 🥛"), slow("utf-8", "a\x7f\x85\u2028"), ("cp1252", "é 🥛"), slow("ascii", "é\x7f\x85\u2028")],
@@ -335,6 +335,7 @@ def test_a_regression_test_is_the_same_file_in_any_encoding_of_the_terminal(tmp_
     compile(written, "test_pasted.py", "exec")
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize(("ending", "head"), [("svg", b"<?xml "), slow("png", b"\x89PNG"), slow("pdf", b"%PDF")])
 def test_draw_writes_a_picture(cli, ending, head):
     all_versions = [["--graph"], []] if ending == "svg" else []
@@ -388,8 +389,9 @@ def test_a_wrong_clock_in_the_json_of_a_hunt_is_applied_without_a_warning(cli, c
     assert says(out, "its clock says … Should be")
 
 
-@pytest.mark.parametrize("method", ["merge", everyday("add")])
-@pytest.mark.parametrize("out", ["a.svg", everyday("a.html")])
+@pytest.mark.everyday
+@pytest.mark.parametrize("method", ["merge", "add"])
+@pytest.mark.parametrize("out", ["a.svg", "a.html"])
 def test_draw_stops_an_infinite_loop_as_run_does(cli, monkeypatch, method, out):
     monkeypatch.setattr("crdtviz.cli.commands.SECONDS", -1)
     loops = f"\nclass Loops(Right):\n    def {method}(self, other):\n        while True:\n            pass\n"

@@ -31,6 +31,7 @@ def crdtviz(tmp_path):
     return call
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize(
     ("command", "package"),
     [
@@ -48,6 +49,7 @@ def test_a_missing_package_is_named_in_one_line(crdtviz, tmp_path, command, pack
     assert sorted(tmp_path.iterdir()) == before
 
 
+@pytest.mark.everyday
 def test_a_figure_names_matplotlib(crdtviz):
     done = crdtviz("draw or_set --schedule steps.txt --out a.svg", WITH_BEAUTIFUL_SOUP)
     (line,) = done.stderr.splitlines()
@@ -60,13 +62,13 @@ def test_jinja2_itself_is_named(crdtviz):
     assert done.returncode == 2 and says(line, "pip install jinja2")
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("command", ["lab --help", "new or_set mine.py", "hunt or_set broken", "check or_set"])
 def test_other_commands_need_only_jinja2(crdtviz, command):
     done = crdtviz(command)
     assert (done.returncode, done.stderr) == (0, "")
 
 
-@pytest.mark.slow
 @pytest.mark.everyday
 @pytest.mark.parametrize("more", [[], ["networkx"]])
 def test_a_page_has_its_merge_graph_or_says_that_it_needs_networkx(crdtviz, tmp_path, more):
@@ -78,7 +80,6 @@ def test_a_page_has_its_merge_graph_or_says_that_it_needs_networkx(crdtviz, tmp_
         assert ("pip install networkx" in text) == (not more)
 
 
-@pytest.mark.slow
 @pytest.mark.everyday
 def test_timelines_do_not_need_networkx():
     code = "import sys; sys.modules['networkx'] = None; from crdtviz import Trace, timeline; "

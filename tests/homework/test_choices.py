@@ -149,6 +149,7 @@ CASES = CLASSES | FILES | STUDENTS
 EVERYDAY = "the outline, then a missing colon", "the outline, then another name", "two tasks"
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("name", slow_except(CASES, *EVERYDAY))
 def test_a_choice_is_made_rightly_or_announced(name, tmp_path):
     case, out = CASES[name], tmp_path / "marks"

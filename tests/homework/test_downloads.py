@@ -96,6 +96,7 @@ def students(source, tmp_path):
     return [student for each in read(source, tmp_path).submissions for student in each.students]
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("system", slow_except(DOWNLOADS, "Gradescope"))
 def test_rows_equal_students_and_every_right_program_has_full_marks(marked, system):
     out, rows, summary = marked(system)
@@ -108,6 +109,7 @@ def test_rows_equal_students_and_every_right_program_has_full_marks(marked, syst
     assert {row["page"] for row in rows.values()} == {page.name for page in (out / "feedback").iterdir()}
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("system", slow_except(DOWNLOADS, "Gradescope"))
 def test_every_file_is_used_or_listed(marked, system):
     out, rows, _ = marked(system)
@@ -119,6 +121,7 @@ def test_every_file_is_used_or_listed(marked, system):
         assert is_used != any(f"{file}/".startswith(f"{place}/") for place in unused), file
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize(
     ("system", "id", "said"),
     [
@@ -167,6 +170,7 @@ WRAPPINGS = {
 }
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("wrapping", WRAPPINGS)
 @pytest.mark.parametrize("system", DOWNLOADS)
 def test_it_does_not_matter_how_a_download_is_packed(system, wrapping, tmp_path):
@@ -231,7 +235,6 @@ def test_the_only_student_in_an_archive_stays_one_student(helper, tmp_path):
     assert students(tmp_path / "all.zip", tmp_path) == [("ana", "")]
 
 
-@pytest.mark.slow
 @pytest.mark.everyday
 @pytest.mark.parametrize("other", [WRONG, b"print('to do')"], ids=["two students", "one student"])
 def test_the_summary_says_how_an_inner_folder_was_read(other, tmp_path):
@@ -327,6 +330,7 @@ def test_of_equal_files_the_best_counts_and_the_remark_says_so(tmp_path, row_of)
     assert says(" ".join(row.result.doubts), "c.py … a.py … b.py … line 20")
 
 
+@pytest.mark.everyday
 def test_a_starter_file_does_not_hide_a_solution_that_cannot_be_run(tmp_path, row_of):
     row = row_of(lay_out(tmp_path / "ana", {"a.py": STARTER, "a.py.txt": NO_COLON}))
     assert row.result.unmarked and "a.py.txt" in row.result.remarks[0]

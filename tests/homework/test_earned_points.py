@@ -136,7 +136,6 @@ def test_a_program_cannot_stop_the_marking_by_an_error_that_looks_like_ours(rows
     assert says(rows["false error"]["remark"], "Python ended Python")
 
 
-@pytest.mark.slow
 @pytest.mark.everyday
 @pytest.mark.parametrize("start", [["-m", "crdtviz"], ["-Bmcrdtviz"]])
 def test_python_m_does_not_import_the_files_of_students_in_place_of_modules(tmp_path, start):

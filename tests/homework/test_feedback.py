@@ -31,6 +31,7 @@ def _section(page, requirement):
     return page.find(id=requirement).find_parent("section")
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("name", FILES)
 def test_the_page_lists_each_requirement_with_the_points_of_the_table(marked, name):
     row, page = marked[name]
@@ -43,6 +44,7 @@ def test_the_page_lists_each_requirement_with_the_points_of_the_table(marked, na
         assert [link["href"] for link in line.find_all("a")] == ([f"#{requirement.name}"] if sign == "✗" else [])
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("name", FILES)
 def test_each_failed_requirement_has_steps_that_go_wrong_with_the_command_on_the_page(
     marked, name, tmp_path, monkeypatch, capsys
@@ -61,6 +63,7 @@ def test_each_failed_requirement_has_steps_that_go_wrong_with_the_command_on_the
         assert re.search("Should be|Error", "".join(capsys.readouterr()))
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("name", ["never_removes.py", "rem_crashes.py"])
 def test_a_failed_schedule_ends_with_its_first_error_or_wrong_view(marked, name):
     _, page = marked[name]
@@ -68,23 +71,27 @@ def test_a_failed_schedule_ends_with_its_first_error_or_wrong_view(marked, name)
     assert steps.text.splitlines() == ["add ana milk", "rem ana milk"]
 
 
+@pytest.mark.everyday
 def test_the_page_explains_a_merge_only_if_the_steps_have_one(marked):
     _, page = marked["two_phase.py"]
     assert "receives what" not in _section(page, "again").text
     assert "receives what" in _section(page, "concurrent").text
 
 
+@pytest.mark.everyday
 def test_a_merge_that_changes_its_source_costs_only_that_requirement_and_the_search(marked):
     row, _ = marked["merge_changes_source.py"]
     assert [each.name for each in requirements("or_set") if row[each.name] == "0"] == ["source", "hunt"]
 
 
+@pytest.mark.everyday
 def test_a_playlist_gets_examples_with_songs_and_is_not_told_of_another_year(tmp_path):
     out, rows = marks_of(tmp_path, {"ana.py": answers.program(answers.FinalRemovals, 2)}, "playlist:2")
     text = _page(out, rows["ana.py"]).text
     assert says(text, "waltz") and not re.search("milk|eggs|playlist:[1345]", text)
 
 
+@pytest.mark.everyday
 def test_a_mistake_before_the_first_step_is_marked_and_explained(tmp_path):
     files = {
         "needs_two.py": RIGHT.replace(b"self.me = me", b"self.me, self.other = me, members[1]"),

@@ -34,7 +34,6 @@ def test_a_log_costs_only_the_points_for_storage(tmp_path, log, total):
     assert says(row["remark"], "grows … log") == (row["storage"] == "0")
 
 
-@pytest.mark.slow
 @pytest.mark.everyday
 def test_growth_that_could_not_be_measured_earns_no_point(tmp_path):
     version = load(f"{solution(tmp_path, 'only the last step')}:MySet")

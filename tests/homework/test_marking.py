@@ -275,11 +275,13 @@ def test_in_a_project_a_known_program_or_the_rule_of_another_year_does_not_earn_
     assert total(rows, "other.py") < 50
 
 
+@pytest.mark.everyday
 def test_the_teacher_is_asked_to_check_a_class_that_loses_all_points_by_one_character(tmp_path):
     _, rows = marks_of(tmp_path, {"ana.py": RIGHT.replace("self.added - ", "self.added & ").encode()})
     assert rows["ana.py"]["total"] == "0" and rows["ana.py"]["remark"].startswith("Please check")
 
 
+@pytest.mark.everyday
 def test_on_an_older_python_an_error_comes_with_a_remark_on_the_version(tmp_path, monkeypatch):
     monkeypatch.setattr("crdtviz.homework.choices._NEWEST_PYTHON", (4, 0))
     files = {
@@ -305,6 +307,7 @@ def test_an_interrupt_keeps_what_is_done(tmp_path):
         mark_folder("or_set", HERE, tmp_path / "marks", "MySet", 1, interrupt)
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("own", [{}, {"marks/notes.md": b"", "marks/.gitignore": b"*.log", "marks/a.log": b""}])
 def test_git_adds_no_marks_but_still_adds_the_teachers_own_files(tmp_path, own):
     lay_out(tmp_path, own)

@@ -78,7 +78,6 @@ def test_the_teacher_can_list_the_notebooks_whose_tests_did_not_finish(tmp_path)
     assert not re.search(UNFINISHED, CELL), "every notebook has this code"
 
 
-@pytest.mark.slow
 @pytest.mark.everyday
 def test_a_wrong_class_is_listed_too_if_the_time_limit_has_cost_it_schedules(forever, short_limits, capsys):
     namespace = {}

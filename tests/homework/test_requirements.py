@@ -155,6 +155,7 @@ def test_a_class_that_passes_only_the_listed_schedules_gets_at_most_80(name):
     assert sum(requirement.points for requirement in listed) == 100 - search.points <= 80
 
 
+@pytest.mark.everyday
 def test_a_mistake_is_found_whichever_name_is_larger(tmp_path):
     merge = b"def merge(self, source):\n"
     files = {

@@ -144,7 +144,6 @@ def test_a_submission_cannot_change_what_is_not_its_own(probed, probe):
 
 
 @NEEDS_SANDBOX
-@pytest.mark.slow
 @pytest.mark.everyday
 @pytest.mark.parametrize(("probe", "found"), [("its own file", "kept"), ("a move", "moved"), ("a child", "forked")])
 def test_a_submission_and_its_children_can_use_its_own_folder(probed, probe, found):
@@ -161,6 +160,7 @@ def test_a_submission_cannot_open_a_connection(probed, probe, server):
         server.accept()
 
 
+@pytest.mark.everyday
 @NEEDS_SANDBOX
 @pytest.mark.parametrize(("kind", "landlock"), [("AF_UNIX", 9), ("AF_INET", 10)])
 def test_a_submission_cannot_send_to_a_unix_socket_or_with_udp(tmp_path, kind, landlock):
@@ -177,6 +177,7 @@ def test_a_submission_cannot_send_to_a_unix_socket_or_with_udp(tmp_path, kind, l
             ours.recv(1)
 
 
+@pytest.mark.everyday
 @NEEDS_SANDBOX
 def test_a_result_that_a_submission_writes_as_a_file_does_not_count(tmp_path):
     result = {"points": {"alone": 5}, "class_name": "MySet"}
@@ -185,6 +186,7 @@ def test_a_result_that_a_submission_writes_as_a_file_does_not_count(tmp_path):
     assert rows["ana.py"]["status"] == "not marked"
 
 
+@pytest.mark.everyday
 @NEEDS_SANDBOX
 def test_a_class_that_needs_a_forbidden_file_is_left_to_the_teacher(tmp_path):
     logs = f"def merge(self, source):\n        open({str(tmp_path / 'log.txt')!r}, 'a').close()"
@@ -222,6 +224,7 @@ def no_landlock():
     raise LandlockNotAvailableError
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("version", [no_landlock, lambda: 3])
 def test_without_a_sandbox_nothing_runs_unless_the_teacher_says_so(tmp_path, monkeypatch, capsys, version):
     monkeypatch.setattr(

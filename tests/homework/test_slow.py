@@ -60,6 +60,7 @@ def test_time_without_the_processor_does_not_cut_the_search_short(tmp_path, caps
     assert row["hunt"] == "0" and "cut short" not in capsys.readouterr().out
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize(
     ("work", "seconds", "cut_short"),
     [("sum(range(10**6))", 1, "testing"), slow("sys.gettrace() or sum(range(10**7))", 5, "search")],  # not traced there
@@ -78,6 +79,7 @@ def test_many_slow_calls_in_one_test_are_no_endless_loop(tmp_path):
     assert int(row["total"]) > 50 and "did not end" not in row["remark"]
 
 
+@pytest.mark.everyday
 def test_a_limit_on_computing_ends_a_loop_but_not_a_wait(monkeypatch):
     def loop():
         while True:

@@ -71,6 +71,7 @@ def test_if_the_surroundings_may_have_cost_points_the_teacher_decides(tmp_path, 
     assert row["remark"].startswith(("Please check", "Not marked"))
 
 
+@pytest.mark.everyday
 def test_an_error_in_the_students_own_line_needs_a_check_only_if_it_stops_most_tests(tmp_path):
     files = {"rare.py": starts(MERGE, f"{RARELY}undefined"), "typo.py": starts(MERGE, "undefined")}
     _, rows = marks_of(tmp_path, files)
@@ -78,6 +79,7 @@ def test_an_error_in_the_students_own_line_needs_a_check_only_if_it_stops_most_t
     assert rows["typo.py"]["remark"].startswith("Please check")
 
 
+@pytest.mark.everyday
 def test_the_error_is_named_if_it_leaves_a_class_without_points(tmp_path):
     row = row_of(tmp_path, {"ana.py": starts(ADD, "undefined")})
     assert says(row["remark"], "Not marked … NameError … undefined")
@@ -127,6 +129,7 @@ def test_a_class_with_random_tags_gets_the_same_points_every_time(tmp_path):
     assert len({(row["total"], row["remark"]) for row in rows.values()}) == 1
 
 
+@pytest.mark.everyday
 @pytest.mark.skipif(not SANDBOX, reason="the sandbox needs Landlock")
 def test_a_package_that_the_sandbox_cannot_read_stops_the_command(tmp_path, monkeypatch):
     """On some file systems, the rules allow nothing. Here, they are lost on the way."""

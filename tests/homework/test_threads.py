@@ -26,6 +26,7 @@ def switching_threads():
     gc.set_threshold(*thresholds)
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("name", ["ana.py", "ana.ipynb"])
 def test_a_file_is_read_correctly_while_another_thread_reads_one(name, tmp_path, switching_threads):
     code = RIGHT * 10

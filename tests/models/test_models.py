@@ -49,6 +49,7 @@ def python(*arguments, folder=None, seed="0"):
     return done.stdout
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("seed", ["1", "2", "3"])
 def test_a_copy_of_the_folder_passes_the_examples_of_each_file_without_any_package(tmp_path, seed):
     shutil.copytree(FOLDER, tmp_path / "copied")
@@ -57,6 +58,7 @@ def test_a_copy_of_the_folder_passes_the_examples_of_each_file_without_any_packa
     python("-c", RUN_EXAMPLES, *names, folder=tmp_path, seed=seed)
 
 
+@pytest.mark.everyday
 def test_importing_the_package_changes_no_model(tmp_path):
     shutil.copytree(FOLDER, tmp_path / "copied")
     copied = python("-X", "utf8", "-c", DESCRIBE_MODELS, "copied", folder=tmp_path)

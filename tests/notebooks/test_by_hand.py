@@ -28,6 +28,7 @@ def by_hand(number, changed=False):
     return variables(source)
 
 
+@pytest.mark.everyday
 @each_lesson
 def test_the_cell_replays_the_opening_story_and_prints_what_is_stored(path):
     cells = before_the_exercise(path)
@@ -59,6 +60,7 @@ def test_every_method_of_a_short_class_is_shown(path):
     assert [method for method in methods if method not in text] == []
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("path", WITH_VERSIONS, ids=lambda path: path.stem)
 def test_the_whole_program_runs_when_it_is_pasted_into_a_new_notebook(path):
     family = FAMILIES[path.stem[3:]]

@@ -751,7 +751,6 @@ def test_broken_stands_for_expiring_tombstones_only_without_an_ack_from_the_abse
 # 07
 
 
-@pytest.mark.slow
 @pytest.mark.everyday
 def test_07_automerge_shows_only_one_of_two_lists_that_were_created_concurrently():
     script = REPOSITORY / "tests" / "notebooks" / "automerge_lists.mjs"

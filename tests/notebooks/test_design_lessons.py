@@ -349,6 +349,7 @@ NEXT = "clock[sender] == applied[sender] + 1"
 OTHERS = "(clock[name] {} applied[name] for name in clock if name != sender)"
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize(
     ("condition", "right"),
     [

@@ -52,7 +52,6 @@ def test_executing_twice_gives_the_same_bytes(folder):
     assert saved["metadata"]["kernelspec"]["name"] == "python3" and first.endswith(b"}\n")
 
 
-@pytest.mark.slow
 @pytest.mark.everyday
 def test_the_saved_notebook_is_valid_and_trusted(folder):
     path = folder / "01_lww_element_set.ipynb"

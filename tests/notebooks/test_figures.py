@@ -67,7 +67,6 @@ def rounded_differently(content, exact):
     return small_png(file.getvalue(), exact)
 
 
-@pytest.mark.slow
 @pytest.mark.everyday
 def test_rounding_is_no_change(figure, monkeypatch):
     monkeypatch.setattr("crdtviz.pictures.primitives.canvas.small_png", rounded_differently)
@@ -89,6 +88,7 @@ def test_a_small_or_pale_shape_is_a_change(corners, colour):
     assert not look_the_same(marked, empty)
 
 
+@pytest.mark.everyday
 def test_figures_of_different_sizes_have_a_difference_too(figure, tmp_path):
     half = figure.crop((0, 0, figure.width, figure.height // 2))
     assert not look_the_same(figure, half)
@@ -186,7 +186,6 @@ def replayed(stored, folder):
         return replay_together(folder, notebooks, "-n", "2", "--dist", "loadfile")
 
 
-@pytest.mark.slow
 @pytest.mark.everyday
 class TestInOneReplay:
     def test_the_kernel_that_a_lesson_names_need_not_exist(self, replayed):

@@ -34,6 +34,7 @@ def test_all_three_versions_end_differently_and_the_figure_shows_the_same_run(pa
     assert figure.data["image/png"] and figure.metadata["image/png"]["alt"] == expected.get_label()
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("path", WITH_VERSIONS, ids=lambda path: path.stem)
 def test_the_figure_shows_a_step_at_fault_and_its_text_names_no_other(path):
     at_fault = {captions(StateGraph(trace))[-1].step for trace in player_of(path).traces} - {0}

@@ -15,7 +15,7 @@ from tests import REPOSITORY, says
 from tests.notebooks.execute import EVERY, EXERCISE, KERNELSPEC, RESULTS
 from tests.notebooks.replay import nbval, replay_together
 
-pytestmark = [pytest.mark.slow, pytest.mark.everyday]
+pytestmark = pytest.mark.everyday
 IMPORTS = "from crdtviz import Player, program\nfrom crdtviz.models import OrFixed, OrSet\n"
 WRONG_TAG = "OrFixed.tag = lambda self, replica, element, counter: counter"
 POEM = "".join(f"line {number}\n" for number in range(200))
@@ -157,6 +157,8 @@ def test_a_cell_whose_kernel_dies_is_named_and_later_cells_are_not_run(replayed,
     assert not (folder / "has run").exists()
 
 
+@pytest.mark.slow
+@pytest.mark.slow
 def test_a_cell_that_never_ends_is_named_and_later_cells_are_not_run(tmp_path):
     notebooks = {
         "infinite loop": interrupted_by("while True: pass"),

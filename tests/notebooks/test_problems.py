@@ -251,6 +251,7 @@ def test_03_one_vector_keeps_a_replaced_value():
     assert world["pia"].view() == ["Beach", "Pool"]
 
 
+@pytest.mark.everyday
 def test_03_the_test_of_the_repair_suggests_no_other_data_type_but_a_hunt_does():
     workshop = Workshop("mv_register", designs.OneVector, ["mia", "noah"], ["Park", "Beach"])
     assert not workshop.solved
@@ -369,14 +370,12 @@ def test_05_a_state_may_overtake_another_state():
     assert last_marks([*start, "laptop -> door", purge, late]) == ["bad", "good"]
 
 
-@pytest.mark.slow
 @pytest.mark.everyday
 def test_05_only_the_fixed_version_is_safe_if_no_acknowledgement_overtakes_a_state():
     assert not tom_comes_back(GcFixed, arrival=no_ack_overtakes)
     assert tom_comes_back(designs.PassesAcksOn, arrival=no_ack_overtakes)
 
 
-@pytest.mark.slow
 @pytest.mark.everyday
 def test_05_keeping_the_order_of_each_link_does_not_help():
     assert tom_comes_back(designs.PassesAcksOn, arrival=in_order, purging=["door"])
@@ -404,7 +403,6 @@ def test_05_the_update_in_a_rejected_state_is_not_counted_and_gets_a_cross_until
     assert trace.wrong(-1) == []
 
 
-@pytest.mark.slow
 @pytest.mark.everyday
 def test_05_passing_reports_on_is_safe_if_late_states_are_rejected(safe_acks):
     assert tom_comes_back(designs.PassesAcksOn, arrival=in_any_order, purging=["door"])
@@ -415,7 +413,6 @@ def test_05_passing_reports_on_is_safe_if_late_states_are_rejected(safe_acks):
 
 
 @pytest.mark.slow
-@pytest.mark.everyday
 @pytest.mark.parametrize("problem", [1, 2])
 @pytest.mark.parametrize("lesson", ["01", "02", "03", "04", "05"])
 def test_the_commands_of_an_answer_work_in_a_shell_and_show_its_counterexample(lesson, problem, tmp_path):

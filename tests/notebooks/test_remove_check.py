@@ -32,20 +32,17 @@ def test_the_unchanged_cell_is_not_solved_and_does_not_answer_problem_1():
     assert "vector" not in str(exercise.report)
 
 
-@pytest.mark.slow
 @pytest.mark.everyday
 def test_the_answer_passes_and_its_two_contexts_are_shown():
     assert says(verdict(NumberedRemoves), "✓ … ana … {'ana': 5} … ben … {'ana': 3} … ('ana', 5)")
 
 
-@pytest.mark.slow
 @pytest.mark.everyday
 @pytest.mark.parametrize("design", removes.RIGHT)
 def test_a_right_design_passes(design):
     assert Exercise("remove", design).solved
 
 
-@pytest.mark.slow
 @pytest.mark.everyday
 @pytest.mark.parametrize("design", [*removes.WRONG, *removes.WRONG_IN_LONG_RUNS])
 def test_a_wrong_design_fails_in_few_steps_that_remove_only_listed_notes(design):
@@ -77,6 +74,7 @@ def test_a_mark_under_the_name_of_another_replica_is_rejected_however_far_ahead_
     assert says(verdict(MarksAhead), f"✗ … another replica … {1 + distance}")
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize(
     ("design", "requirement"),
     [
@@ -240,7 +238,6 @@ def test_a_mistake_that_does_not_happen_again_is_still_reported():
     assert exercise.report.steps[-1] == "ana removes pills"
 
 
-@pytest.mark.slow
 @pytest.mark.everyday
 def test_an_endless_loop_is_stopped_and_named():
     class Loops(DeltaFixed):

@@ -381,12 +381,12 @@ TOO_LARGE = [
 ]
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize(("name", "design"), RIGHT + TOO_LARGE)
 def test_only_a_class_that_stores_too_much_has_an_excess(name, design):
     assert bool(REPAIRS[name].excess(design)) == ((name, design) in TOO_LARGE)
 
 
-@pytest.mark.slow
 @pytest.mark.everyday
 @pytest.mark.parametrize(("name", "design"), RIGHT)
 def test_a_right_repair_is_solved_and_marks_no_other_exercise(name, design, monkeypatch):
@@ -396,7 +396,6 @@ def test_a_right_repair_is_solved_and_marks_no_other_exercise(name, design, monk
     assert not exercise.mark and not solved.done
 
 
-@pytest.mark.slow
 @pytest.mark.everyday
 @pytest.mark.parametrize(
     ("name", "design", "told"),

@@ -6,10 +6,10 @@ import nbformat
 import pytest
 from nbformat.v4 import new_notebook
 
-from tests.cases import selected
+from tests.cases import selected, slow_except
 from tests.notebooks.answers import EXERCISES, worked
 from tests.notebooks.execute import CORE, EVERY, RESULTS, client
-from tests.notebooks.lessons import code_cells, read
+from tests.notebooks.lessons import LESSONS, WITH_VERSIONS, code_cells, read
 from tests.notebooks.replay import replay
 
 
@@ -45,8 +45,8 @@ def test_an_unsolved_lesson_leaves_room_for_the_answers(path, replayed):
     assert size_of(after_the_replay(path, replayed)) < 900_000
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize("path", [path for path in CORE if path.stem[:2] in EXERCISES], ids=lambda path: path.stem)
+@pytest.mark.everyday
+@pytest.mark.parametrize("path", slow_except(WITH_VERSIONS, LESSONS[3]), ids=lambda path: path.stem)
 def test_a_worked_lesson_can_be_saved_within_the_default_limit_of_nginx(path, replayed, tmp_path):
     """Only the answers are executed. That is enough, because every cell runs alone."""
     notebook = after_the_replay(path, replayed)
@@ -64,7 +64,6 @@ def test_a_worked_lesson_can_be_saved_within_the_default_limit_of_nginx(path, re
         assert "Solved" in outputs[name][-1].data["text/plain"]
 
 
-@pytest.mark.slow
 @pytest.mark.everyday
 def test_the_results_of_the_exercises_are_the_stored_ones():
     failures = replay(RESULTS).failures(RESULTS.stem)

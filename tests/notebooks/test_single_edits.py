@@ -11,7 +11,6 @@ from crdtviz.pictures.graphs.model import StateGraph
 from crdtviz.runs.diagnosis import diagnose
 from crdtviz.runs.verdicts import wrong_views
 from crdtviz.widgets.walkthrough.menu import next_steps
-from tests.cases import everyday_except
 from tests.notebooks.lessons import WITH_VERSIONS
 from tests.notebooks.pictures import player_of
 
@@ -61,7 +60,8 @@ def check_step(graph, k, caption, marked):
             assert view.must_agree, f"{name} is told to show something else than the fixed version"
 
 
-@pytest.mark.parametrize("path", everyday_except(WITH_VERSIONS, WITH_VERSIONS[0]), ids=lambda path: path.stem)
+@pytest.mark.everyday
+@pytest.mark.parametrize("path", WITH_VERSIONS, ids=lambda path: path.stem)
 def test_every_single_edit_has_one_sound_explanation(path):
     players = list(edited_players(path))
     assert len(players) > 20

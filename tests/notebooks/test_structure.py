@@ -109,6 +109,7 @@ def test_learners_see_a_merge_only_as_an_arrow_or_a_join(path):
     assert re.findall(r"(?:^|[`\"]|; |\\n)(?:merge \w+ \w+|deliver \w+ \w+ \d+)(?:$|[`\";\\])", text, flags=re.M) == []
 
 
+@pytest.mark.everyday
 @each_lesson
 def test_the_playground_of_a_lesson_is_the_simple_one(path):
     cell = code_cell_with(path, "Playground(")

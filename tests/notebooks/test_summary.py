@@ -52,6 +52,7 @@ def random_traces(family, version):
         yield Trace(family, version, schedule, REPLICAS)
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize(
     ("family", "expected"),
     [

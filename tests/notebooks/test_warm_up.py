@@ -21,7 +21,6 @@ def lesson(tmp_path, monkeypatch):
     return tmp_path / "lesson.ipynb"
 
 
-@pytest.mark.everyday
 def test_nbval_passes_with_our_plugin_and_fails_without_it(lesson):
     assert "stderr" in nbval(lesson, folder=lesson.parent).stdout
     replayed = nbval("-c", REPOSITORY / "pyproject.toml", lesson)

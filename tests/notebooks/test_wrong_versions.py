@@ -61,6 +61,7 @@ def test_05_a_purged_tombstone_is_not_said_to_be_ignored(message):
     assert transfer(trace, 6, "a", "b")["lost"] == []
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("path", WITH_VERSIONS, ids=lambda path: path.stem)
 def test_a_summary_ticks_only_the_fixed_version_and_says_what_goes_wrong(path):
     step = step_of_figure(path)

@@ -11,7 +11,7 @@ from crdtviz.models import GcFixed
 from crdtviz.pictures.graphs.captions import captions, step_caption
 from crdtviz.pictures.graphs.model import StateGraph
 from crdtviz.runs.diagnosis import diagnose
-from tests.cases import everyday_except
+from tests.cases import slow_except
 from tests.meaning import History, possible
 from tests.notebooks import designs
 from tests.pictures.graphs.examples import PlainSet, Union
@@ -111,7 +111,8 @@ def have_diverged(trace, k, updates):
     return False
 
 
-@pytest.mark.parametrize("name", everyday_except(CLASSES, "OnePair", "Wiped"))
+@pytest.mark.everyday
+@pytest.mark.parametrize("name", CLASSES)
 def test_the_sentence_names_replicas_with_the_same_updates_and_different_views(name):
     family, version = CLASSES[name]
     sentences = other_wrong_steps = 0
@@ -134,7 +135,8 @@ def test_the_sentence_names_replicas_with_the_same_updates_and_different_views(n
     assert other_wrong_steps
 
 
-@pytest.mark.parametrize("family", everyday_except(FAMILIES, "mv_register"))
+@pytest.mark.everyday
+@pytest.mark.parametrize("family", slow_except(FAMILIES, "mv_register"))
 def test_our_versions_do_not_get_the_sentence(family):
     for seed in SEEDS:
         schedule, _ = random_story(family, seed)
@@ -180,6 +182,7 @@ def test_a_picture_that_explains_nothing_leaves_it_out():
     assert not below_phones(player, 6)
 
 
+@pytest.mark.everyday
 def test_the_search_has_the_same_sentence():
     found = hunt("lww_element_set", designs.OnePair, "agrees")
     player = Player("lww_element_set", found.schedule, found.replicas, [designs.OnePair])

@@ -52,6 +52,7 @@ def test_the_legend_has_no_step_at_fault_if_none_is_known():
     assert "fault" not in drawn_text(sheet)
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("version", [OnePair, "attempt"])
 @pytest.mark.parametrize("faults", [False, True])
 def test_no_verdict_is_good_after_a_wrong_screen(version, faults):

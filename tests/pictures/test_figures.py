@@ -96,7 +96,6 @@ def test_an_empty_wrong_view_and_a_tombstone_cannot_be_misread():
     assert says(removed, "tombstone … tom") and "†" not in removed
 
 
-@pytest.mark.slow
 @pytest.mark.everyday
 @pytest.mark.parametrize(("family", "replicas"), [*zip(FAMILIES, cycle(["ab", "abcde", "abc", "abcde", "abcd"]))])
 def test_every_text_lies_inside_and_on_no_other(family, replicas):
@@ -126,6 +125,7 @@ def test_a_picture_shows_one_schedule():
 each_layout = pytest.mark.parametrize("draw", [timeline, partial(timeline, states=True), draw_merge_graph])
 
 
+@pytest.mark.everyday
 @each_layout
 @pytest.mark.parametrize("ending", ["svg", slow("png"), slow("pdf")])
 @pytest.mark.usefixtures("only_matplotlibs_fonts")
@@ -211,7 +211,6 @@ def test_files_are_the_same_in_every_run_and_keep_all_colours(tmp_path):
         save(timeline(MILK), "milk.gif")
 
 
-@pytest.mark.slow
 @pytest.mark.everyday
 @pytest.mark.parametrize(
     ("draw", "settings"), [(timeline, "dark_background"), (draw_merge_graph, {"savefig.transparent": True})]
@@ -240,7 +239,6 @@ def test_a_label_of_the_caller_stays_and_that_of_an_earlier_picture_does_not(dra
     assert draw(MILK[1], reused).get_label() == draw(MILK[1]).get_label()
 
 
-@pytest.mark.slow
 @pytest.mark.everyday
 @each_figure
 @pytest.mark.parametrize("setting", ["figure.constrained_layout.use", "figure.autolayout"])
@@ -299,6 +297,7 @@ def test_without_captions_a_timeline_in_place_of_a_graph_still_says_why():
     assert picture.get_label() in written(picture)
 
 
+@pytest.mark.everyday
 @each_layout
 @pytest.mark.parametrize("captions", [True, False])
 @pytest.mark.parametrize("repeats", [1, 30], ids=["short", "too long for a graph"])

@@ -63,6 +63,7 @@ def test_an_unsafe_step_is_named_although_no_screen_is_wrong():
             assert caption.status == "soon" and says(f"{caption.result} {caption.fault}", "step 6 … safe")
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("family", FAMILIES)
 def test_every_late_state_and_delta_of_a_random_run_has_an_arrow(family):
     schedule = random_history(family, 3)[0][:16]

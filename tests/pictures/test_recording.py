@@ -24,7 +24,6 @@ from crdtviz import (
 from crdtviz.models import DeltaBroken, DeltaFixed, GcFixed, MvFixed, OrBroken, OrFixed
 from crdtviz.pictures import recording
 from tests import says
-from tests.cases import everyday_except
 from tests.meaning import History, possible
 from tests.pictures.examples import shared_milk
 
@@ -84,8 +83,9 @@ def random_event(history, random):
     return random.choice([event for event in events if event[0] == kind])
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("version", ["broken", "attempt", "fixed"])
-@pytest.mark.parametrize("name", everyday_except(FAMILIES, "or_set"))
+@pytest.mark.parametrize("name", FAMILIES)
 def test_plain_and_recorded_replicas_have_the_drawn_views_after_every_random_call(name, version):
     family = FAMILIES[name]
     tried = set()

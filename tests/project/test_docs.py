@@ -65,6 +65,7 @@ def run(command: str, capsys: pytest.CaptureFixture) -> str:
     return capsys.readouterr().out.replace("\xa0", " ")
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("page", WITH_EXAMPLES)
 def test_examples_do_what_the_page_says(page, reader, capsys):
     names = {}

@@ -7,7 +7,7 @@ import pytest
 
 from tests import REPOSITORY, says
 
-pytestmark = [pytest.mark.slow, pytest.mark.everyday]
+pytestmark = pytest.mark.everyday
 FAILING = """
 import os
 import pytest

@@ -46,6 +46,7 @@ def test_the_package_does_not_change_how_other_code_copies_and_pickles():
     assert not any(module.startswith("crdtviz") for module in modules)
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("start", [["-m", "gradecrdtviz"], ["-Bmgradecrdtviz"]])
 def test_another_tool_with_a_command_marks_still_finds_its_modules(tmp_path, start):
     (tmp_path / "gradecrdtviz").mkdir()

@@ -102,6 +102,7 @@ def test_after_a_failed_installation_the_lessons_open_without_pip(clone):
     assert done.returncode != 0 and again.returncode == 0 and calls == []
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("shell", ["sh", "bash"])  # on macOS, sh is bash, which goes on if pip handles the interrupt
 @pytest.mark.parametrize("stage", ["first", "update", "tools"])
 def test_after_an_interrupt_the_packages_are_installed_again(clone, stage, shell):
@@ -122,6 +123,7 @@ def test_after_an_interrupt_the_packages_are_installed_again(clone, stage, shell
     assert repairs(calls, "lessons,nbval") == (stage == "tools")
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("goal", ["lab", "test", "clean"])
 def test_a_second_make_leaves_alone_what_the_first_is_installing(clone, goal):
     second = f"[ -e said ] || {{ touch said .venv/mine.py; make {goal} PYTHON=./python 2> said; }}; true"
@@ -130,6 +132,7 @@ def test_a_second_make_leaves_alone_what_the_first_is_installing(clone, goal):
     assert done.returncode == 0 and len(calls) == len(set(calls)) and (clone / ".venv/mine.py").exists()
 
 
+@pytest.mark.everyday
 def test_make_installs_into_a_users_own_environment_and_never_removes_it(clone):
     package = own_environment(clone)
     run(clone, "lab", pip=IS_INTERRUPTED)
@@ -153,6 +156,7 @@ def test_make_clean_removes_the_environment_that_make_has_created(clone):
     assert not (clone / ".venv").exists()
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize(("built_for", "is_stale"), [("my clone", False), ("link", False), ("elsewhere", True)])
 def test_an_environment_for_another_folder_is_built_again(clone, tmp_path, built_for, is_stale):
     run(clone, "lab")
@@ -178,6 +182,7 @@ def test_an_environment_that_is_new_enough_is_updated_whichever_python_make_woul
     assert done.returncode == 0 and calls
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("goal", ["lab", "test", "links"])
 def test_an_old_python_gets_one_sentence_and_keeps_its_environment(clone, goal):
     run(clone, "lab")

@@ -7,7 +7,6 @@ from tests import REPOSITORY
 from tests.project.repository import committed, files, git
 
 
-@pytest.mark.slow
 @pytest.mark.everyday
 def test_a_clone_on_windows_has_the_same_bytes(tmp_path):
     git(tmp_path, "clone", "--config", "core.autocrlf=true", committed(tmp_path / "origin"), "clone")

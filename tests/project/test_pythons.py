@@ -92,7 +92,7 @@ def test_a_fresh_clone_works_on_the_oldest_python_and_each_command_adds_only_wha
     assert "PASSED notebooks/01_lww_element_set" in report and "PASSED tests/notebooks/exercises" in report
     assert set(installed_in(environment)).isdisjoint({"playwright", "mypy"})
 
-    report = make("test", "ARGS=tests/search/test_libraries.py", folder=clone)
+    report = make("test", "ARGS=-m 'not slow' tests/search/test_libraries.py", folder=clone)
     assert "passed" in report
     # these tests depend on Python's messages, which change
     paths = (

@@ -18,7 +18,6 @@ pytestmark = pytest.mark.slow
 MODEL_BUG = "from crdtviz.models import OrSet\nOrSet.merge = lambda self, source: None\n"
 
 
-@pytest.mark.everyday
 def test_an_own_lesson_passes_with_other_html_and_fails_with_another_result(tmp_path):
     sources, conftest = own_lesson()
     (tmp_path / "conftest.py").write_text(conftest, encoding="utf-8")

@@ -63,7 +63,6 @@ def test_the_lock_file_of_npm_names_no_registry():
     assert [name for name, package in packages.items() if "resolved" in package] == []
 
 
-@pytest.mark.slow
 @pytest.mark.everyday
 @pytest.mark.parametrize(("folder", "allowed"), [("crdtviz", DEPENDENCIES), ("tests", RUNTIME + TEST)])
 def test_every_import_is_a_direct_dependency(folder, allowed):

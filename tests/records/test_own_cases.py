@@ -174,6 +174,7 @@ def covers(one, name, n):
     return n <= dict(one["vv"]).get(name, 0) or [name, n] in one["cloud"]
 
 
+@pytest.mark.everyday
 @given(states(), states())
 def test_valid_states_are_joined(ours, theirs):
     for version in FAMILIES["causal_context"].versions:
@@ -193,6 +194,7 @@ def test_an_answer_can_be_joined_again(ours, theirs):
         assert again["dots"] == answer["dots"] and again == solve("causal_context", version, EMPTY, answer)
 
 
+@pytest.mark.everyday
 @given(st.lists(NAMES, min_size=1, unique=True), st.data())
 def test_valid_tombstones_are_purged_or_kept(members, data):
     departed = data.draw(st.lists(st.sampled_from(members), unique=True, max_size=len(members) - 1))

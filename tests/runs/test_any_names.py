@@ -86,7 +86,6 @@ def test_a_run_gets_the_same_verdicts_with_other_names(name):
     assert len(statuses) > 1  # some runs have a fault
 
 
-@pytest.mark.slow
 @pytest.mark.everyday
 @pytest.mark.parametrize("name", FAMILIES)
 @pytest.mark.parametrize("law", ["shows", "agrees"])

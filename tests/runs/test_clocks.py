@@ -45,6 +45,7 @@ def test_a_clock_can_be_set_back_during_a_run():
     assert not Trace("lww_map", "fixed", schedule, ["a"], {"a": -6}).fails(), "it was behind from the start"
 
 
+@pytest.mark.everyday
 def test_a_hunt_shows_what_a_wrong_clock_does():
     assert hunt("lww_map", "fixed").schedule is None
     found = hunt("lww_map", "fixed", clocks={"b": -5})

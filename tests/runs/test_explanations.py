@@ -21,7 +21,7 @@ from crdtviz.runs.states import state_of
 from crdtviz.runs.verdicts import verdict
 from crdtviz.types import KNOWN
 from tests import says
-from tests.cases import everyday, everyday_except
+from tests.cases import everyday_except, slow_except
 from tests.runs.random_schedules import at_random
 
 FIVE = LWW, OR, MV, DELTA, GC = list(FAMILIES)[:5]
@@ -87,9 +87,10 @@ def ignores_adds(self, source):
 
 # The wrong versions of the OR-set and the delta set are left out: an add would change their tags and dots, and their
 # mistake is a wrong tag or dot in any case. The attempt of lesson 05 keeps too much, so it never lacks data.
+@pytest.mark.everyday
 @pytest.mark.parametrize(
     ("family", "version"),
-    [(LWW, "broken"), everyday(LWW, "attempt"), everyday(LWW, ignores_adds), everyday(GC, "broken")],
+    [(LWW, "broken"), (LWW, "attempt"), (LWW, ignores_adds), (GC, "broken")],
 )
 def test_an_unrelated_update_does_not_turn_missing_data_into_wrong_data(family, version):
     updates = [("add", "soap", 1), ("rem", "soap", 1)] if family == LWW else [("add", "soap")]
@@ -120,6 +121,7 @@ def is_about(item, trace, step):
     return False
 
 
+@pytest.mark.everyday
 @five_models_mostly_slow
 @wrong_versions
 def test_each_wrong_item_has_a_cause_about_it_also_after_a_repair(family, version):
@@ -133,6 +135,7 @@ def test_each_wrong_item_has_a_cause_about_it_also_after_a_repair(family, versio
                     assert any(is_about(item, trace, step) for step in steps), (story[:k], name, item)
 
 
+@pytest.mark.everyday
 @five_models_mostly_slow
 @wrong_versions
 def test_other_names_in_the_same_order_change_only_the_names(family, version):
@@ -163,7 +166,7 @@ def harmless_methods(family):
 
 
 @five_models_mostly_slow
-@pytest.mark.parametrize("version", everyday_except(["broken", "attempt", "fixed"], "broken"))
+@pytest.mark.parametrize("version", slow_except(["broken", "attempt", "fixed"], "broken"))
 def test_a_harmless_subclass_has_the_same_views_and_no_other_causes(family, version):
     for story in stories(family, 5):
         parent = Trace(family, version, story, REPLICAS)
@@ -220,6 +223,7 @@ def purges_all(self):
     self.tombstones = set()
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize(
     ("family", "name", "method"),
     [
@@ -324,7 +328,6 @@ def test_a_wrong_view_of_right_data_is_named_and_shown(inherits_rule):
     assert not verdict(trace, 4, faults=False).cause
 
 
-@pytest.mark.slow
 @pytest.mark.everyday
 @pytest.mark.parametrize("family", [*FIVE, "counter", "text"])
 def test_no_step_is_at_fault_if_only_the_view_is_wrong(family):
@@ -371,6 +374,7 @@ def stored_data(trace):
     return [state_of(world[name], trace.family) for world in trace.worlds for name in trace.replicas]
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("family", ["lww_element_set", "mv_register", "lww_map", "playlist"])
 def test_with_other_semantics_a_wrong_screen_is_blamed_on_a_step_exactly_if_the_data_was_wrong(family):
     checked = 0
@@ -396,6 +400,7 @@ def test_a_wrong_merge_is_still_at_fault_beside_a_wrong_view():
     assert list(all_faults(trace)) == [4]
 
 
+@pytest.mark.everyday
 @five_models
 @wrong_versions
 def test_a_caption_mentions_no_box_because_code_and_phones_have_it_too(family, version):

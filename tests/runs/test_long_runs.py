@@ -73,6 +73,7 @@ def test_a_run_at_the_limits_takes_little_work_and_memory(family, version, repli
     assert calls < million_calls * 1e6 and megabytes < 200
 
 
+@pytest.mark.everyday
 def test_the_work_for_causes_does_not_grow_with_the_square_of_the_length():
     writes = []
 

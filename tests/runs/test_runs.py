@@ -392,6 +392,7 @@ def test_coarse_clocks_show_the_latest_time_or_the_next():
     assert ticks([("rem", "a", "x", 5), ("rem", "b", "x", 3), merge], family) == (6, 5)
 
 
+@pytest.mark.everyday
 def test_a_trace_with_a_time_limit_names_the_step_that_does_not_end(forever):
     endless = type("Endless", (FAMILIES["or_set"].fixed,), {"merge": forever})
     assert Trace("or_set", endless, "add a x", ["a", "b"], seconds=30).view(1, "a") == ["x"]

@@ -9,7 +9,7 @@ from crdtviz import Player, Playground, Trace, hunt, seek
 from crdtviz.models import Delta, DeltaFixed, MvFixed, MvRegister, OrSet
 from crdtviz.runs.diagnosis import all_faults
 from tests import says
-from tests.cases import everyday
+from tests.cases import slow
 from tests.runs.random_schedules import NAMES, at_random
 from tests.runs.random_wins import games, wins
 from tests.runs.subclasses import BuriesPairs
@@ -60,7 +60,8 @@ def mentions(trace, at, sentence):
         yield found["value"], [at] if found["new"] and at in steps else steps
 
 
-@pytest.mark.parametrize("count", [10, everyday(200)])
+@pytest.mark.everyday
+@pytest.mark.parametrize("count", [10, slow(200)])
 @pytest.mark.parametrize("game", games())
 def test_the_cause_of_a_win_names_a_wrong_value_and_says_which_update_it_means(game, count):
     for trace in wins(games()[game], count):
@@ -79,7 +80,8 @@ def test_the_cause_of_a_win_names_a_wrong_value_and_says_which_update_it_means(g
             assert trace.judge or wrong_values(trace, name) <= all_named, (trace.schedule, causes)
 
 
-@pytest.mark.parametrize("count", [30, everyday(200)])
+@pytest.mark.everyday
+@pytest.mark.parametrize("count", [30, 200])
 @pytest.mark.parametrize("game", [name for name in games() if name.startswith("or_set")])
 def test_of_two_adds_with_one_tag_one_is_lost_and_the_other_was_removed(game, count):
     for trace in wins(games()[game], count):
@@ -93,6 +95,7 @@ def test_of_two_adds_with_one_tag_one_is_lost_and_the_other_was_removed(game, co
                     assert sorted(is_removed) == [False, True], (trace.schedule, cause)
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("game", games())
 def test_a_printed_win_can_be_pasted(game):
     family, version, replicas, _ = games()[game]
@@ -193,6 +196,7 @@ class CountsEachElement(BuriesPairs):
 RIGHT = [("causal_context", NeverCompacts), ("or_set", CountsEachElement)]
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize(("family", "version"), RIGHT)
 def test_a_right_class_is_told_of_no_mistake_although_it_violates_our_invariant(family, version):
     traces = [Trace(family, version, list(at_random(family, 10, seed)), NAMES) for seed in range(20)]

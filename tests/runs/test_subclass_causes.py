@@ -63,6 +63,7 @@ def random_runs(family, version, count):
         yield Trace(family, version, schedule, NAMES)
 
 
+@pytest.mark.everyday
 @stories
 def test_the_step_at_fault_is_named(family, version, steps, fault, first_wrong, cause):
     trace = Trace(family, version, steps)
@@ -129,6 +130,7 @@ def after_step(trace, k, version):
     return {part: [getattr(held, field) for field in ours] for part, held in world.items()}
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize(("family", "version"), WRONG)
 def test_in_a_step_at_fault_the_subclass_differs_from_the_fixed_version(family, version):
     blamed = 0
@@ -151,6 +153,7 @@ def test_the_methods_of_a_late_state_are_repaired_too():
     assert list(trace.why(4)) == [4]
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize(("family", "version"), RIGHT_IN_ANOTHER_WAY)
 def test_a_right_class_that_uses_our_fields_in_another_way_is_never_blamed(family, version):
     for trace in random_runs(family, version, 40):
@@ -164,6 +167,7 @@ def test_a_right_class_with_other_fields_is_never_blamed(example):
     assert all_faults(trace).keys() <= trace.unsafe.keys()
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize(
     ("family", "version"), [(OR, own.KeepsOnlyOwnPairs), (OR, own.NumbersItsOwnWay), (MV, own.KeepsOneSibling)]
 )

@@ -86,6 +86,7 @@ def test_wrong_screens_in_words(schedule, said):
     assert verdict(trace, len(trace)).text == said
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("version", ["broken", "attempt", "fixed"])
 @pytest.mark.parametrize("family", FAMILIES)
 def test_a_trace_that_is_played_further_gets_the_verdicts_of_a_new_one(family, version):

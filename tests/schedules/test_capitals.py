@@ -19,6 +19,7 @@ TYPED = "Ana adds Milk; Ben merges Ana; ben adds tea"
 MEANT = [("add", "ana", "Milk"), ("merge", "ana", "ben"), ("add", "ben", "tea")]
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("family", FAMILIES)
 @pytest.mark.filterwarnings("ignore::crdtviz.ScheduleWarning")  # random schedules remove items that were never added
 def test_capitals_in_names_change_no_event(family):

@@ -14,6 +14,7 @@ from faker.providers.person.en import Provider as People
 from crdtviz import FAMILIES
 from crdtviz.schedules.parsing import doubts, forms, phrases, tables, tokens
 from crdtviz.schedules.writing import WHOSE
+from tests.cases import slow
 from tests.schedules.forms import FORMS
 from tests.schedules.messages import read
 
@@ -101,7 +102,8 @@ def words_that_the_reader_knows():
     return usable(words)
 
 
-@pytest.mark.parametrize("count", [100, pytest.param(2000, marks=[pytest.mark.slow, pytest.mark.everyday])])
+@pytest.mark.everyday
+@pytest.mark.parametrize("count", [100, slow(2000)])
 @pytest.mark.parametrize(("words", "share"), [(english_words(), 0.02), (usable(People.first_names), 0.005)])
 def test_ordinary_words_and_first_names_are_read_and_few_need_quotes(words, share, count):
     chance = random.Random(1)

@@ -29,6 +29,7 @@ def assert_reads_back(schedule, grammar):
         assert read_schedule(show_schedule(schedule), sorted(replicas), grammar)[0] == [*single_letters(schedule)]
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("family", FAMILIES)
 @TYPOS
 def test_each_word_can_be_each_name(family):
@@ -82,6 +83,7 @@ def test_what_a_run_prints_reads_back(family, schedule, name):
     assert events == player.schedule
 
 
+@pytest.mark.everyday
 @pytest.mark.filterwarnings("ignore::crdtviz.ScheduleWarning")
 @pytest.mark.parametrize("name", ["everyone", "failed", "hello!", "b", "space", "(x)", "add", "later"])
 @pytest.mark.parametrize(

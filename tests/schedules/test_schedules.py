@@ -201,6 +201,7 @@ def test_a_refusal_says_no_more_than_it_needs():
     assert (short("x" * 40), short("x" * 41)) == (f'"{"x" * 40}"', f'"{"x" * 39}…')
 
 
+@pytest.mark.everyday
 def test_a_refusal_stays_short_whatever_it_quotes():
     class Hostile:
         def __repr__(self):
@@ -243,6 +244,7 @@ def schedules_of_any_names(grammar):
     return st.lists(st.one_of([form(kind, roles) for kind, roles in grammar.items()]), max_size=5)
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("family", slow_except(GRAMMARS, "tombstone_gc"))
 @pytest.mark.filterwarnings("ignore:.*is never added:crdtviz.ScheduleWarning")
 def test_what_is_shown_reads_back(family):

@@ -71,6 +71,7 @@ def folder(tmp_path, monkeypatch):
         monkeypatch.setitem(FAMILIES, name, family)
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("family", [*FAMILIES, "lww_element_set:remove-wins", "mv_register:once", *NEW_TYPES])
 def test_an_adapter_needs_only_its_package(family, capsys):
     assert main(["new", family, "theirs.py"]) == 0

@@ -56,6 +56,7 @@ def test_a_class_with_other_semantics_is_told_their_name(name):
     assert family in hunt(family.partition(":")[0], version).note
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("law", ["shows", "agrees"])
 def test_semantics_that_fit_only_one_schedule_are_not_suggested(law):
     found = hunt("lww_map", example("more_maps:BlindLocalSet")[1], law)

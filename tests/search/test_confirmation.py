@@ -180,6 +180,7 @@ class RefusesEarlyOperations(OperationBased):
         super().delta(operation)
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize(
     ("version", "law"), [(OperationBased, "shows"), (OperationBased, "agrees"), (RefusesEarlyOperations, "shows")]
 )

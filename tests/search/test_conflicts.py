@@ -53,6 +53,7 @@ MERGES = {
 }
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("name", slow_except(["right_or_no_tombstones", "right_cc_dot_map"], "right_or_no_tombstones"))
 @pytest.mark.parametrize("merge", slow_except(MERGES, "keeps_all_of_its_own"))
 def test_a_wrong_merge_is_found_without_luck(name, merge):

@@ -4,17 +4,17 @@ import pytest
 
 from crdtviz import verify
 from tests import says
-from tests.cases import everyday
+from tests.cases import slow
 from tests.search.corpus import EXAMPLES, FOLDER, RIGHT, WRONG
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.everyday
 
 
 def cases(examples):
     """All examples. .ci/run includes the first one for each data type."""
     families, marked = set(), []
     for example in examples:
-        case = pytest.param if example.family in families else everyday
+        case = slow if example.family in families else pytest.param
         marked.append(case(example, id=example.name))
         families.add(example.family)
     return marked

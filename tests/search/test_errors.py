@@ -66,12 +66,14 @@ def test_a_command_gives_the_steps_for_any_exception(command, error, tmp_path, m
     assert says(capsys.readouterr().err, f"{error}: import refused … native.py … a adds x; b merges a's copy")
 
 
+@pytest.mark.everyday
 def test_the_workshop_an_exercise_and_marks_report_an_exception_of_a_native_library():
     assert says(str(Workshop("or_set", raising(Panic)).report), "Panic: refused … a removes x")
     assert "Panic: refused" in Exercise("covers", raising(Panic).rem).reason
     assert "Panic: refused" in marks("or_set", raising(Panic))[0]["actual"]
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize(("search", "length"), [(hunt, 1), (hunt, 3), (seek, 6), (seek, 12)])
 def test_an_error_of_a_callback_is_not_blamed_on_the_class(search, length):
     def progress(now, *_):
@@ -100,6 +102,7 @@ def test_a_time_limit_can_be_infinite(seconds, few_runs):
     assert verify("or_set", "fixed", replicas=["a"], elements=["x"], seconds=seconds).outcome is Outcome.PASSED
 
 
+@pytest.mark.everyday
 def test_each_kind_of_result_has_its_outcome(short_limits):
     results = {
         Outcome.PASSED: hunt("or_set", "fixed", max_events=2),

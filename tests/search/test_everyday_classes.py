@@ -30,6 +30,7 @@ def test_any_integer_is_an_int(kind):
     assert json.dumps(hunt("counter:grow-only", Counter, max_events=late).most) == "2"
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("helper", ["tags_here.py", "tags_package/tags.py"])
 def test_each_loaded_file_gets_its_own_helper(helper, tmp_path, monkeypatch):
     monkeypatch.setattr(sys, "path", sys.path.copy())
@@ -42,6 +43,7 @@ def test_each_loaded_file_gets_its_own_helper(helper, tmp_path, monkeypatch):
     assert outcomes == [Outcome.PASSED, Outcome.VIOLATION, Outcome.PASSED]
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize(
     "name",
     [
@@ -104,6 +106,7 @@ def test_a_counter_whose_decrement_works_is_not_called_grow_only(version):
     assert found.schedule == (("decrement", "a"),) and "grow-only" not in found.note
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize(("version", "mark"), [("attempt", "✗"), slow("fixed", "✓")])
 def test_check_begins_with_the_verdict_and_says_what_it_counts(version, mark, capsys):
     main(["check", "mv_register", version])
@@ -117,7 +120,6 @@ class KeepsItsRemoves(TwoPhase):
         self.added |= source.added
 
 
-@pytest.mark.slow
 @pytest.mark.everyday
 @pytest.mark.usefixtures("small_search")
 @pytest.mark.parametrize(("name", "status"), [("TwoPhase", 0), ("KeepsItsRemoves", 1)])

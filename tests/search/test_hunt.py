@@ -216,6 +216,7 @@ class NeedsWhatItRemoves(OR):
         return [element for element in super().view() if element not in self.buried]
 
 
+@pytest.mark.everyday
 def test_nobody_removes_what_a_class_of_other_semantics_does_not_show():
     found = hunt("or_set", NeedsWhatItRemoves, "agrees")
     assert (found.schedule, found.error) == (None, "")
@@ -359,6 +360,7 @@ def test_a_hunt_goes_as_far_as_it_says_and_knows_people_by_their_whole_names():
     assert (len(found.schedule), found.most, found.replicas, found.note) == (4, 5, ("ana", "abe"), "")
 
 
+@pytest.mark.everyday
 def test_a_class_that_means_something_else_is_told_so_and_one_that_disagrees_is_not():
     found = hunt("or_set", RemovesWin)
     assert '"agrees"' in found.note and found.most == 5
@@ -462,6 +464,7 @@ def test_what_can_only_go_after_an_earlier_event_went():
     assert shrink("lww_element_set", ["attempt"], events, PEOPLE) == [*events[:2], events[3]]
 
 
+@pytest.mark.everyday
 def test_what_two_people_can_do_is_told_of_two():
     first = type("First", (MV.__base__,), {"seen": lambda self: self.siblings[-1][1] if self.siblings else {}})
     found = seek("mv_register", first, PEOPLE, ["x", "y", "z"])
@@ -517,6 +520,7 @@ class LosesTheSixth(LosesTheNinth):
     right_adds = 5
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize(
     ("family", "version", "steps", "replicas", "said"),
     [
@@ -533,6 +537,7 @@ def test_whatever_breaks_a_version_is_sought_in_three_ways(family, version, step
     assert (found.how == SHORTEST) == (version == "broken"), "only there it is the shortest"
 
 
+@pytest.mark.everyday
 def test_every_part_of_a_search_is_counted(few_runs):
     found = seek("or_set", "fixed", ["a", "b"], ["x"])
     parts = [("shows", 5), ("shows", 7), ("own", 7)]
@@ -605,6 +610,7 @@ def test_without_a_greatest_length_a_hunt_goes_on_until_its_time_ends():
     assert len(hunt("or_set", LosesTheSixth, elements=["x"], max_events=None).schedule) == 6
 
 
+@pytest.mark.everyday
 def test_a_hunt_without_a_greatest_length_ends_in_another_thread_too():
     with ThreadPoolExecutor(1) as pool:
         found = pool.submit(hunt, "or_set", "fixed", max_events=None, seconds=0.5).result(timeout=60)

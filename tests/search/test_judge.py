@@ -81,7 +81,6 @@ def test_growth_costs_points_only_once(small_search, few_repetitions):
     assert [part["passed"] for part in marks(*example("more_sets:Doubles"))] == [False, True]
 
 
-@pytest.mark.slow
 @pytest.mark.everyday
 def test_an_unfinished_search_is_no_pass_and_keeps_its_time_limit(capsys, monkeypatch):
     sleep = Mock(wraps=time.sleep)
@@ -266,7 +265,6 @@ def test_a_hard_mistake_costs_marks(name, tmp_path, capsys):
     assert " adds " in (tmp_path / "marks.csv").read_text(encoding="utf-8")
 
 
-@pytest.mark.slow
 @pytest.mark.everyday
 @pytest.mark.parametrize("needed", [100, 257])
 def test_shrinking_gives_up_on_a_long_counterexample(needed):

@@ -22,6 +22,7 @@ def test_a_library_behind_a_short_adapter_is_accepted(library):
     assert len([line for line in inspect.getsource(library).splitlines() if line]) <= 20
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("library", LIBRARIES)
 def test_a_library_is_right_with_a_text_that_differs_from_ours(library):
     different = 0
@@ -48,7 +49,6 @@ def _automerge_views(schedules):
 
 
 @pytest.mark.slow
-@pytest.mark.everyday
 def test_our_fixed_text_is_that_of_automerge_after_every_step():
     schedules = [list(at_random("text", 25, seed)) for seed in range(300)]
     for schedule, theirs in zip(schedules, _automerge_views(schedules), strict=True):

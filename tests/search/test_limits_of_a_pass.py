@@ -90,7 +90,6 @@ def test_a_collector_that_takes_an_empty_replica_for_one_that_saw_the_removal_is
         assert found.outcome is Outcome.VIOLATION and Trace(family, version, *found.case).fails()
 
 
-@pytest.mark.slow
 @pytest.mark.everyday
 @pytest.mark.parametrize("family", ["or_set", "tombstone_gc"])
 def test_a_verdict_says_that_the_short_schedules_have_no_late_states(family, small_search):

@@ -92,6 +92,7 @@ def test_a_misspelled_network_gets_the_list_of_choices():
     assert says(str(caught.value), '"repeatedly" … "grow-only", "repeated", "reordered"')
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("family", FAMILIES)
 def test_a_state_based_class_is_judged_the_same_on_all_networks(family):
     other = f"{family}:repeated:reordered"

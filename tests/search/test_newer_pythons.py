@@ -83,7 +83,6 @@ def test_it_is_searched_and_recorded(name, tmp_path):
 
 
 @pytest.mark.slow
-@pytest.mark.everyday
 def test_they_get_full_marks_in_files_and_notebooks(tmp_path):
     files = {f"{name}.py": source for name, source in SOURCES.items()}
     files |= {f"{name}_notebook.ipynb": notebook(source) for name, source in SOURCES.items()}
@@ -96,6 +95,7 @@ def test_a_count_passes_the_full_check(tmp_path):
     assert all(part["passed"] for part in marks("or_set", _loaded(SOURCES["count"], tmp_path)))
 
 
+@pytest.mark.everyday
 def test_a_count_without_the_name_of_the_replica_gets_the_same_counterexample_as_a_number(tmp_path):
     def schedule(source):
         same_tags = source.replace(b"self.me = me", b"self.me = ''")

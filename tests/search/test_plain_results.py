@@ -5,7 +5,6 @@ import yaml
 
 from crdtviz import Exercise, Trace, Workshop, hunt, marks, seek, shrink, verify
 from crdtviz.base.words import plain_spaces, short
-from tests.cases import everyday
 
 
 def crashes(self, replica, element, counter):
@@ -49,7 +48,8 @@ RESULTS = {
 }
 
 
-@pytest.mark.parametrize("name", [everyday(name) if name == "marks" else name for name in RESULTS])
+@pytest.mark.everyday
+@pytest.mark.parametrize("name", RESULTS)
 def test_a_result_can_be_stored_as_yaml(name, small_search):
     stored = yaml.safe_dump(RESULTS[name]())  # it refuses subclasses of str and tuple
     assert yaml.safe_load(stored)

@@ -65,6 +65,7 @@ class Nexus:
         return self.map.or_set_values_of("things")
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize(
     ("version", "shortest"),
     [

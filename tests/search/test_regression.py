@@ -55,6 +55,7 @@ def sets(tmp_path, monkeypatch):
     return tmp_path
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize(
     ("name", "law", "said"),
     [
@@ -70,6 +71,7 @@ def test_a_counterexample_fails_until_the_class_is_fixed(sets, name, law, said):
     assert passes(text, sets)
 
 
+@pytest.mark.everyday
 def test_what_is_wrong_before_the_first_event_is_a_test_too(sets):
     invents = type(
         "Invents", (FAMILIES["or_set"].base,), {"tag": load("sets.py:Right").tag, "view": lambda self: ["?"]}
@@ -92,6 +94,7 @@ def test_names_with_quotes_and_line_breaks_stay_what_they_are(sets):
         assert "\x1b" not in found.as_test()
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("family", FAMILIES)
 def test_versions_of_this_package_need_no_import(family, tmp_path):
     found = seek(family, "broken")

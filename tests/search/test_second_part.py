@@ -65,7 +65,6 @@ def test_a_right_text_is_accepted(version):
     assert found.schedule is None and found.tried > 0
 
 
-@pytest.mark.slow
 @pytest.mark.everyday
 def test_a_deep_tree_of_objects_is_copied():
     schedule = [*(("insert", "a", position, "x") for position in range(230)), ("merge", "a", "b")]
@@ -131,7 +130,6 @@ def test_a_mistake_in_the_order_of_a_text_is_not_blamed_on_the_clock():
     assert found.schedule and "clock" not in found.note
 
 
-@pytest.mark.slow
 @pytest.mark.everyday
 def test_a_class_that_differs_from_run_to_run_is_not_told_that_the_clock_is_the_cause():
     """Nor is it told that a copy or a shared container is."""

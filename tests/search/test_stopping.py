@@ -96,7 +96,6 @@ def test_an_interrupt_says_how_far_the_search_came_and_counts_the_schedules_of_i
     assert tried(message) > hunt("or_set", "fixed", max_events=2).tried
 
 
-@pytest.mark.slow
 @pytest.mark.everyday
 def test_an_interrupt_after_the_first_hunt_says_what_holds_for_all_elements(command):
     message = command(interrupted_if(lambda replica, _: replica.count == 8))
@@ -246,19 +245,23 @@ class TestTimeLimitInRepeatedMerges:
 
         return run
 
+    @pytest.mark.everyday
     def test_a_state_that_was_still_growing_is_reported_with_the_repetitions(self, search):
         error = search(each=1, merges=100)
         assert says(error, "growing … 64 repetitions")
 
+    @pytest.mark.everyday
     def test_a_class_whose_growth_may_still_end_is_given_more_time_too(self, search):
         error = search(each=1, merges=100)
         assert "more seconds" in error
 
+    @pytest.mark.everyday
     def test_a_class_that_is_only_slow_is_given_more_time(self, search):
         error = search(each=0, merges=6)
         assert "more seconds" in error and "growing" not in error
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize(
     ("seconds", "end"),
     [("0 0 99", False), ("0 99 0", True), ("0.2 0.15", True)],
@@ -269,6 +272,7 @@ def test_only_the_last_step_of_a_schedule_is_taken_for_a_loop(seconds, end):
     assert ends(Subject(FAMILY, Waits, "shows"), case, copies=True) is end
 
 
+@pytest.mark.everyday
 def test_a_loop_before_the_first_step_is_a_loop_too():
     class NeverStarts(FAMILY.fixed):
         def __init__(self, me, members):

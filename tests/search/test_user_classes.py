@@ -151,6 +151,7 @@ def unspeakable(*_):
     raise KeyError(Hostile())
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize(
     ("does", "said"),
     [
@@ -324,6 +325,7 @@ class Logs(LWW):
         super().merge(source)
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize(
     ("family", "version", "said"),
     [
@@ -341,6 +343,7 @@ def test_a_counterexample_that_is_the_adapters_fault_says_so(family, version, sa
     assert found.schedule and says(found.note, said)
 
 
+@pytest.mark.everyday
 def test_what_is_no_fault_of_the_adapter_is_not_called_one():
     class TwoPhase(Adapter):  # a removed element can never be added again
         def view(self):

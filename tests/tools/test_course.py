@@ -16,7 +16,7 @@ from tests import says
 from tests.notebooks.replay import nbval
 from tests.project.repository import committed, git
 
-pytestmark = [pytest.mark.slow, pytest.mark.everyday]
+pytestmark = pytest.mark.everyday
 OTHERS = ["02_or_set-Copy1", "Untitled", "mine/03_mv_register", "my_02"]
 ADDED = "99_added"
 LESSONS = {*COURSE, ADDED}
@@ -44,6 +44,7 @@ def python(folder, *arguments):
     return done.stdout
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("arguments", "replayed"),
     [
@@ -70,6 +71,7 @@ def test_only_lessons_get_links_and_that_needs_no_installed_package(fork):
     assert set(re.findall(r"\?path=(\S+)\.ipynb", links)) == LESSONS
 
 
+@pytest.mark.slow
 def test_only_lessons_get_pages(fork, tmp_path):
     printed = python(fork, "-m", "tools.site.handouts", tmp_path)
     assert {path.stem for path in tmp_path.iterdir()} == {*LESSONS, "index"}

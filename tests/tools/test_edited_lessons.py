@@ -34,6 +34,7 @@ def fork(tmp_path, monkeypatch):
     return tmp_path
 
 
+@pytest.mark.everyday
 def test_the_pages_have_the_additions_and_keep_their_titles(fork):
     handouts.main(fork, live=True)
     build.write_start_page(fork)
@@ -44,6 +45,7 @@ def test_the_pages_have_the_additions_and_keep_their_titles(fork):
     assert says(start, "an add and a remove … minutes") and "CS 451" not in start
 
 
+@pytest.mark.everyday
 def test_a_page_has_the_cells_and_outputs_that_our_lessons_do_not_use(fork):
     outputs = [
         new_output("stream", name="stdout", text="Printed"),

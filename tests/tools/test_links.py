@@ -11,6 +11,7 @@ from tests import REPOSITORY
 from tools.shared.links import on_pages, remote
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize(
     ("origin", "address", "where"),
     [

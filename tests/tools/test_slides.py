@@ -20,6 +20,7 @@ def classes():
     return {name: build.slides(name, about["slides"]) for name, about in build.plan().items()}
 
 
+@pytest.mark.everyday
 def test_every_vote_of_these_lessons_is_in_the_plan(classes):
     planned = {slide["name"] for slides in classes.values() for slide in slides if "name" in slide}
     lessons = [build.named(number) for number in ("01", "02", "04", "05", "07", "08")]
@@ -37,6 +38,7 @@ def test_there_is_something_to_ask_everybody_whatever_they_chose():
                 assert all(entry["ask"].values())
 
 
+@pytest.mark.everyday
 def test_a_class_fits_and_can_make_up_for_a_delay(classes):
     for slides in classes.values():
         assert sum(slide["minutes"] for slide in slides) <= MINUTES - 5
@@ -45,6 +47,7 @@ def test_a_class_fits_and_can_make_up_for_a_delay(classes):
         assert begins[0] == 0 and [*map(int.__sub__, begins[1:], begins)] == [s["minutes"] for s in slides[:-1]]
 
 
+@pytest.mark.everyday
 def test_each_slide_shows_something_and_has_notes(classes):
     for slide in [slide for slides in classes.values() for slide in slides]:
         assert re.sub("<.*?>", "", slide["text"]).strip() or "question" in slide, slide["number"]
@@ -57,12 +60,14 @@ def test_each_slide_has_its_own_headline():
             assert entry["title"]
 
 
+@pytest.mark.everyday
 def test_every_data_type_has_its_three_versions_with_merge_graphs_and_one_of_them_enlarged(classes):
     every = [slide for slides in classes.values() for slide in slides]
     for shown in ("graphs", "figure"):
         assert {slide["lesson"].name[:2] for slide in every if slide.get(shown)} >= DATA_TYPES
 
 
+@pytest.mark.everyday
 def test_each_comparison_has_the_code_of_all_three_versions_and_is_not_optional(classes):
     every = [slide for slides in classes.values() for slide in slides]
     comparisons = [slide for slide in every if slide.get("scene") == "Broken, attempt, fixed"]
@@ -71,12 +76,14 @@ def test_each_comparison_has_the_code_of_all_three_versions_and_is_not_optional(
         assert slide["graphs"] and 'class="listing"' in slide["player"] and not slide.get("spare")
 
 
+@pytest.mark.everyday
 def test_each_picture_comes_with_a_question(classes):
     for slide in [slide for slides in classes.values() for slide in slides]:
         if "player" in slide:
             assert slide.get("question") or slide.get("watch"), slide["heading"]
 
 
+@pytest.mark.everyday
 def test_each_of_four_classes_has_an_exercise_that_is_not_optional(classes):
     assert len(classes) == 4
     for slides in classes.values():
@@ -116,6 +123,7 @@ def test_a_long_reply_is_shortened_to_whole_sentences():
     assert build.opening(f"{long} {short}") == long
 
 
+@pytest.mark.everyday
 def test_the_fix_is_not_on_the_slide_of_its_exercise(classes):
     for slides in classes.values():
         turns = [place for place, slide in enumerate(slides) if "turn" in slide]

@@ -40,6 +40,7 @@ def answer(folder, name, code=""):
     return file
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("name", slow_except(EXERCISES, "tag", "covers"))
 def test_a_solved_exercise_stops_the_command(tmp_path, name):
     file = answer(tmp_path, name)
@@ -47,6 +48,7 @@ def test_a_solved_exercise_stops_the_command(tmp_path, name):
         stop_if_solved("site", tmp_path)
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("body", ["return element", "...", "raise NotImplementedError", "return (", "return input()"])
 def test_other_starter_code_is_published(tmp_path, body):
     file = answer(tmp_path, "tag", f"def tag(self, replica, element, counter):\n    {body}\n")

@@ -60,10 +60,12 @@ def lines_of_code(page):
     return {line.strip() for line in unescape(re.sub("<[^>]+>", "", code)).splitlines()}
 
 
+@pytest.mark.everyday
 def test_every_lesson_has_a_sheet_and_one_page_has_the_answers(pages):
     assert {*pages} == {*LESSONS, "answers"}
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("name", LESSONS)
 def test_a_sheet_asks_every_question_and_replies_to_none(pages, name):
     sheet, answers = words(pages[name]), words(pages["answers"])
@@ -76,6 +78,7 @@ def test_a_sheet_asks_every_question_and_replies_to_none(pages, name):
                 assert len(sentence.split()) < 3 or words(sentence) not in sheet
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("name", LESSONS)
 def test_no_screen_shows_what_a_question_is_about(pages, name):
     rows = [words(re.sub("<", " <", row)) for row in re.findall("<tr>.*?</tr>", pages[name], re.DOTALL)]
@@ -87,6 +90,7 @@ def test_no_screen_shows_what_a_question_is_about(pages, name):
                 assert words(f"{k} {player.timeline.title(k)}") in rows
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("name", LESSONS)
 def test_a_question_on_what_should_happen_has_its_steps_but_no_screens(pages, name):
     sections = re.findall("<section.*?</section>", pages[name], re.DOTALL)
@@ -99,6 +103,7 @@ def test_a_question_on_what_should_happen_has_its_steps_but_no_screens(pages, na
         assert "screen" not in section and "broken" not in section
 
 
+@pytest.mark.everyday
 def test_the_pictures_of_the_dots_become_an_example_and_a_table_to_fill_in(pages):
     table = re.compile('deliveries">.*?</table>', re.DOTALL)
     example, task = table.findall(pages["04_causal_context"])
@@ -108,6 +113,7 @@ def test_the_pictures_of_the_dots_become_an_example_and_a_table_to_fill_in(pages
     assert "{ana: 4}" in answer and "screen empty" not in answer
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("name", LESSONS)
 def test_what_a_lesson_folds_is_only_in_the_answers(pages, name):
     text, _ = main_path(name)
@@ -127,6 +133,7 @@ def test_no_lesson_relies_on_a_class_to_hide_an_answer(name):
     assert [cell.id for cell in cells if 'class="spoiler"' in cell.source] == []
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("name", LESSONS)
 def test_the_fix_is_only_in_the_answers(pages, name):
     """Some of its lines are in other versions too."""
@@ -138,11 +145,13 @@ def test_the_fix_is_only_in_the_answers(pages, name):
         assert code <= lines_of_code(pages["answers"]) and not code <= lines_of_code(pages[name])
 
 
+@pytest.mark.everyday
 def test_each_question_about_starter_code_has_a_counterexample_in_the_answers(pages):
     asked = sum(pages[name].count("go wrong with the starter code") for name in LESSONS)
     assert len(re.findall(r"starter code fails[^<]*</p>\s*<ol><li>", pages["answers"])) == asked > 0
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("name", LESSONS)
 def test_a_sheet_says_where_to_find_a_section_that_it_lacks(pages, name):
     cells = nbformat.read(NOTEBOOKS / f"{name}.ipynb", as_version=4).cells
@@ -152,6 +161,7 @@ def test_a_sheet_says_where_to_find_a_section_that_it_lacks(pages, name):
             assert not re.search(f"<em>{re.escape(heading)}</em>(?! in the lesson)", pages[name])
 
 
+@pytest.mark.everyday
 def test_nothing_on_a_sheet_needs_a_screen(pages):
     for name in LESSONS:
         found = re.findall(r"▶|Ctrl|\b(?:click|tap|press|cell|player|editors)\b|<a ", pages[name], re.IGNORECASE)
@@ -159,6 +169,7 @@ def test_nothing_on_a_sheet_needs_a_screen(pages):
     assert not re.search(r"▶|Ctrl|\bclick\b|<a ", pages["answers"], re.IGNORECASE)
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("name", LESSONS[:5])
 def test_a_recorded_story_keeps_its_code_and_what_it_prints_but_not_its_figure(pages, name):
     assert "story.replicas" in words(pages[name]) and "A timeline of" not in pages[name]
@@ -166,6 +177,7 @@ def test_a_recorded_story_keeps_its_code_and_what_it_prints_but_not_its_figure(p
     assert words(output.text) in words(pages[name])
 
 
+@pytest.mark.everyday
 def test_a_run_that_the_next_paragraph_explains_is_shown_and_not_asked(pages):
     section = pages["07_counter"].partition("<h2>A repeated message</h2>")[2].partition("<h2>")[0]
     assert "<table" in section and "asked" not in section and "screen empty" not in section
@@ -175,6 +187,7 @@ def typed(name, text, start):
     return [("insert", name, index, letter) for index, letter in enumerate(text, start)]
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize(
     ("version", "start", "edits"),
     [
@@ -189,6 +202,7 @@ def test_the_editors_become_questions_with_right_answers(pages, version, start, 
     assert text in words(pages["answers"]) and text not in words(pages["08_text"])
 
 
+@pytest.mark.everyday
 def test_without_a_browser_it_says_how_to_get_pdfs(built):
     folder, printed = built
     assert "CHROMIUM" in printed and not [*folder.glob("*.pdf")]
@@ -215,6 +229,7 @@ def test_a_browser_is_found_where_each_system_keeps_it(place, tmp_path, monkeypa
     assert find_browser()
 
 
+@pytest.mark.everyday
 def test_an_unknown_paper_size_gets_a_sentence(tmp_path):
     with pytest.raises(SystemExit, match="a5.*letter") as caught:
         run_tool(TOOL, tmp_path / "new", "a5")

@@ -131,6 +131,7 @@ def test_an_update_that_only_numbers_its_operation_is_told_so():
         hunt("counter", OnlyPrepares)
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize(
     "answer",
     ["all(clock[n] <= applied[n] for n in clock)", "None", "clock[sender] == applied[sender]", "sender == 'nobody'"],

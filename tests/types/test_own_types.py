@@ -13,6 +13,7 @@ from tests import says
 from tests.types.flag import FlagAttempt, FlagFixed, flag
 
 
+@pytest.mark.everyday
 def test_a_flag_is_verified():
     found = verify(flag(), FlagFixed)
     assert found.schedule is None and found.tried > 0
@@ -24,6 +25,7 @@ def test_a_wrong_flag_is_found(more):
         verify(flag(**more), FlagAttempt)
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize(("on", "off"), [("enable", "disable"), ("set", "clear"), ("add", "rem")])
 def test_a_flag_works_in_the_player_the_game_and_the_playground(on, off, monkeypatch):
     monkeypatch.setitem(FAMILIES, "flag", flag(on, off))

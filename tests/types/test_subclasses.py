@@ -12,6 +12,7 @@ def parents(family):
     return [family.base, *family.versions.values()]
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("name", slow_except(FAMILIES, "or_set"))
 def test_the_same_wrong_rule_gets_the_same_causes_hints_and_pictures(name):
     family = FAMILIES[name]
@@ -93,6 +94,7 @@ def test_a_right_subclass_that_does_not_use_the_inherited_rule_is_judged_by_its_
     assert "Should" not in str(Player("mv_register", *case, SortedVectors, graph=True))
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("name", slow_except(FAMILIES, "or_set"))
 @pytest.mark.parametrize("all_attributes", [False, True])
 def test_slots_change_neither_the_verdict_nor_the_causes(name, all_attributes):

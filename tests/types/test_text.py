@@ -118,12 +118,12 @@ def test_two_orders_are_a_mistake_even_if_the_replicas_never_meet():
     assert Trace("text", "attempt", schedule, ["a", "b"]).wrong(4) == ["a"]
 
 
-@pytest.mark.slow
 @pytest.mark.everyday
 def test_the_search_also_types_equal_letters():
     assert seek("text", DeletesEqualLetters).schedule
 
 
+@pytest.mark.everyday
 def test_equal_letters_that_are_typed_concurrently_are_no_mistake():
     for seed in range(40):
         events = at_random("text", 25, seed)
@@ -257,6 +257,7 @@ def test_a_space_is_visible_in_a_verdict():
     assert says(last, 'shows " x" … "x " … x before " "')
 
 
+@pytest.mark.everyday
 def test_a_learner_is_told_where_place_stopped_and_sees_no_fixed_text():
     workshop = Workshop("text", SkipsOne.place)
     assert says(workshop.report.steps[-1], "before … child of")
@@ -287,6 +288,7 @@ class SkipsSiblings(Text):
         return index
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("version", ["broken", "attempt", SkipsOne, SkipsSiblings])
 def test_a_counterexample_ends_with_the_screen_that_differs_from_the_fixed_version(version):
     trace = Trace("text", version, *seek("text", version).case)

@@ -78,6 +78,7 @@ def test_fixed_shows_what_the_history_means_on_every_short_schedule(family):
     assert tried > 1000
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("family", slow_except(EVENTS, "or_set", "causal_context", "tombstone_gc"))
 def test_fixed_shows_what_the_history_means_on_long_schedules(family):
     chance, elements = random.Random(1), ["u", "v", "w", "x", "y", "z"]
@@ -92,6 +93,7 @@ def test_fixed_shows_what_the_history_means_on_long_schedules(family):
             schedule.append(event)
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("family", slow_except(EVENTS, "mv_register"))
 def test_fixed_shows_what_the_history_means_after_a_replica_lost_its_data(family):
     chance, names, resets = random.Random(2), ["d", "b", "c", "a"], 0

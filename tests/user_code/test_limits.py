@@ -19,6 +19,7 @@ def windows(monkeypatch):
     monkeypatch.setattr(signal, "raise_signal", lambda number: pthread_kill(main_thread, number))
 
 
+@pytest.mark.everyday
 def test_a_limit_ends_a_sleep_on_windows(windows):
     finished = []
     with pytest.raises(TooLong), at_most(0.1):

@@ -48,6 +48,7 @@ def handle(request):
     pool.shutdown(wait=False)
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize(
     ("method", "step", "handle"),
     [
@@ -86,6 +87,7 @@ def test_the_playground_goes_on_after_an_endless_loop(handle):
     assert "did not finish" not in ground.says.value
 
 
+@pytest.mark.everyday
 def test_shrinking_ends_if_only_a_shorter_schedule_leads_to_a_loop(handle):
     class LoopsOnUnknownItems(FAMILIES["or_set"].fixed):
         def rem(self, element):

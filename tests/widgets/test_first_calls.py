@@ -24,6 +24,7 @@ def names_of_all_types():
                 yield ":".join(filter(None, [name, semantics, network]))
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("name", list(names_of_all_types()))
 def test_every_data_type_is_drawn_with_every_semantics_and_network(name):
     schedule = first_schedule(find(name), ["ana", "ben"])
@@ -57,6 +58,7 @@ def test_a_playground_has_a_second_phone_to_merge_with(name, phones):
     assert Playground("or_set", f"add {name} milk", simple=True).phones.names == phones
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("version", [OrBroken, OrBroken.tag])
 def test_a_playground_takes_a_version_after_the_data_type(version):
     assert Playground("or_set", version).page.value == Playground(version, "or_set").page.value
@@ -79,7 +81,6 @@ def test_results_are_printed_as_short_texts():
         assert "0x" not in repr(result) and len(repr(result)) < 200
 
 
-@pytest.mark.slow
 @pytest.mark.everyday
 @pytest.mark.parametrize(("name", "rule"), [("or_set", OrFixed.tag), ("counter", FAMILIES["counter"].fixed.count)])
 def test_a_solved_exercise_does_not_refer_to_our_lesson(name, rule):
@@ -95,6 +96,7 @@ def test_a_figure_of_a_player_has_its_labels(draw):
     assert player.traces[0].name == "broken"
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("draw", [crdtviz.timeline, crdtviz.draw_merge_graph])
 def test_the_title_of_a_figure_is_saved(draw, tmp_path):
     ax = draw(TRACE)

@@ -36,6 +36,7 @@ def asks(widget):
     return widget.new_names.layout.display != "none"
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize(
     ("known", "steps", "new"),
     [

@@ -39,6 +39,7 @@ def test_the_most_common_rule_passes_all_tests_but_has_a_counterexample():
     assert says(page["text/plain"], "ben shows nothing … milk") and 'class="crdtviz ' in page["text/html"]
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize(
     ("rule", "expected"),
     [
@@ -203,6 +204,7 @@ class Union(Stub):
         return self.elements
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize(
     ("family", "version", "expected"),
     [

@@ -297,6 +297,7 @@ def entries_by_field(box, names):
     return entries, marked
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("seed", range(20))
 def test_the_drawn_values_are_those_of_the_recorded_objects(seed):
     chance = random.Random(seed)

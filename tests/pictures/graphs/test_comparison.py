@@ -34,6 +34,7 @@ def framed(drawing, k, style):
     return [texts(drawing, k, frame) for frame in styled(drawing.picture(k), Rect, style)]
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("number", range(1, 6))
 def test_the_three_graphs_of_a_lesson_have_at_most_80_words(number):
     """A word has two letters or more, so `t=1` and the initial above a cell are none."""
@@ -44,6 +45,7 @@ def test_the_three_graphs_of_a_lesson_have_at_most_80_words(number):
         assert len(re.findall(r"[A-Za-z]{2,}", everything)) <= 80
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("number", range(1, 6))
 def test_the_columns_of_a_lesson_have_the_same_arrows_and_boxes_until_the_first_fault(number):
     broken, attempt, fixed = lesson(number)

@@ -42,7 +42,8 @@ def test_two_faulty_purges_between_the_same_states_both_have_their_number():
     assert [marked_steps(drawing, k) for k in range(4, 9)] == [set(), {5}, {5, 6}, {5, 6}, {5, 6}]
 
 
-@pytest.mark.parametrize("family", everyday_except(FAMILIES, "mv_register"))
+@pytest.mark.everyday
+@pytest.mark.parametrize("family", FAMILIES)
 def test_every_step_that_a_caption_blames_is_in_the_graph(family):
     checked = 0
     for drawing in random_drawings(family):
@@ -109,7 +110,6 @@ def check_should_labels(drawing):
     return list(has_label.values())
 
 
-@pytest.mark.slow
 @pytest.mark.everyday
 def test_in_random_stories_most_should_labels_find_room_and_no_other_box_is_as_near():
     has_label = []
@@ -146,7 +146,6 @@ def test_a_should_label_is_not_at_a_corner_of_its_box_and_right_below_a_wrong_on
     assert check_should_labels(drawing)
 
 
-@pytest.mark.slow
 @pytest.mark.everyday
 @pytest.mark.parametrize("family", OWN_CLASSES)
 def test_the_outlined_box_of_a_users_class_has_the_received_updates_and_the_right_view(family):
@@ -165,6 +164,7 @@ def test_the_outlined_box_of_a_users_class_has_the_received_updates_and_the_righ
     assert checked
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("lesson", WITH_VERSIONS, ids=lambda path: path.stem)
 def test_in_a_lessons_comparison_every_outlined_box_has_its_label(lesson):
     for drawing in compared(player_of(lesson).traces).drawings:

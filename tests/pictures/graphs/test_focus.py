@@ -66,6 +66,7 @@ def test_a_step_that_does_not_exist_is_rejected(step):
         draw_merge_graph(traces("lww_element_set", DIAMOND), step=step)
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("family", FAMILIES)
 @pytest.mark.parametrize("seed", slow_except(range(3), 0))
 def test_any_step_can_be_drawn_with_a_caption_for_each_version(family, seed):

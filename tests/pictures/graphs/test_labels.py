@@ -10,7 +10,7 @@ from matplotlib.path import Path
 
 from crdtviz import FAMILIES, Player, draw_merge_graph
 from crdtviz.pictures.primitives.shapes import Arrow, Rect, Text, extent
-from tests.cases import everyday_except, slow_except
+from tests.cases import slow_except
 from tests.notebooks.lessons import LESSONS, WITH_VERSIONS
 from tests.notebooks.pictures import player_of
 from tests.pictures.graphs.examples import CROWDED, OWN_CLASSES, PlainSet, compared, random_drawings
@@ -107,7 +107,8 @@ def check_labels(drawing):
     return count
 
 
-@pytest.mark.parametrize("family", everyday_except(FAMILIES, "or_set"))
+@pytest.mark.everyday
+@pytest.mark.parametrize("family", slow_except(FAMILIES, "or_set"))
 def test_in_random_stories_each_number_is_at_its_own_arrow_and_hides_no_head(family):
     drawings = random_drawings(family)
     assert sum(map(check_labels, drawings))
@@ -119,6 +120,7 @@ def test_the_same_holds_in_the_comparison_of_a_lesson(lesson):
     assert all(map(check_labels, compared(player_of(lesson).traces).drawings))
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("story", CROWDED)
 def test_the_same_holds_in_crowded_graphs_and_no_number_is_there_twice(story):
     for drawing in compared(Player(*CROWDED[story]).traces).drawings:
@@ -136,6 +138,7 @@ def test_a_loop_at_the_start_keeps_clear_of_the_other_arrows():
     assert len(others) == 3 and nearest(extent([loop]), others) > 5
 
 
+@pytest.mark.everyday
 def test_a_purge_always_says_what_it_needed_and_who_reported():
     checked = 0
     schedule = "add a x; a -> b; rem a x; add b y; add c z; a -> b; purge b; a -> c; purge c; purge a"
@@ -147,6 +150,7 @@ def test_a_purge_always_says_what_it_needed_and_who_reported():
     assert checked
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize(
     ("number", "version", "words"),
     [

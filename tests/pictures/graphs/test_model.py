@@ -45,6 +45,7 @@ def test_a_reset_goes_down_to_the_start():
     assert taken(graph_of("or_set", "fixed", "add a x; reset a"), 2) == {"a": (1, 0, "down")}
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("family", [*FAMILIES, "playlist:2", "lww_element_set:remove-wins"])
 @pytest.mark.parametrize("version", [slow("broken"), slow("attempt"), "fixed"])
 def test_edges_replay_the_run_and_states_are_above_those_they_include(family, version):
@@ -145,6 +146,7 @@ def test_a_merge_that_brings_nothing_new_has_no_arrow_from_its_source():
     assert [steps for *_, steps in graph.edges(data="merged") if steps] == []
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("family", FAMILIES)
 @pytest.mark.parametrize("version", ["broken", "attempt", "fixed"])
 def test_the_order_is_the_same_as_if_every_pair_of_states_were_merged(family, version):

@@ -69,6 +69,7 @@ def check_step(comparison, drawing, k):
             assert [box.bounds for box in boxes if box.overlaps(token)] == [own.bounds]
 
 
+@pytest.mark.everyday
 @each_family
 def test_no_text_overlaps_and_no_arrow_crosses_a_box_or_a_label(family):
     for seed in SEEDS:
@@ -102,6 +103,7 @@ def test_the_same_holds_without_a_notation(family, versions):
             assert all(item in words for view in drawing.graph.trace.views(9) for item in view)
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("story", CROWDED)
 def test_the_same_holds_in_crowded_graphs(story):
     comparison = compared(Player(*CROWDED[story]).traces)
@@ -240,6 +242,7 @@ def test_an_empty_schedule_is_a_dot_with_the_replicas():
     assert dot.width == dot.height and list(drawing.tokens[0]) == ["a"]
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize(("schedule", "size"), [("add a x\n" * 20, "21 states"), ("merge a b\n" * 31, "31 steps")])
 def test_a_graph_that_is_too_large_gets_a_message_and_the_timeline(schedule, size, tmp_path, capsys):
     player = Player("or_set", schedule, ["a", "b"], "fixed", graph=True)
@@ -268,6 +271,7 @@ def test_a_playground_offers_the_graph_and_can_keep_it_open():
     assert is_open(playground.page.value) and "tea" in written(playground.page.value)
 
 
+@pytest.mark.everyday
 def test_a_page_with_graphs_does_not_need_matplotlib():
     code = "import sys; sys.modules.update(matplotlib=None); from crdtviz import Player; "
     code += "assert '<polyline' in Player('or_set', 'add a x', ['a'], graph=True).html()"

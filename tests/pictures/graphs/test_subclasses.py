@@ -75,6 +75,7 @@ def with_copied_rule(name, version):
     return type(version.__name__, (version,), {rule: getattr(version, rule)})
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize(("name", "version", "fields"), FAILURES)
 def test_the_boxes_have_the_fields_of_the_replicas(name, version, fields):
     wrong_runs = 0

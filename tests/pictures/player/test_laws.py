@@ -29,6 +29,7 @@ def updates(old, remembers):
             yield sorted([*others, item(name, removed=True)]) if remembers else others
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("design", DESIGNS, ids=lambda design: design.label)
 def test_the_routes_end_in_one_box_exactly_if_the_law_holds_for_all_states(design):
     merge, remembers = design.merge, bool(design.after_remove)

@@ -70,7 +70,6 @@ def test_the_sheets_of_the_player_are_shrunk():
     assert {name: shrink(sheet) for name, sheet in SHEETS.items()} == SHEETS
 
 
-@pytest.mark.slow
 @pytest.mark.everyday
 @pytest.mark.parametrize(("sheet", "changed_lines"), [("editors", 0), ("steps", 0), ("quiz", 3), ("page", 3)])
 def test_a_changed_sheet_changes_the_style_and_scope_of_only_the_outputs_that_use_it(sheet, changed_lines, tmp_path):

@@ -232,7 +232,6 @@ def test_right_to_left_names_leave_the_sentence_in_order():
     assert "\u2068\u2068" not in player.html(), "set apart once, also where the words stand on the page"
 
 
-@pytest.mark.slow
 @pytest.mark.everyday
 def test_a_page_is_the_same_in_every_run():
     schedule = list(at_random("or_set", 12, 5))

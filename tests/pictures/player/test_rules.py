@@ -28,6 +28,7 @@ def said(calls):
     return [f"{call.step}{'!' * call.at_fault} {call.text} {call.result}" for call in calls]
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize(
     ("number", "expected"),
     [
@@ -76,6 +77,7 @@ def test_the_lines_that_differ_stand_out():
     assert differing[1][0].startswith("source.removes") and differing[2][0].startswith("self.removes")
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("family", FAMILIES)
 def test_the_source_is_the_one_that_runs_and_showing_calls_changes_no_run(family):
     schedule = [*at_random(family, 10, 2), ("deliver", "a", "b", 1), ("reset", "a")]
@@ -151,6 +153,7 @@ def test_code_and_calls_stay_text():
     assert "<script" not in page and "<img" not in page and "&lt;script&gt;" in page
 
 
+@pytest.mark.everyday
 def test_the_workshop_shows_the_call_of_the_learners_rule_and_not_the_solution():
     workshop = Workshop("causal_context", lambda self, counter, known: known is None or counter == known + 1)
     assert says(workshop.report.player, "yours … absorbs(2, None) → … True … fixed … absorbs(2, None) → … False")

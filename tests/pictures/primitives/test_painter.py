@@ -31,6 +31,7 @@ def ink(ax, area):
     return np.count_nonzero(pixels_of(ax, area).min(axis=2) < 255)
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("font", ["sans-serif", "monospace", "serif"])
 @pytest.mark.parametrize("style", ["", "bold"])
 @pytest.mark.parametrize("words", ["WWW mmm", "illicit, fill.", "✗ wrongly shows", "Ångström ygj", "שלום"])
@@ -50,6 +51,7 @@ def test_a_font_is_not_mistaken_for_the_one_that_had_its_generic_name_before():
     assert not np.array_equal(*pictures)
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("words", ["", " "])
 def test_a_text_may_have_no_letters(words, tmp_path):
     ax = drawn(Text(20, 20, words))
@@ -86,6 +88,7 @@ def test_what_a_user_adds_is_in_front(figure):
     assert (pixels_of(ax, text) == (255, 0, 0)).all()
 
 
+@pytest.mark.everyday
 def test_no_arrow_of_a_timeline_changes_the_pixels_of_a_text():
     steps = "add b milk; add b eggs; add a tea; delta b a 2; add c jam; delta b c 2; a -> b; c -> a; deliver a c 3"
     ax = timeline(Trace("causal_context", "broken", steps, ["a", "b", "c"]), versions=["broken", "fixed"])

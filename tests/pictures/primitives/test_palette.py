@@ -69,6 +69,7 @@ def test_the_figure_of_an_axes_is_shown_in_the_same_way():
     assert shown(ax.figure) == shown(ax)
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("setting", [{"savefig.transparent": True}, {"savefig.facecolor": "none"}])
 @pytest.mark.parametrize("has_note", [False, True])
 def test_a_setting_for_transparent_files_does_not_change_a_title(setting, has_note):

@@ -1,5 +1,6 @@
 """A PDF has TrueType fonts where that is possible, and never one that is embedded as the wrong type."""
 
+import pytest
 from fontTools.fontBuilder import FontBuilder
 from fontTools.pens.t2CharStringPen import T2CharStringPen
 
@@ -27,6 +28,7 @@ def write_postscript_font(file):
     builder.save(file)
 
 
+@pytest.mark.everyday
 def test_the_usual_fonts_are_embedded_as_truetype(tmp_path):
     save(timeline(MILK), tmp_path / "milk.pdf")
     content = (tmp_path / "milk.pdf").read_bytes()

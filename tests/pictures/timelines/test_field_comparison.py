@@ -12,7 +12,6 @@ from crdtviz.models import LwwFixed, OrFixed
 from crdtviz.pictures.timelines.field_comparison import FieldComparison
 from crdtviz.pictures.timelines.states_content import StateTimeline
 from tests import says
-from tests.cases import everyday_except
 from tests.notebooks import designs
 from tests.notebooks.answers import answer, steps_of
 from tests.pictures.timelines.own_classes import CLASSES, DESIGNS, run_of
@@ -58,7 +57,8 @@ def cards_of(traces):
     return {(step.number, card.replica): card for step in steps for card in step.cards}
 
 
-@pytest.mark.parametrize("design", everyday_except(CLASSES, *DESIGNS))
+@pytest.mark.everyday
+@pytest.mark.parametrize("design", CLASSES)
 def test_the_fields_of_every_version_can_be_worked_out(design):
     own = run_of(design, steps=12)
     traces = [own, own.twin]
@@ -74,6 +74,7 @@ def test_the_fields_of_every_version_can_be_worked_out(design):
             assert fields == alone
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("family", list(FAMILIES)[:5])
 @pytest.mark.parametrize("version", ["broken", "attempt"])
 def test_the_first_difference_is_where_the_objects_first_differ(family, version):

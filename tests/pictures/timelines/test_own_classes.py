@@ -38,7 +38,6 @@ def test_a_class_is_drawn_beside_the_fixed_version_without_overlaps(name):
         assert NOT_ISOLATED not in picture.sheet.alt
 
 
-@pytest.mark.slow
 @pytest.mark.everyday
 def test_the_pictures_are_the_same_with_another_hash_seed():
     command = [sys.executable, "-m", "tests.pictures.timelines.own_classes"]

@@ -108,6 +108,7 @@ def test_the_legend_explains_only_the_names_that_are_abbreviated(names, explaine
     assert re.findall(r"\b\w is (\w+)", words) == explained
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("family", ["mv_register", "causal_context"])
 @pytest.mark.parametrize("aspect", [0.2, 1, 4, 20])
 def test_a_timeline_stays_true_in_a_room_of_any_shape(family, aspect):

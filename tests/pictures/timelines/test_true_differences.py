@@ -13,7 +13,6 @@ from crdtviz import Trace
 from crdtviz.models import LwwFixed, OrFixed
 from crdtviz.pictures.timelines.states_content import StateTimeline
 from tests import says
-from tests.cases import everyday_except
 from tests.runs.random_schedules import at_random
 
 UNDEFINED = object()
@@ -121,7 +120,8 @@ def check_first_difference(sentence, traces):
     assert not any(differs(traces, *place) for place in earlier)
 
 
-@pytest.mark.parametrize("seed", everyday_except(range(4), 0))
+@pytest.mark.everyday
+@pytest.mark.parametrize("seed", range(4))
 def test_every_statement_agrees_with_the_objects(seed):
     chance = random.Random(seed)
     fields = sentences = 0

@@ -32,6 +32,7 @@ def test_the_advice_for_a_name_with_a_space_keeps_its_quotes():
     assert '"my phone" -> server' in refusal('"my phone" syncs with server')
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("seed", SEEDS)
 def test_a_suggested_arrow_merges_the_same_replicas(seed):
     chance = random.Random(seed)
@@ -76,6 +77,7 @@ def test_a_change_that_is_suggested_with_its_names_swapped_is_complete(family, k
     assert read(f"{suggested}\nana -> ben", family) == ([[kind, "ana", item, *rest], ["merge", "ana", "ben"]], [])
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("seed", SEEDS)
 def test_the_examples_in_a_refusal_are_steps_of_the_replicas_that_they_name(seed):
     chance = random.Random(seed)

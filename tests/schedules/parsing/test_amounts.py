@@ -89,6 +89,7 @@ def test_a_step_number_is_clear_if_both_ways_of_counting_agree(sent):
     assert events[-1] == ["deliver", "a", "b", sent] and not messages
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize(
     ("family", "text"),
     [

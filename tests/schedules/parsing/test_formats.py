@@ -32,6 +32,7 @@ def random_schedule(grammar, chance, spaces):
     return [(kind, *(chance.choice(pools.get(role, items)) for role in grammar[kind])) for kind in kinds]
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("form", FORMS)
 def test_every_form_reads_back(form):
     chance, spaces = Random(form), form != "our own sentences"  # these have no quotes
@@ -159,7 +160,6 @@ def test_tense_and_wording_never_change_the_direction(sentences):
         assert read_schedule(text, ["phone", "server"], OR)[0] == [("merge", "server", "phone")], text
 
 
-@pytest.mark.slow
 @pytest.mark.everyday
 @given(st.text("at5 =>-<.;:,|#/*`'’@()[]", min_size=1, max_size=12))
 def test_text_in_quotes_is_never_changed(name):
@@ -317,6 +317,7 @@ def test_lines_beyond_the_limit_are_not_read(line, said):
     assert 1000 <= steps.call_count < 1010
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("piece", slow_except(PIECES, "'a "))
 def test_the_work_grows_in_proportion_to_the_length_of_a_line(piece):
     """`make bench ARGS=input` measures the time too, which includes that of regular expressions."""

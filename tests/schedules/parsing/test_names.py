@@ -11,7 +11,7 @@ from crdtviz import FAMILIES, Playground, Walkthrough, read_schedule
 from crdtviz.schedules.reading import named_replicas
 from crdtviz.schedules.writing import WHOSE
 from tests import says
-from tests.cases import everyday
+from tests.cases import slow
 from tests.schedules.forms import FORMS
 from tests.schedules.messages import read, refusal
 
@@ -46,6 +46,7 @@ def test_a_name_that_always_has_the_same_owner_or_only_an_article_is_one_name(te
     assert events[:2] == [["add", "phone", "tea"], ["merge", "phone", "server"]] and not messages
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("word", ["my", "the"])
 def test_a_name_with_quotes_is_not_shortened_where_it_lacks_them(word):
     name = f"{word} phone"
@@ -101,7 +102,7 @@ def written(events, chance):
     return "\n".join(lines)
 
 
-@pytest.mark.parametrize("seed", [0, *map(everyday, range(1, 10))])
+@pytest.mark.parametrize("seed", [0, *map(slow, range(1, 10))])
 def test_two_names_never_become_one_replica_or_item(seed):
     chance = random.Random(seed)
     understood = 0
@@ -182,6 +183,7 @@ def test_the_order_of_named_columns_makes_no_difference(verb, other):
     assert results == [[["merge", "b", "a"]] if says_who_sends else None] * len(results)
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("noun", ["Phone", "Computer", "PC", "Device", "node", "Gerät"])
 @pytest.mark.parametrize("labels", ["AB", "12"])
 @pytest.mark.parametrize(

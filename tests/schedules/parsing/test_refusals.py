@@ -12,7 +12,6 @@ from crdtviz.cli.entry import main
 from crdtviz.schedules.reading import named_replicas, parse_text
 from crdtviz.schedules.writing import show_step
 from tests import says
-from tests.cases import everyday
 from tests.runs.random_schedules import at_random
 from tests.schedules.messages import read, refusal
 from tests.work import counting
@@ -145,8 +144,9 @@ def test_the_examples_in_a_refusal_have_the_replicas_of_the_schedule_and_arrows(
     assert '"nora -> omar"' in message and '"nora -> omar from step 2"' in message
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("family", FAMILIES)
-@pytest.mark.parametrize("gap", [" ", everyday(", "), everyday(" and then ")])
+@pytest.mark.parametrize("gap", [" ", ", ", " and then "])
 def test_a_missing_semicolon_is_named(family, gap):
     grammar = FAMILIES[family].events
     steps = [show_step(event, grammar[event[0]]) for event in examples(refusal("hello world", family), family)]
@@ -271,6 +271,7 @@ def test_deleted_data_comes_back_as_the_manual_says(tmp_path, capsys):
     assert Trace("tombstone_gc", "fixed", purged, ["a", "b"]).view(5, "b") == []
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("family", FAMILIES)
 def test_a_printed_run_is_read_back_with_its_verdicts(family):
     names = ["ana", "ben", "cleo"]

@@ -45,6 +45,7 @@ def end(output):
     return json.loads(output)["shows"][-1]
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("log", LOGS)
 def test_a_duration_means_the_same_in_every_unit(run, log):
     text, ticks, _ = LOGS[log]
@@ -60,6 +61,7 @@ def test_a_number_without_a_unit_counts_as_the_times_do(run, log):
     assert end(run(text, "--clocks", f"phone=-{59 * ticks}", "--json")) == KEPT
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("log", LOGS)
 def test_a_clock_is_set_back_at_a_time_in_seconds_or_in_ticks(run, log):
     text, ticks, second = LOGS[log]

@@ -48,6 +48,7 @@ def test_an_answer_gets_the_verdict_of_its_label(family, answer, workshop, small
         assert not result.solved or result.report.remarks
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize(
     ("code", "call"),
     [

@@ -64,6 +64,7 @@ def test_output_of_other_runs_is_not_shown_below_a_counterexample():
     assert output(result) == [] and "not reach" in str(result.report)
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("result", ["None", "'devices'", "1 / 0", "reporters", slow("devices")])
 def test_output_is_shown_as_text_with_every_kind_of_result(result):
     def acknowledgers(self, devices, reporters, departed):
@@ -129,7 +130,6 @@ class LoopsInMerge(FAMILIES["or_set"].fixed):
             super().merge(source)
 
 
-@pytest.mark.slow
 @pytest.mark.everyday
 @pytest.mark.parametrize(
     ("family", "rule", "line"),

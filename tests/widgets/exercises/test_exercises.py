@@ -24,6 +24,7 @@ def test_a_right_answer_passes(name, answer):
     assert Exercise(name, answer).solved
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize(
     ("name", "answer", "hint"),
     [
@@ -89,7 +90,6 @@ def test_the_pairs_of_small_vectors_do_not_need_a_thread_each(monkeypatch):
     assert len(started) < 20
 
 
-@pytest.mark.slow
 @pytest.mark.everyday
 def test_the_time_limit_is_for_each_call_also_among_the_small_pairs():
     def slow(a, b):

@@ -220,6 +220,7 @@ def judged(family, rule):
     return Workshop(family, rule, ["ana", "ben"], ["milk", "eggs", "tea"])
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize(("family", "rule", "hint"), CASES)
 def test_a_mistake_gets_its_hint(family, rule, hint):
     workshop = judged(family, rule)

@@ -102,7 +102,6 @@ def test_code_that_fails_only_a_test_is_not_solved(no_search):
     assert says(card(Workshop(LWW, fails_a_test)), "✗ Not yet … fails the test")
 
 
-@pytest.mark.slow
 @pytest.mark.everyday
 def test_a_right_rule_passes_all_tests_and_the_full_search():
     workshop = judged(LWW, right)
@@ -205,6 +204,7 @@ def test_the_steps_follow_their_introduction_and_then_come_hints_and_tests():
     assert says(after, 'class="crdtviz  … Hint … tests fail')
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("family", [LWW, "or_set", "mv_register", "causal_context", "tombstone_gc"])
 def test_a_few_failing_tests_can_be_opened(family):
     workshop = Workshop(family, FAMILIES[family].versions["broken"])
@@ -221,6 +221,7 @@ def test_each_lesson_has_a_story_in_which_the_broken_version_is_wrong(family):
     assert Trace(family, "broken", *scene).fails() and not Trace(family, "fixed", *scene).fails()
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize(("family", "rule", "story"), [(LWW, right, "milk"), slow("counter", Operations, "north")])
 def test_a_solved_exercise_replays_the_opening_story(family, rule, story):
     workshop = judged(family, rule)

@@ -38,6 +38,7 @@ def no_time(self, source):
         self.rem(item)
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize(
     ("family", "rule", "values"),
     [
@@ -180,6 +181,7 @@ def test_a_function_as_an_operation_is_no_global_variable(small_search):
     assert "global" not in str(workshop.report)
 
 
+@pytest.mark.everyday
 def test_code_that_ran_to_its_end_is_not_said_to_have_stopped():
     reason = Workshop("lww_element_set", lambda self, source: setattr(self, "removes", None)).reason
     assert says(reason, "test … stopped … NoneType")

@@ -118,6 +118,7 @@ SIX = [
 ]
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize(("detour", "said"), [([], "cannot be done in fewer"), ([ACK], "can be done in 6")])
 def test_the_shortest_win_is_known_although_it_is_long(detour, said):
     stage = game_of_lesson_05()
@@ -139,6 +140,7 @@ def test_a_dead_end_says_to_undo(steps):
     assert "Undo" in stage.says.value and "so far" not in stage.says.value
 
 
+@pytest.mark.everyday
 def test_no_step_on_the_way_to_a_win_is_called_a_dead_end():
     game = games()["tombstone_gc-game"]
     stage = BreakIt(*game)

@@ -94,6 +94,7 @@ def type_word(browser, word, chance):
     browser.deliver()
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("seed", range(40))
 def test_random_words_with_repeated_letters_stay_in_one_piece(seed):
     chance = random.Random(seed)

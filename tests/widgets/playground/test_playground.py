@@ -67,6 +67,7 @@ def test_a_new_schedule_is_empty_and_undo_brings_the_old_one_back(ground):
     assert ground.story.value == SCHEDULE
 
 
+@pytest.mark.everyday
 def test_replicas_are_renamed_added_and_removed(ground):
     ground.story.value += "  # ana"
     ground.names.value = "phone, my server"
@@ -112,6 +113,7 @@ def test_who_takes_part_stays_as_it_was_typed(ground):
     assert ground.names.value == typed and ground.phones.names == ["Dana Levi", "Yossi"]
 
 
+@pytest.mark.everyday
 def test_a_schedule_too_long_for_a_picture_can_be_shrunk(ground):
     ground.story.value = "\n".join([*["add ana eggs 1"] * 200, SCHEDULE])
     assert says(ground.says.value, "204 … 100 … Shrink") and not ground.good
@@ -192,6 +194,7 @@ def test_another_data_type_keeps_what_was_built(ground):
     assert ground.story.value == f"{SCHEDULE} # the end"
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize(
     ("family", "schedule", "others", "lost"),
     [
@@ -219,7 +222,6 @@ def test_a_schedule_that_was_changed_in_another_data_type_keeps_that_change():
     assert ground.story.value == "add ana milk 1\nadd ben eggs 2"
 
 
-@pytest.mark.slow
 @pytest.mark.everyday
 def test_an_unchanged_example_is_replaced_by_one_for_the_new_data_type():
     ground = Playground()
@@ -247,6 +249,7 @@ def test_running_the_cell_again_keeps_the_schedule_unless_its_arguments_changed(
     assert (other.story.value, second.story.value) == ("add ana milk", "add ana eggs")
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize(
     ("first", "then", "kept"),
     [
@@ -283,6 +286,7 @@ def undone(ground):
     return stories
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("counter", [("counter",), (find("counter").versions["broken"],), ("counter", "increment kim")])
 def test_undo_reaches_every_schedule_after_a_run_with_another_data_type(run_cell, request, counter):
     typed = ["add ana tea", "increment ana", "add ana tea\nana -> ben"]
@@ -295,6 +299,7 @@ def test_undo_reaches_every_schedule_after_a_run_with_another_data_type(run_cell
     assert set(typed) <= set(undone(ground))
 
 
+@pytest.mark.everyday
 def test_undo_after_a_class_of_another_data_type_gives_a_schedule_that_runs(run_cell):
     (ground,) = run_cell((Forgetful,), cell="of a set, a counter and a set")
     ground.story.value = "add ana tea"
@@ -338,6 +343,7 @@ def test_a_stop_during_the_search_loses_neither_the_schedule_nor_undo(run_cell, 
     assert "add ana tea" in undone(ground)
 
 
+@pytest.mark.everyday
 def test_running_a_cell_again_leaves_no_widgets_or_states_behind(run_cell):
     run_cell(("or_set", SCHEDULE), ("or_set", SCHEDULE))
     before = len(live._instances), len(run_cell(("or_set", SCHEDULE), ("or_set", SCHEDULE))[0].past)
@@ -346,6 +352,7 @@ def test_running_a_cell_again_leaves_no_widgets_or_states_behind(run_cell):
     assert (len(live._instances), len(ground.past)) == before
 
 
+@pytest.mark.everyday
 def test_a_class_of_your_own_is_shown_next_to_the_fixed_version():
     ground = Playground(Forgetful)
     assert ground.kind.value == "or_set" and "wrong" in ground.picture and "Forgetful" in ground.picture
@@ -359,7 +366,6 @@ def test_a_class_of_your_own_is_shown_next_to_the_fixed_version():
     assert Playground(Forgetful, "add ana milk").story.value == "add ana milk"
 
 
-@pytest.mark.slow
 @pytest.mark.everyday
 def test_a_class_that_was_fixed_is_searched_again_and_a_built_schedule_stays(run_cell):
     (ground,) = run_cell((Forgetful, "or_set"))
@@ -393,6 +399,7 @@ def test_a_class_that_lacks_one_method_is_told_about_its_own_data_type(method, a
     assert says(str(error.value), advice)
 
 
+@pytest.mark.everyday
 def test_which_data_types_fit_a_schedule(ground):
     press(ground, "Which data types fit?")
     said = re.split("<br>|</p>", html.unescape(ground.says.value))
@@ -432,6 +439,7 @@ def test_every_report_loads(ground, report):
     assert ground.report.value == "" and "href" not in ground.says.value
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize(
     "text",
     [
@@ -477,6 +485,7 @@ def test_the_saved_page_works_offline(ground):
     assert page.startswith("<!DOCTYPE html>") and ground.picture in page and "http" not in page
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("family", FAMILIES)
 def test_a_line_that_is_not_understood_gets_a_list_of_the_events_as_lesson_06_says(family):
     playground = Playground(family)
@@ -497,6 +506,7 @@ def test_a_late_state_keeps_its_step_through_every_edit():
         assert ground.good and ground.draft.read()[0][-1] == ("deliver", "ana", "b", sent)
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize(
     ("typed", "warning"),
     [

@@ -74,7 +74,6 @@ def is_counterexample(ground):
     return Trace("or_set", ground.versions[0], *ground.draft.read()).fails()
 
 
-@pytest.mark.slow
 @pytest.mark.everyday
 @pytest.mark.parametrize("half_repaired", [RemovesForever, KeepsRemovesToItself])
 def test_a_half_repaired_class_gets_no_tick_and_one_click_loads_its_counterexample(run_cell, half_repaired):
@@ -91,6 +90,7 @@ def test_a_half_repaired_class_gets_no_tick_and_one_click_loads_its_counterexamp
     assert ground.story.value == "add ana eggs\nana -> ben" and ground.names.value == "ana, ben"
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("built", ["add ana eggs", "add ben tea\nben -> ana\nrem ben tea\nana -> ben"])
 def test_the_steps_of_a_counterexample_are_named_only_while_it_is_shown(run_cell, built):
     (ground,) = run_cell((ForgetsRemoves, "add ana milk"), cell=built)
@@ -102,6 +102,7 @@ def test_the_steps_of_a_counterexample_are_named_only_while_it_is_shown(run_cell
     assert says(ground.says.value, "step 3 … milk")
 
 
+@pytest.mark.everyday
 def test_a_counterexample_that_was_built_by_hand_gets_the_remark_of_the_search(run_cell):
     shortest = Playground(ForgetsRemoves).story.value
     run_cell((ForgetsRemoves, shortest))
@@ -140,7 +141,6 @@ def test_a_class_that_the_search_rejects_is_not_called_right():
     assert says(ground.says.value, "✗ … cannot be tested … class attribute") and "right so far" not in ground.says.value
 
 
-@pytest.mark.slow
 @pytest.mark.everyday
 def test_a_mistake_that_no_screen_shows_gets_no_tick():
     class Grows(Tags):

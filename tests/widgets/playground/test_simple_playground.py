@@ -61,6 +61,7 @@ def test_the_simple_form_rejects_a_schedule_that_nobody_could_correct(schedule):
         Playground("or_set", schedule, ["ana", "ben"], simple=True)
 
 
+@pytest.mark.everyday
 def test_one_tap_too_many_can_be_undone():
     ground = Playground("or_set", "ana -> ben\n" * STEPS, simple=True)
     choose(ground, "ana adds milk")
@@ -95,6 +96,7 @@ def test_arrows_cause_no_doubts_about_other_lines():
     assert ground.story.value == typed and "⚠" not in ground.says.value
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("word", [*WORDS, "my server", "a -> b", "o'neil"])
 def test_a_schedule_with_arrows_reads_back_with_any_names(word):
     family = FAMILIES["or_set"]

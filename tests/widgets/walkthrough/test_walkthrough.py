@@ -53,6 +53,7 @@ def test_the_examples_include_the_published_cases(family):
         assert says(walkthrough.says.value, f"ours … {case.record}")
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize(
     ("family", "schedule"),
     [
@@ -71,6 +72,7 @@ def test_the_line_of_steps_means_the_schedule(family, schedule):
     assert walkthrough.player.schedule == first.schedule and "\n" not in walkthrough.steps.value
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize(
     ("steps", "message"),
     [
@@ -192,6 +194,7 @@ def loops(self):
         pass
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize(
     ("rule", "message"),
     [
@@ -237,6 +240,7 @@ def test_an_unexpected_error_dims_the_picture_too(monkeypatch):
     assert is_dimmed(walkthrough) and "✗" in walkthrough.says.value
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("family", slow_except(list(FAMILIES), "counter"))
 def test_each_step_in_the_menu_can_be_appended_and_removed(family):
     names = ["ana", "old phone", "o'neil"]
@@ -259,6 +263,7 @@ def test_a_full_menu_has_every_kind_of_step_and_the_lessons_names(family):
     assert len(events) <= 25 and ("add", "a", "jam") in events
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize(
     ("typed", "choice", "result"),
     [
@@ -285,6 +290,7 @@ def test_nothing_can_follow_invalid_steps(steps):
     assert offered(walkthrough) == []
 
 
+@pytest.mark.everyday
 def test_the_counterexample_of_the_learners_present_rule_is_offered(monkeypatch):
     notebook = {"tag": lambda self, replica, element, counter: (replica, element)}
     monkeypatch.setattr("IPython.get_ipython", lambda: SimpleNamespace(user_ns=notebook))
@@ -349,7 +355,6 @@ def steps_of_all_examples(walkthrough):
     return found
 
 
-@pytest.mark.slow
 @pytest.mark.everyday
 def test_typed_steps_can_be_had_back_after_another_example_was_changed(monkeypatch):
     walkthrough = Walkthrough(*PARTY)
@@ -399,6 +404,7 @@ def test_edits_of_the_same_steps_add_no_examples():
     assert walkthrough.example.options == labels
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("family", ["causal_context", "tombstone_gc"])
 @pytest.mark.parametrize("version", ["broken", "attempt", "fixed"])
 def test_an_example_says_if_a_version_fails_it_but_passes_its_published_case(family, version):
