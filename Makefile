@@ -112,7 +112,7 @@ edit: $(LESSONS) ## Open the lessons themselves, in notebooks, to change the cou
 test: $(TESTS) ## Run the quick tests, the replay of the lessons, the linter and the type checker
 	@$(PYTEST) -rs -m "not everyday and not slow" $(ARGS_ALL)
 
-test-all: $(NODE_TOOLS) $(SITE) ## Run all slow tests too: other Pythons, clients and installations, and the web site
+test-all: $(NODE_TOOLS) $(SITE) ## Run all tests, also those of other Pythons, clients and installations, and the web site
 	@$(PYTEST) -rs $(ARGS_ALL)
 
 eslint: $(NODE_TOOLS) ## Check the scripts of the pictures and widgets; needs Node.js
