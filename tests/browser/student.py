@@ -18,15 +18,22 @@ TAKES_KEYS = "!document.querySelector('.jp-Notebook[inert]')"  # a page that is 
 # Texts in the first lines of two cells of that lesson
 FIRST, SECOND = "import Workshop", "import BreakIt"
 LIVE_STEPS = ".crdtviz-live [name=step]"
-# Notes when the site begins to save a lesson (see storage.js), and when it gives steps to a widget (see schedules.js).
-WATCH = """(() => {
+# Notes when the site next begins to save a lesson: see `withFiles` in storage.js.
+WATCH_FOR_A_SAVE = """(() => {
   const { transaction } = IDBDatabase.prototype;
+  window.hasBegunToSave = false;
   IDBDatabase.prototype.transaction = function (stores, ...rest) {
-    if (Array.isArray(stores)) window.hasBegunToSave = true;
+    if (Array.isArray(stores)) {
+      window.hasBegunToSave = true;
+      IDBDatabase.prototype.transaction = transaction;
+    }
     return transaction.call(this, stores, ...rest);
   };
-  addEventListener("change", ({ target }) => (window.hasGivenSteps ||= target.matches(".crdtviz-saved *")), true);
 })()"""
+# Notes when the site gives saved steps to a widget: see schedules.js.
+WATCH_FOR_STEPS = """addEventListener("change", ({ target }) => {
+  if (target.matches(".crdtviz-saved *")) window.hasGivenSteps = true;
+}, true)"""
 SCRIPT = "<script>window.hasRun = true</script><img src=x onerror='window.hasRun = true'><b>a stored result</b>"
 
 
@@ -44,7 +51,7 @@ class Student(Visitor):
     def wait_for_lesson(self) -> None:
         self.wait(f"document.getElementById('lesson-bar') && {BAR}.includes('Download') && {RENDERED} && {TAKES_KEYS}")
         self.window.run("dispatchEvent(new Event('wheel'))")  # or it keeps scrolling to the place of the last visit
-        self.window.run(WATCH)
+        self.window.run(WATCH_FOR_STEPS)
 
     def put_cursor(self, line: str) -> None:
         self.tap(line, ".cm-line")
@@ -53,7 +60,7 @@ class Student(Visitor):
     def type(self, text: str) -> None:
         """Type word by word, and let a save begin after each."""
         for word in re.findall(r" *\S+", text):
-            self.window.run("window.hasBegunToSave = false")
+            self.window.run(WATCH_FOR_A_SAVE)
             self.write(word)
             self.wait("window.hasBegunToSave", seconds=30)
 

@@ -39,6 +39,14 @@ def test_a_tap_hits_its_button_although_the_page_moves_just_before(visitor, wind
     assert visitor.wait("clicked.join()") == "Run"
 
 
+def test_taps_in_quick_succession_are_no_double_tap(visitor, window):
+    window.run("void (document.body.lastChild.onclick = event => clicked.push(event.detail))")
+    for _ in range(3):
+        visitor.tap("Run")
+    visitor.wait("clicked.length == 3", seconds=30)
+    assert window.run("clicked") == [1, 1, 1]
+
+
 def test_a_tap_does_not_reach_a_button_that_is_covered(visitor, window):
     window.run("document.querySelector('button').style.cssText += 'position: relative; top: 40px'")
     visitor.tap("Run")

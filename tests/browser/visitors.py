@@ -22,18 +22,20 @@ BOX = """(element => {
 })"""
 # A function that cancels the next tap if it misses because the element has moved, as it does when the site's bar shows
 # a message. If the element is covered, or moves only after it was pressed, the tap is not cancelled.
+# A tap also misses if it follows the last one so soon that the browser takes them for a double tap.
 _AIM_AT = """(element => {
   window.aim?.abort();
   const aim = (window.aim = new AbortController());
   const place = () => JSON.stringify(element.getBoundingClientRect());
   const aimedAt = place();
   const check = event => {
+    aim.hasMissed ||= event.detail > 1;
     aim.hasMissed ||= !element.contains(event.target) && place() != aimedAt;
     if (!aim.hasMissed) return aim.abort();
     event.preventDefault();
     event.stopImmediatePropagation();
   };
-  for (const type of ["mousedown", "mouseup", "click"]) {
+  for (const type of ["mousedown", "mouseup", "click", "dblclick"]) {
     addEventListener(type, check, { capture: true, signal: aim.signal });
   }
 })"""
