@@ -8,6 +8,7 @@ from ..base.errors import ScheduleError
 from ..base.words import short
 from ..runs.states import states
 from ..types.family import Versions
+from ..user_code.browser import loading
 from .arguments import Traces, figure_traces
 from .graphs.drawing import why_not_drawn
 from .graphs.focus import figure_graphs
@@ -148,7 +149,8 @@ def save(picture: Axes | Figure, file: str | Path) -> None:
 
     A PNG has 200 dots per inch, or fewer if it would have more than 100 million pixels, or 65,000 on one side.
     """
-    from .primitives.canvas import DATES, image
+    with loading("matplotlib", "import matplotlib"):
+        from .primitives.files import DATES, image
 
     if not hasattr(picture, "figure"):
         remedy = "pass what timeline or draw_merge_graph returns, or use a Player's save_html"

@@ -23,7 +23,7 @@ from tests.project.requirements import pinned_versions
 
 SET_UP = """
 from crdtviz import Trace, draw_merge_graph, timeline
-from crdtviz.pictures.primitives import canvas, painter
+from crdtviz.pictures.primitives import notebook, painter
 trace = Trace("or_set", "fixed", "add ana milk; ana -> ben", ["ana", "ben"])
 """
 DRAWINGS = ["timeline(trace, states=True)", "draw_merge_graph(trace)"]
@@ -34,7 +34,7 @@ def without_an_arrow(picture, shapes):
     all_shapes(picture, [shape for shape in shapes if shape is not first])
 painter.Picture.__init__ = without_an_arrow"""
 BLANK = "painter.Picture.draw = lambda *_: None"
-NO_PNG = "canvas._notebook_png = lambda *_: b''"
+NO_PNG = "notebook._notebook_png = lambda *_: b''"
 OTHER_STEPS = 'trace = Trace("or_set", "fixed", "add ana tea", ["ana", "ben"])'
 FAULTS = {"missing arrow": NO_ARROW, "blank": BLANK, "other steps": OTHER_STEPS}
 FILES = {"stored.png", "new.png", "difference.png"}
@@ -69,7 +69,7 @@ def rounded_differently(content, exact):
 
 @pytest.mark.everyday
 def test_rounding_is_no_change(figure, monkeypatch):
-    monkeypatch.setattr("crdtviz.pictures.primitives.canvas.small_png", rounded_differently)
+    monkeypatch.setattr("crdtviz.pictures.primitives.notebook.small_png", rounded_differently)
     rounded = draw()
     assert rounded.tobytes() != figure.tobytes()
     assert look_the_same(figure, rounded)

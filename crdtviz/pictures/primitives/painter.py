@@ -98,8 +98,7 @@ class Picture(Artist):
 
     def draw(self, renderer: RendererBase) -> None:
         """Paint the shapes in their order."""
-        has_one_pixel = renderer.get_canvas_width_height() == (1, 1)  # see `image` in canvas.py
-        if has_one_pixel or not self.get_visible():
+        if not self.get_visible():
             return
         context = renderer.new_gc()
         context.set_clip_rectangle(self.get_clip_box())

@@ -7,7 +7,7 @@ import pytest
 from matplotlib.backends.backend_agg import RendererAgg
 
 from crdtviz import ScheduleError, Trace, draw_merge_graph, save, timeline
-from crdtviz.pictures.primitives import canvas
+from crdtviz.pictures.primitives import files
 from tests import says
 from tests.cases import everyday, slow
 from tests.pictures.examples import MILK
@@ -70,7 +70,7 @@ def sizes(monkeypatch):
 
 @pytest.mark.parametrize("kind", ["timeline", slow("fields"), slow("graph")])
 def test_a_large_figure_gets_a_lower_resolution_in_a_file_and_in_a_notebook(kind, sizes, monkeypatch, tmp_path):
-    monkeypatch.setattr(canvas, "LARGEST_IMAGE", 200_000)
+    monkeypatch.setattr(files, "LARGEST_IMAGE", 200_000)
     ax = FIGURES[kind]()
     ax._repr_mimebundle_()
     ax.set_title("Milk " * 50)  # makes the image wider
@@ -79,7 +79,7 @@ def test_a_large_figure_gets_a_lower_resolution_in_a_file_and_in_a_notebook(kind
 
 
 def test_no_side_of_an_image_is_longer_than_the_limit(sizes, monkeypatch, tmp_path):
-    monkeypatch.setattr(canvas, "LONGEST_SIDE", 400)
+    monkeypatch.setattr(files, "LONGEST_SIDE", 400)
     save(timeline(MILK), tmp_path / "milk.png")
     assert max(map(max, sizes)) == pytest.approx(400, abs=1)
 
@@ -92,7 +92,7 @@ def test_a_vector_file_needs_no_pixels(ending, sizes, tmp_path):
 
 @pytest.mark.parametrize("kind", FIGURES)
 def test_a_figure_that_would_be_unreadable_is_refused_before_it_is_drawn(kind, sizes, monkeypatch):
-    monkeypatch.setattr(canvas, "LARGEST_IMAGE", 10_000)
+    monkeypatch.setattr(files, "LARGEST_IMAGE", 10_000)
     with pytest.raises(ScheduleError) as caught:
         FIGURES[kind]()
     assert says(str(caught.value), "too large … shorter names … .html") and not sizes

@@ -10,7 +10,7 @@ from matplotlib.patches import Rectangle
 from PIL import Image
 
 from crdtviz import draw_merge_graph, timeline
-from crdtviz.pictures.primitives import canvas
+from crdtviz.pictures.primitives import files, notebook
 from tests.cases import everyday, slow
 from tests.pictures.examples import MILK
 
@@ -27,7 +27,7 @@ def pixels(png):
 
 
 def with_all_colours(ax):
-    return canvas.image(ax.figure, dpi=canvas.NOTEBOOK_DPI)
+    return files.image(ax.figure, dpi=notebook.NOTEBOOK_DPI)
 
 
 def shown(ax):
@@ -89,8 +89,8 @@ def test_a_photograph_keeps_all_its_colours():
 
 
 def test_a_figure_that_pillow_would_refuse_as_too_large_is_shown(monkeypatch):
-    assert canvas.MOST_PIXELS < Image.MAX_IMAGE_PIXELS
-    monkeypatch.setattr(canvas, "MOST_PIXELS", 1000)
+    assert notebook.MOST_PIXELS < Image.MAX_IMAGE_PIXELS
+    monkeypatch.setattr(notebook, "MOST_PIXELS", 1000)
     monkeypatch.setattr(Image, "MAX_IMAGE_PIXELS", 2000)
     ax = timeline(MILK)
     assert shown(ax) == with_all_colours(ax)
