@@ -1,5 +1,6 @@
 """Pictures: what they say is true, can be read, and is the same in every run."""
 
+import pickle
 import re
 import subprocess
 import sys
@@ -26,7 +27,7 @@ from tests import says
 from tests.cases import slow
 from tests.pictures.examples import MILK, NAMES, renamed
 from tests.pictures.graphs.reading import area
-from tests.pictures.painted import fonts_in, picture_in, shapes_in, words_in
+from tests.pictures.painted import fonts_in, picture_in, pixels_of, shapes_in, words_in
 from tests.runs.random_schedules import at_random
 from tests.runs.subclasses import EIGHT, KeepsFirst
 
@@ -228,6 +229,20 @@ def test_a_picture_is_on_white_even_in_a_dark_or_transparent_figure(draw, settin
 
 
 each_figure = pytest.mark.parametrize("draw", [timeline, draw_merge_graph])
+
+
+@pytest.mark.everyday
+@each_layout
+@pytest.mark.parametrize("has_axes", [True, False])
+def test_a_figure_can_be_pickled_and_its_copy_is_independent(draw, has_axes):
+    ax = draw(MILK, Figure().subplots() if has_axes else None)
+    (copied,) = pickle.loads(pickle.dumps(ax.figure)).axes
+    text = shapes_in(ax)[0]
+    assert (pixels_of(copied, text) == pixels_of(ax, text)).all()
+    if not has_axes:
+        assert copied._repr_mimebundle_() == ax._repr_mimebundle_()
+        copied.set_title("Milk")
+        assert copied._repr_mimebundle_() != ax._repr_mimebundle_()
 
 
 @each_figure

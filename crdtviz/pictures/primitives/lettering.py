@@ -4,7 +4,6 @@ import logging
 import re
 import unicodedata
 from collections.abc import Iterable
-from functools import cache
 from itertools import groupby
 from typing import Any
 
@@ -25,8 +24,10 @@ class Lettering:
     def __init__(self, texts: Iterable[str]) -> None:
         self._families = [*rcParams["font.family"], "DejaVu Sans"]  # it has signs such as ✓ that others lack
         self._placeholders: dict[str, str] = {}
-        self._is_drawable = cache(self._find_font)
-        self._drawn = {text: self._replaced(text) for text in dict.fromkeys(texts)}
+        isolated = {text: isolate(text) for text in dict.fromkeys(texts)}
+        characters = dict.fromkeys("".join(isolated.values()))
+        self._drawable = set(filter(self._find_font, characters))
+        self._drawn = {text: self._replaced(isolated[text]) for text in isolated}
         self.font = FontProperties(family=self._families, size=1, weight="normal")
         self.bold_font = FontProperties(family=self._families, size=1, weight="bold")
         self._warn_of_placeholders()
@@ -38,7 +39,7 @@ class Lettering:
 
     def _replaced(self, text: str) -> str:
         drawn = ""
-        for has_font, characters in groupby(isolate(text), self._is_drawable):
+        for has_font, characters in groupby(text, lambda character: character in self._drawable):
             word = "".join(characters)
             drawn += word if has_font else self._placeholder(word)
         return drawn
