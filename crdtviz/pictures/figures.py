@@ -13,6 +13,7 @@ from .arguments import Traces, figure_traces
 from .graphs.drawing import why_not_drawn
 from .graphs.focus import figure_graphs
 from .graphs.sheet import GraphSheet
+from .player.figure import SvgFigure
 from .primitives.sheet import Sheet
 from .timelines.plain_figure import PlainSheet
 from .timelines.states_figure import TimelineSheet
@@ -130,8 +131,6 @@ def draw_merge_graph(
 def _draw(sheet: Sheet, ax: Axes | None) -> Axes:
     """Draw with matplotlib if it is there now. A browser may load it at any time, or never."""
     if ax is None and not find_spec("matplotlib"):
-        from .player.figure import SvgFigure
-
         return cast(Axes, SvgFigure(sheet))
     from .primitives.canvas import draw
 
@@ -152,6 +151,8 @@ def save(picture: Axes | Figure, file: str | Path) -> None:
     with loading("matplotlib", "import matplotlib"):
         from .primitives.files import DATES, image
 
+    if isinstance(picture, SvgFigure):  # it was drawn before the browser had loaded matplotlib
+        picture = _draw(picture.sheet, None)
     if not hasattr(picture, "figure"):
         remedy = "pass what timeline or draw_merge_graph returns, or use a Player's save_html"
         raise ScheduleError(f"{short(picture)} is not a figure; {remedy}")

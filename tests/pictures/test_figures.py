@@ -324,6 +324,19 @@ def test_without_matplotlib_a_figure_has_the_same_shapes_and_alt_text(draw, capt
     assert output["text/plain"] == ax.get_label()
 
 
+def test_a_figure_that_was_drawn_without_matplotlib_says_what_a_title_needs_and_can_be_saved_later(
+    monkeypatch, tmp_path
+):
+    with monkeypatch.context() as site:
+        site.setitem(sys.modules, "matplotlib", None)
+        picture = timeline(MILK)
+    with pytest.raises(AttributeError, match="set_title.*import matplotlib"):
+        picture.set_title("Milk")
+    save(picture, tmp_path / "late.svg")
+    save(timeline(MILK), tmp_path / "usual.svg")
+    assert (tmp_path / "late.svg").read_bytes() == (tmp_path / "usual.svg").read_bytes()
+
+
 @pytest.mark.parametrize("function", [timeline, draw_merge_graph, save])
 def test_a_notebook_can_show_the_arguments_of_a_function(function):
     assert "Axes" in str(signature(function))
