@@ -7,12 +7,10 @@ from ...runs.diagnosis import WRONG_VIEW, Diagnosis, diagnose, have_same_updates
 from ...runs.trace import Trace
 from ...runs.verdicts import CORRECT, corrections, earlier_symptom, steps_that, unexplained_divergence, wrong_views
 from ...runs.wording import items
-from ...schedules.writing import predicate, sentence
 from ...types.notation import Tombstone
-from ...types.operations import sends_operations
+from ..actions import step_action
 from .model import Move, StateGraph
 
-ACTIONS = {"merge": "merges {0}", "reset": "is reset and renamed"}  # where the sentence of an event is too long
 NO_CHANGE = "no change"
 REMARKS = {"same": NO_CHANGE, "sideways": "goes sideways", "equivalent": "nothing new"}
 UNKNOWN_CAUSE = "a screen turns wrong; the cause may be in an earlier step"
@@ -42,25 +40,6 @@ def action(trace: Trace, move: Move) -> str:
     if kind == "purge" and move.start != move.end:
         return "purges"
     return step_action(trace, move.step)
-
-
-def step_action(trace: Trace, k: int) -> str:
-    """Say in a few words what a replica does in step k, whatever the result is."""
-    event = trace.schedule[k - 1]
-    kind = event[0]
-    _, at = trace.parties(k)
-    if sends_operations(trace.version) and trace.is_merge(k):
-        return f"receives from {event[1]}"
-    if kind in ACTIONS:
-        return ACTIONS[kind].format(*event[1:])
-    if trace.family.is_late(event):
-        return f"merges {event[1]} from step\xa0{event[3]}"
-    if kind == "delta":
-        made = trace.schedule[trace.update_steps[event[1], event[3]] - 1]
-        change = " ".join(map(str, made[2:])) or made[0]
-        return f"gets only removal of {change}" if made[0] == trace.family.removal else f"gets only {change}"
-    event = trace.family.without(event, "timestamp")  # the box has the time
-    return predicate(event) if event[1] == at else sentence(event)
 
 
 def remark(graph: StateGraph, move: Move) -> str:

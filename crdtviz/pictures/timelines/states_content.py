@@ -17,9 +17,9 @@ from ...runs.wording import items
 from ...types.notation import Position, Rows, detail
 from ...types.roles import gone
 from ...types.subclasses import kind_of
+from ..actions import step_action
 from ..fields.rows import Table, in_words
 from ..graphs.boxes import FrozenRows, replica_rows, stored_rows, view_rows
-from ..graphs.captions import step_action
 from ..graphs.column import find_miss, wrong_fields
 from ..graphs.drawing import MOST_STEPS
 from ..graphs.model import StateGraph
