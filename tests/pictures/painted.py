@@ -1,6 +1,10 @@
 """Read what a figure has painted: its shapes, its words and its pixels."""
 
+import re
+from io import StringIO
+
 import numpy as np
+from matplotlib import rc_context
 from matplotlib.backends.backend_agg import FigureCanvasAgg
 
 from crdtviz.pictures.primitives.painter import Picture
@@ -24,6 +28,14 @@ def words_in(ax):
 
 def fonts_in(ax):
     return picture_in(ax).lettering.font.get_family()
+
+
+def font_sizes(ax):
+    """The sizes of the texts in a vector file."""
+    file = StringIO()
+    with rc_context({"svg.fonttype": "none"}):
+        ax.figure.savefig(file, format="svg")
+    return set(re.findall(r"font-size: ([\d.]+)", file.getvalue()))
 
 
 def pixels_of(ax, area):

@@ -20,7 +20,7 @@ from crdtviz.pictures.figures import draw_merge_graph, save, timeline
 from crdtviz.pictures.graphs.export import merge_graph
 from crdtviz.pictures.graphs.svg import elements
 from crdtviz.pictures.player import Player
-from crdtviz.pictures.primitives.painter import LARGEST_FONT
+from crdtviz.pictures.primitives.widths import FONT_SIZE
 from crdtviz.runs.trace import Trace
 from crdtviz.types import FAMILIES
 from tests import says
@@ -187,7 +187,7 @@ def test_a_timeline_with_states_fills_an_axes_of_any_shape(size):
     trace = Trace("mv_register:once", KeepsFirst, f"{EIGHT}; pia -> mia")
     ax = timeline(trace, Figure(size).add_axes((0, 0, 1, 1)), states=True)
     points_per_unit = ax.bbox.width / ax.figure.dpi * 72 / ax.viewLim.width
-    assert LARGEST_FONT * points_per_unit > 8
+    assert FONT_SIZE * points_per_unit > 8
     assert ax.get_position().width * ax.get_position().height > 0.7
 
 

@@ -7,7 +7,8 @@ from ...base.words import shown
 from ...types.notation import EMPTY, Field, Position, Row, detail, has_subject, item
 from ..in_transit import removals
 from ..primitives.colours import field_colour
-from ..primitives.shapes import LEADING, Rect, Shape, Text, extent, shortened, text_width, wrap
+from ..primitives.shapes import LEADING, Rect, Shape, Text, extent, shortened, wrap
+from ..primitives.widths import text_width
 from .model import StateGraph
 
 WIDEST = 195  # the width at which a row wraps
@@ -107,7 +108,7 @@ class Content:
             if heading(field):
                 colour = field_colour(field.state)
                 text = Text(area.x, area.y - LEADING, field.text, "bold own", colour)
-                self.shapes.append(in_middle(text, area.width))
+                self.shapes.append(text.centred(area.x + area.width / 2))
 
     def add_zone(self, zone: str, dots: Line, left: float, y: float) -> float:
         """Add the dots of a zone, with its frame and its name. Return the x at which it ends."""
@@ -151,11 +152,6 @@ class Content:
 def heading(field: Field) -> str:
     """Return what stands above a field, or ""."""
     return field.text if field.has("cell") else ""
-
-
-def in_middle(text: Text, width: float) -> Text:
-    """Return a text in the middle of a width that begins where the text does."""
-    return text._replace(x=text.x + (width - text.width) / 2)
 
 
 def flowed(number: int, row: Sequence[Field], whole_vectors: bool) -> list[Line]:
@@ -204,7 +200,7 @@ def field_shapes(field: Field, x: float, y: float) -> list[Shape]:
     width = text_width(field.text) + 6
     style, ink = ("chip absent", "quiet") if field.has("gap") else ("chip", "light")
     shapes: list[Shape] = [Rect(x, y, width, LEADING, style, radius=7)]
-    shapes.append(Text(x + 3, y, field.text, ink))
+    shapes.append(Text(x + 3, y, field.text, ink, anchor=0.5))
     if field.note:
         shapes += words(Text(x + width + 2, y, field.note, "bold"), removed)
     return shapes
@@ -216,7 +212,7 @@ def cell_shapes(field: Field, x: float, y: float) -> list[Shape]:
     note_width = text_width(field.note, True) + 4
     width = max(CELL, text_width(field.text, True), note_width)
     colour = field_colour(field.state)
-    content = in_middle(Text(x, y, field.note, ink), width)
+    content = Text(x, y, field.note, ink).centred(x + width / 2)
     frame = Rect(x, y, width, LEADING, style, colour, radius=2)
     return [frame, *words(content, field.has("removed"))]
 
@@ -225,7 +221,7 @@ def words(text: Text, removed: bool) -> list[Shape]:
     """Return a text as it is or, if it was removed, struck through."""
     if not removed:
         return [text]
-    text = text._replace(style="quiet")
+    text = text._replace(style="quiet", anchor=0.5)
     middle = text.y + LEADING / 2
     line = Rect(text.x - 1, middle, text.width + 2, 1, "strike", radius=0)
     return [text, line]

@@ -5,7 +5,8 @@ from collections.abc import Sequence
 from dataclasses import replace
 from math import ceil, floor, inf
 
-from ..primitives.shapes import LEADING, Arrow, Rect, Shape, extent, text_width
+from ..primitives.shapes import LEADING, Arrow, Rect, Shape, extent
+from ..primitives.widths import text_width
 from .column import Column, Track
 from .drawing import Drawing, Positions
 from .focus import focus_on

@@ -8,7 +8,8 @@ from typing import NamedTuple
 
 from ...types.roles import gone
 from ..primitives.colours import replica_colours
-from ..primitives.shapes import LEADING, Arrow, Point, Rect, Shape, Text, moved, shortened, text_width
+from ..primitives.shapes import LEADING, Arrow, Point, Rect, Shape, Text, moved, shortened
+from ..primitives.widths import text_width
 from .boxes import Content
 from .column import Column, Link, Track
 from .grid import Grid
@@ -193,8 +194,8 @@ class Drawing:
         width, colour = tokens_width([text]) - 2, self.colours[name]
         rect = Rect(x + 1, y, width, LEADING + 1, "token", colour, radius=7)
         if gone(self.graph.trace.worlds[k][name]):
-            return Token(rect._replace(style="departed"), Text(rect.x + PAD, y, text, "bold quiet"))
-        return Token(rect, Text(rect.x + PAD, y, text, "bold light"))
+            return Token(rect._replace(style="departed"), Text(rect.x + PAD, y, text, "bold quiet", anchor=0.5))
+        return Token(rect, Text(rect.x + PAD, y, text, "bold light", anchor=0.5))
 
     def arrow(self, link: Link) -> Arrow:
         """Return the arrow of a link."""
@@ -279,9 +280,8 @@ def _step_label(step: int, frame: Rect) -> Text:
 
 def _in_centre(text: Text, frame: Rect) -> Text:
     """Return a text in the middle of a frame."""
-    x = frame.x + (frame.width - text.width) / 2
     y = frame.y + (frame.height - text.height) / 2
-    return text._replace(x=x, y=y)
+    return text._replace(y=y).centred(frame.x + frame.width / 2)
 
 
 def centred(frame: Rect, content: Content, shapes: Iterable[Shape]) -> list[Shape]:

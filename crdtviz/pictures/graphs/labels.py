@@ -3,7 +3,8 @@
 from collections.abc import Iterator, Sequence
 from itertools import chain, product
 
-from ..primitives.shapes import LEADING, Rect, Shape, Text, extent, moved, shortened, text_width, wrap
+from ..primitives.shapes import LEADING, Rect, Shape, Text, extent, moved, shortened, wrap
+from ..primitives.widths import text_width
 from .captions import NO_CHANGE, action, remark
 from .column import Link, Track
 from .drawing import Drawing
@@ -239,7 +240,7 @@ def evidence_lines(
 
 def badge(sign: str) -> Form:
     """Return a short text on a red ground, like the marks of the timeline."""
-    text = Text(3, 0, sign, "bold light")
+    text = Text(3, 0, sign, "bold light", anchor=0.5)
     return [Rect(0, 0, text.width + 6, LEADING, "fault", radius=3), text]
 
 
@@ -253,5 +254,5 @@ def centred_lines(text: str, width: int) -> Form:
     """Return the words at a missed state in lines, centred on x = 0."""
     form: Form = []
     for line in wrap(text, width):
-        form.append(Text(-text_width(line) / 2, len(form) * LEADING, line, "right"))
+        form.append(Text(0, len(form) * LEADING, line, "right").centred(0))
     return form

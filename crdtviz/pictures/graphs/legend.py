@@ -7,7 +7,8 @@ from typing import NamedTuple
 from ...runs.diagnosis import blamed_steps
 from ...runs.trace import Trace
 from ...types.notation import Field, Notation, initials
-from ..primitives.shapes import LEADING, Arrow, Rect, Shape, extent, moved, paragraph, shortened, text_width
+from ..primitives.shapes import LEADING, Arrow, Rect, Shape, extent, moved, paragraph, shortened
+from ..primitives.widths import text_width
 from .boxes import field_shapes, field_width, space_between
 from .drawing import Drawing
 from .labels import badge

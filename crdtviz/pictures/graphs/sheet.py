@@ -4,8 +4,9 @@ from collections.abc import Sequence
 
 from ...base.words import amount
 from ...schedules.writing import plot, sentence
-from ..primitives.shapes import LEADING, PARAGRAPH_LEADING, Rect, Text, extent, moved, paragraph, text_width
+from ..primitives.shapes import LEADING, PARAGRAPH_LEADING, Rect, Text, extent, moved, paragraph
 from ..primitives.sheet import MARGIN, Sheet
+from ..primitives.widths import text_width
 from .captions import limitation
 from .comparison import Comparison
 from .drawing import Drawing

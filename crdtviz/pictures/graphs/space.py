@@ -9,7 +9,8 @@ from itertools import chain, count, pairwise, product
 from math import dist, hypot, inf
 from typing import NamedTuple
 
-from ..primitives.shapes import HEAD, LEADING, Arrow, Point, Rect, Shape, Text, extent, moved, text_width
+from ..primitives.shapes import HEAD, LEADING, Arrow, Point, Rect, Shape, Text, extent, moved
+from ..primitives.widths import text_width
 
 CLEARANCE = 2
 TEXT_GAP, TOKEN_GAP = 16, 7  # on both sides; any nearer, a step number would be read as part of a label

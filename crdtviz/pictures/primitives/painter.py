@@ -1,6 +1,6 @@
 """One matplotlib artist that paints all shapes of a sheet. An artist for each shape would be much slower."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from functools import cache, lru_cache
 from typing import Any, NamedTuple
 
@@ -16,7 +16,8 @@ from matplotlib.transforms import Affine2D
 
 from .colours import RIGHT, WRONG
 from .lettering import Lettering
-from .shapes import FONT, Arrow, Rect, Shape, Text
+from .shapes import Arrow, Rect, Shape, Text
+from .widths import FONT_SIZE
 
 
 class Look(NamedTuple):
@@ -32,6 +33,13 @@ class _Letters(NamedTuple):
     """The outlines of some letters, and their width, for a font of size 1."""
 
     path: Path
+    width: float
+
+
+class _Line(NamedTuple):
+    """The pieces of a text from left to right, and their total width."""
+
+    pieces: Sequence[_Letters]
     width: float
 
 
@@ -68,8 +76,7 @@ ARROWS = {  # a replica's colour takes the place of that of the line
     "message": Look("", INK, 1.4),
     "message dotted": Look("", INK, 1.4, (2, 1.5)),
 }
-LARGEST_FONT = 0.87 * FONT  # matplotlib's usual font is wider than the one that `text_width` assumes
-ROOM = 0.98  # the part of its width that a text may fill
+OVERHANG = 2  # how much wider than its room a text may be
 FIRST_ACCENT = "\u0300"  # all characters before it stand on their own
 
 
@@ -103,9 +110,10 @@ class Picture(Artist):
         context = renderer.new_gc()
         context.set_clip_rectangle(self.get_clip_box())
         pen = _Pen(renderer, context, Affine2D(self.get_transform().get_matrix()), self.lettering)
+        size = pen.font_size(shape for shape in self.shapes if isinstance(shape, Text))
         for shape in self.shapes:
             if isinstance(shape, Text):
-                pen.write(shape)
+                pen.write(shape, size)
             elif isinstance(shape, Rect):
                 pen.paint(_outline_of(shape), _look_of(shape))
             else:
@@ -139,15 +147,25 @@ class _Pen:
         fill = to_rgba(look.fill) if look.fill else None
         self._renderer.draw_path(self._context, path, self._to_pixels, fill)
 
-    def write(self, shape: Text) -> None:
-        """Write a line of text, smaller if the font is wider than the layout expects."""
+    def font_size(self, texts: Iterable[Text]) -> float:
+        """Return one size for some texts. It is smaller than usual if a font is wider than the layout expects."""
+        size = FONT_SIZE
+        for text in texts:
+            if width := self._outlines(text).width:
+                size = min(size, (text.width + OVERHANG) / width)
+        return size
+
+    def _outlines(self, shape: Text) -> _Line:
+        return _line(*self._lettering.prepared(shape), self._font_file)
+
+    def write(self, shape: Text, size: float) -> None:
+        """Write a line of text."""
         text, font = self._lettering.prepared(shape)
-        pieces = [_letters(piece, font, self._font_file) for piece in _pieces(text)]
-        width = sum(piece.width for piece in pieces)
+        pieces, width = self._outlines(shape)
         if not width:
             return
-        size = min(LARGEST_FONT, ROOM * shape.width / width)
-        x, y = self._to_pixels.transform((shape.x, shape.baseline))
+        indent = shape.anchor * (shape.width - width * size)
+        x, y = self._to_pixels.transform((shape.x + indent, shape.baseline))
         self._use(Look(_ink_of(shape)))
         if self._has_pixels:
             self._fill(pieces, x, y, size * self._pixels)
@@ -185,9 +203,12 @@ class _Pen:
         self._context.set_dashes(0, dashes or None)
 
 
-def _pieces(text: str) -> Sequence[str]:
+@lru_cache(maxsize=1000)
+def _line(text: str, font: FontProperties, file: str) -> _Line:
     """Split a Latin text into letters. In other scripts, neighbours can change the form and the order of letters."""
-    return text if max(text, default="") < FIRST_ACCENT else [text]
+    parts = text if max(text, default="") < FIRST_ACCENT else [text]
+    pieces = [_letters(part, font, file) for part in parts]
+    return _Line(pieces, sum(piece.width for piece in pieces))
 
 
 @lru_cache(maxsize=1000)

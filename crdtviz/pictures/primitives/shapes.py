@@ -1,21 +1,18 @@
-"""The three shapes that make up every figure, and the width of text. All sizes are in pixels."""
+"""The three shapes that make up every figure, and paragraphs of text. All sizes are in pixels."""
 
 import re
-import unicodedata
 from collections.abc import Iterable
-from functools import lru_cache
-from math import ceil, dist
+from math import dist
 from typing import NamedTuple
 
 from ...base.words import printable
+from .widths import text_width
 
 Point = tuple[float, float]
-FONT, LEADING = 12, 14
+LEADING = 14  # the height of a line of text
+BASELINE = 11  # below its top
 PARAGRAPH_LEADING = LEADING + 1
 HEAD = 8  # the length and the width of the head of an arrow
-# Approximate widths in a sans-serif font, in hundredths of its size. Text is fitted to them, whatever the font is.
-CLASSES = {23: "ijl'|′", 28: " \xa0ftI.,:;!/[]", 34: "r(){}-", 50: "cksvxyzJ", 72: "w", 84: "mMW%@…✗✓"}
-WIDTHS = {character: width for width, characters in CLASSES.items() for character in characters}
 
 
 class Rect(NamedTuple):
@@ -44,6 +41,7 @@ class Text(NamedTuple):
     """A line of text, by its top left corner.
 
     `style` can have "bold", and a colour: "light", "quiet", "wrong", "right", or "own" for the `colour` of a replica.
+    `anchor` says where it is in its room if its font is narrower: 0 on the left, 0.5 in the middle, 1 on the right.
     """
 
     x: float
@@ -51,6 +49,7 @@ class Text(NamedTuple):
     text: str
     style: str = ""
     colour: str = ""
+    anchor: float = 0
 
     @property
     def width(self) -> int:
@@ -65,7 +64,11 @@ class Text(NamedTuple):
     @property
     def baseline(self) -> float:
         """The y on which the letters stand."""
-        return self.y + FONT - 1
+        return self.y + BASELINE
+
+    def centred(self, x: float) -> Text:
+        """Return the text with its middle at x."""
+        return self._replace(x=x - self.width / 2, anchor=0.5)
 
 
 class Arrow(NamedTuple):
@@ -120,21 +123,6 @@ def shortened(text: str, most: int) -> str:
         kept = (most - 1) // 2
         text = f"{text[:kept]}…{text[-kept:]}"
     return printable(text)
-
-
-def character_width(character: str) -> int:
-    """Return the width of a character, in hundredths of the font size."""
-    if character in WIDTHS:
-        return WIDTHS[character]
-    if unicodedata.east_asian_width(character) in ("W", "F"):
-        return 105
-    return 70 if character.isupper() else 56
-
-
-@lru_cache(maxsize=2000)
-def text_width(text: str, bold: bool = False) -> int:
-    """Return the width of a line of text."""
-    return ceil(sum(map(character_width, text)) * FONT * (1.07 if bold else 1) / 100)
 
 
 def wrap(text: str, width: float) -> list[str]:

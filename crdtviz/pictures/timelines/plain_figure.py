@@ -8,8 +8,9 @@ from ...base.words import printable, shown
 from ...runs.trace import Trace
 from ...types.notation import Tombstone
 from ..graphs.labels import badge
-from ..primitives.shapes import LEADING, Arrow, Point, Rect, Shape, Text, extent, moved, text_width, wrap
+from ..primitives.shapes import LEADING, Arrow, Point, Rect, Shape, Text, extent, moved, wrap
 from ..primitives.sheet import MARGIN, Sheet
+from ..primitives.widths import text_width
 from .content import Timeline, alt_text, neighbours
 
 GAP = 7  # between items
@@ -107,7 +108,7 @@ class PlainSheet(Sheet):
             yield Text(MARGIN, y - LEADING / 2, printable(name), "bold own", lane["colour"])
             for top, bottom, version in zip(rows, rows[1:], versions):
                 x = start - GAP - text_width(version)
-                yield Text(x, (top + bottom - LEADING) / 2, version)
+                yield Text(x, (top + bottom - LEADING) / 2, version, anchor=1)
 
     def _point(self, k: int, lane: dict) -> Point:
         """Return where a message leaves or reaches a lane in column k."""
@@ -233,7 +234,7 @@ def _capsule(
     colour: str,
 ) -> list[Shape]:
     """Return a text in a frame with round ends. Like a badge, the text has its top at y = 0."""
-    label = Text(5, 0, text, ink)
+    label = Text(5, 0, text, ink, anchor=0.5)
     top = LEADING / 2 - SIGN
     frame = Rect(0, top, label.width + 10, 2 * SIGN, style, colour, SIGN)
     return [frame, label]

@@ -145,7 +145,7 @@ def _stacked(parts: Iterable[Sequence[Shape]], space: float) -> list[Shape]:
 
 
 def _card_shapes(card: Card, colour: str) -> list[Shape]:
-    title = Text(PAD, 1, card.title, "bold light")
+    title = Text(PAD, 1, card.title, "bold light", anchor=0.5)
     token = Rect(0, 0, title.width + 2 * PAD, TITLE_HEIGHT, "token", colour, radius=8)
     parts: list[list[Shape]] = [[token, title]]
     for box, names in card.boxes.items():
@@ -375,7 +375,7 @@ class Band:
 
 def _before_lanes(text: Text, y: float) -> Text:
     """Return a text that ends just before the lanes begin, with its middle at y."""
-    return text._replace(x=-text.width - PAD, y=y - LEADING / 2)
+    return text._replace(x=-text.width - PAD, y=y - LEADING / 2, anchor=1)
 
 
 # Below the bands

@@ -15,7 +15,7 @@ from crdtviz.pictures.primitives.shapes import Arrow, Rect, Text
 from crdtviz.pictures.primitives.sheet import Sheet
 from tests.pictures.examples import MILK
 from tests.pictures.graphs.reading import written
-from tests.pictures.painted import picture_in, pixels_of, shapes_in, words_in
+from tests.pictures.painted import font_sizes, picture_in, pixels_of, shapes_in, words_in
 
 WHOLE = Rect(0, 0, 400, 60, "")
 
@@ -41,6 +41,33 @@ def test_a_text_stays_in_its_room_with_any_font(words, style, font):
         ax = drawn(text)
     room = Rect(text.x - 1, text.y - 1, text.width + 2, text.height + 2, "")
     assert ink(ax, WHOLE) == ink(ax, room) > 0
+
+
+@pytest.mark.everyday
+@pytest.mark.parametrize("font", ["sans-serif", "monospace", "serif", "STIXGeneral"])
+def test_all_texts_have_one_size_with_any_font(font):
+    with rc_context({"font.family": font}):
+        sizes = font_sizes(draw_merge_graph(MILK))
+    assert len(sizes) == 1
+
+
+@pytest.mark.parametrize("bold", [False, True])
+def test_no_letter_of_the_usual_font_makes_all_text_smaller(bold):
+    alphabets = [*range(0x21, 0x7F), *range(0xC0, 0x180), *range(0x391, 0x3A2), *range(0x3A3, 0x3CA)]
+    letters = [*map(chr, alphabets), *map(chr, range(0x400, 0x460)), *"…✗✓✎×−′∅†↵⇥␣“”"]
+    texts = [Text(0, 0, letter * 4, "bold" if bold else "") for letter in letters]
+    assert font_sizes(drawn(*texts)) == font_sizes(drawn(Text(0, 0, "x")))
+
+
+@pytest.mark.parametrize("font", ["sans-serif", "STIXGeneral"])
+def test_a_label_is_in_the_middle_of_its_box_with_any_font(font):
+    with rc_context({"font.family": font}):
+        ax = timeline(Trace("or_set", "fixed", "add ana pineapples"), states=True)
+        ax.figure.set_dpi(160)
+        (token,) = [rect for rect in shapes_in(ax, Rect) if rect.style == "token"]
+        inside = Rect(token.x + 2, token.y + 4, token.width - 4, token.height - 8, "")
+        has_letter = (pixels_of(ax, inside).min(axis=2) > 200).any(axis=0)
+    assert has_letter.argmax() == pytest.approx(has_letter[::-1].argmax(), abs=3)
 
 
 def test_a_font_is_not_mistaken_for_the_one_that_had_its_generic_name_before():
