@@ -38,11 +38,19 @@ def font_sizes(ax):
     return set(re.findall(r"font-size: ([\d.]+)", file.getvalue()))
 
 
-def pixels_of(ax, area):
-    """The red, green and blue of the pixels in a rectangle of the picture."""
+def all_pixels(ax):
+    """The red, green and blue of all pixels of a figure, from its lowest row up."""
     canvas = FigureCanvasAgg(ax.figure)
     canvas.draw()
-    pixels = np.asarray(canvas.buffer_rgba())[::-1, :, :3]
+    return np.asarray(canvas.buffer_rgba())[::-1, :, :3]
+
+
+def pixels_in(pixels, ax, area):
+    """The part of `all_pixels` that is in a rectangle of the picture."""
     corners = [(area.x, area.y + area.height), (area.x + area.width, area.y)]
     (left, bottom), (right, top) = ax.transData.transform(corners).round().astype(int)
     return pixels[bottom:top, left:right]
+
+
+def pixels_of(ax, area):
+    return pixels_in(all_pixels(ax), ax, area)

@@ -61,12 +61,11 @@ RECTS = {
     "zone vector": Look(PALE),
     "zone cloud": Look("", "#8a8a8a", 1),
     "changed": Look("#dde9f6"),
-    "strike": Look(INK),
-    "divider": Look("#d9dce0"),
     "view": Look("#f1f1f1"),
     "view mistaken": Look(PINK),
     "view mistaken framed": Look(PINK, WRONG, 1),
 }
+RULES = {"strike": Look("", INK, 0.6), "divider": Look("", "#d9dce0", 1)}  # filled, they could miss all pixels
 ARROWS = {  # a replica's colour takes the place of that of the line
     "past": Look("", GREY, 1.5),
     "now": Look("", GREY, 2.5),
@@ -76,6 +75,7 @@ ARROWS = {  # a replica's colour takes the place of that of the line
     "message": Look("", INK, 1.4),
     "message dotted": Look("", INK, 1.4, (2, 1.5)),
 }
+THINNEST = 0.7  # the least width of a line, in pixels
 OVERHANG = 2  # how much wider than its room a text may be
 FIRST_ACCENT = "\u0300"  # all characters before it stand on their own
 
@@ -115,7 +115,7 @@ class Picture(Artist):
             if isinstance(shape, Text):
                 pen.write(shape, size)
             elif isinstance(shape, Rect):
-                pen.paint(_outline_of(shape), _look_of(shape))
+                pen.paint(_path_of(shape), _look_of(shape))
             else:
                 for path, look in _line_and_head(shape):
                     pen.paint(path, look)
@@ -197,6 +197,8 @@ class _Pen:
 
     def _use(self, look: Look) -> None:
         width = look.width * self._points
+        if width and self._has_pixels:
+            width = max(width, THINNEST / self._renderer.points_to_pixels(1.0))
         dashes = [width * length for length in look.dashes]
         self._context.set_foreground(look.line or look.fill)
         self._context.set_linewidth(width)
@@ -233,10 +235,16 @@ def _look_of(rect: Rect) -> Look:
         return Look(dark(rect.colour))
     if rect.style == "cell zero":
         return Look("", rect.colour, 1)
-    return RECTS[rect.style]
+    return RULES.get(rect.style) or RECTS[rect.style]
 
 
-def _outline_of(rect: Rect) -> Path:
+def _path_of(rect: Rect) -> Path:
+    """Return the outline of a rectangle or, for one of the RULES, the line along its middle."""
+    if rect.style in RULES:
+        x, y = rect.x + rect.width / 2, rect.y + rect.height / 2
+        if rect.width > rect.height:
+            return Path([(rect.x, y), (rect.right, y)])
+        return Path([(x, rect.y), (x, rect.bottom)])
     radius = min(rect.radius, rect.width / 2, rect.height / 2)
     corners = BoxStyle.Round(0, radius) if radius else BoxStyle.Square(0)  # only a square one is aligned with pixels
     return corners(rect.x, rect.y, rect.width, rect.height, 1)

@@ -10,12 +10,12 @@ from matplotlib.figure import Figure
 
 from crdtviz import Trace, draw_merge_graph, save, timeline
 from crdtviz.pictures.primitives.canvas import draw
-from crdtviz.pictures.primitives.painter import ARROWS, RECTS
+from crdtviz.pictures.primitives.painter import ARROWS, RECTS, RULES
 from crdtviz.pictures.primitives.shapes import Arrow, Rect, Text
 from crdtviz.pictures.primitives.sheet import Sheet
 from tests.pictures.examples import MILK
 from tests.pictures.graphs.reading import written
-from tests.pictures.painted import font_sizes, picture_in, pixels_of, shapes_in, words_in
+from tests.pictures.painted import all_pixels, font_sizes, picture_in, pixels_in, pixels_of, shapes_in, words_in
 
 WHOLE = Rect(0, 0, 400, 60, "")
 
@@ -87,9 +87,22 @@ def test_a_text_may_have_no_letters(words, tmp_path):
 
 
 def test_every_style_leaves_ink():
-    rects = [Rect(20, 20, 30, 20, style) for style in RECTS if style != "ground"]
+    rects = [Rect(20, 20, 30, 20, style) for style in RECTS | RULES if style != "ground"]
     arrows = [Arrow(((20, 20), (90, 40)), style) for style in ARROWS]
     assert all(ink(drawn(shape), WHOLE) for shape in rects + arrows)
+
+
+@pytest.mark.parametrize("style", RULES)
+@pytest.mark.parametrize("dpi", [20, 50, 72])
+def test_a_thin_line_leaves_ink_wherever_it_is(style, dpi):
+    across = [Rect(20 * place, 10 + place * 1.3, 12, 1, style, radius=0) for place in range(1, 19)]
+    down = [Rect(20.3 * place, 42, 1, 12, style, radius=0) for place in range(1, 19)]
+    ax = drawn(*across, *down)
+    ax.figure.set_dpi(dpi)
+    pixels = all_pixels(ax)
+    for line in across + down:
+        around = Rect(line.x - 4, line.y - 4, line.width + 8, line.height + 8, "")
+        assert pixels_in(pixels, ax, around).min() < 240
 
 
 def test_lines_and_texts_grow_with_their_figure():
