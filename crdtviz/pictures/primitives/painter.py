@@ -4,7 +4,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from functools import cache, lru_cache
 from typing import Any, NamedTuple
 
-from matplotlib.artist import Artist
+from matplotlib.artist import Artist, allow_rasterization
 from matplotlib.backend_bases import GraphicsContextBase, RendererBase
 from matplotlib.backends.backend_agg import RendererAgg
 from matplotlib.colors import to_hex, to_rgb, to_rgba
@@ -16,7 +16,7 @@ from matplotlib.transforms import Affine2D
 
 from .colours import RIGHT, WRONG
 from .lettering import Lettering
-from .shapes import Arrow, Rect, Shape, Text
+from .shapes import BASELINE, Arrow, Point, Rect, Shape, Text
 from .widths import FONT_SIZE
 
 
@@ -103,6 +103,7 @@ class Picture(Artist):
         fills = {_look_of(shape).fill for shape in self.shapes if isinstance(shape, Rect)}
         return (fills - {""}) | {"white", INK, GREY}
 
+    @allow_rasterization  # type: ignore[untyped-decorator]
     def draw(self, renderer: RendererBase) -> None:
         """Paint the shapes in their order."""
         if not self.get_visible():
@@ -138,7 +139,7 @@ class _Pen:
         self._to_pixels = to_pixels
         self._lettering = lettering
         self._font_file = findfont(lettering.font)
-        self._pixels = to_pixels.get_matrix()[0, 0]  # in one unit
+        self._pixels = abs(to_pixels.get_matrix()[0, 0])  # in one unit; an axis can be inverted
         self._points = self._pixels / renderer.points_to_pixels(1.0)
 
     def paint(self, path: Path, look: Look) -> None:
@@ -165,7 +166,7 @@ class _Pen:
         if not width:
             return
         indent = shape.anchor * (shape.width - width * size)
-        x, y = self._to_pixels.transform((shape.x + indent, shape.baseline))
+        x, y = self._start(shape, indent)
         self._use(Look(_ink_of(shape)))
         if self._has_pixels:
             self._fill(pieces, x, y, size * self._pixels)
@@ -176,6 +177,14 @@ class _Pen:
         font = font.copy()
         font.set_size(size * self._points)
         self._renderer.draw_text(self._context, x, y, text, font, 0)  # so that a PDF has real text
+
+    def _start(self, shape: Text, indent: float) -> Point:
+        """Return where the letters of a text begin, in pixels. They stay in their room if an axis is inverted."""
+        middle = shape.x + shape.width / 2, shape.y + shape.height / 2
+        x, y = self._to_pixels.transform(middle)
+        x += (indent - shape.width / 2) * self._pixels
+        y -= (BASELINE - shape.height / 2) * self._pixels
+        return x, y
 
     def _fill(
         self,

@@ -156,3 +156,26 @@ def test_an_svg_from_matplotlib_can_have_real_text_in_the_right_places(tmp_path)
     assert written(content) == words_in(ax)
     tops = [float(y) for y in re.findall(r"<text [^>]*translate\(\S+ (\S+)\)", content)]
     assert np.corrcoef(tops, [text.y for text in shapes_in(ax)])[0, 1] > 0.999
+
+
+@pytest.mark.everyday
+@pytest.mark.parametrize("axis", ["x", "y"])
+def test_with_an_inverted_axis_a_text_can_be_read_in_its_room_and_dashes_can_be_saved(axis, tmp_path):
+    text, arrow = Text(20, 10, "milk"), Arrow(((20, 50), (300, 50)), "dotted")
+    usual, inverted = drawn(text, arrow), drawn(text, arrow)
+    getattr(inverted, f"invert_{axis}axis")()
+    save(inverted, tmp_path / "milk.pdf")
+    rooms = []
+    for ax in usual, inverted:
+        corners = ax.transData.transform([(text.x, text.y), (text.x + text.width, text.y + text.height)])
+        (left, bottom), (right, top) = np.sort(corners.round().astype(int), axis=0)
+        rooms.append(np.count_nonzero(all_pixels(ax)[bottom:top, left:right] < 128))
+    assert rooms[0] == pytest.approx(rooms[1], rel=0.1) and rooms[0]
+
+
+@pytest.mark.everyday
+def test_a_rasterized_picture_is_an_image_in_a_vector_file(tmp_path):
+    ax = timeline(MILK)
+    picture_in(ax).set_rasterized(True)
+    save(ax, tmp_path / "milk.svg")
+    assert "<image" in (tmp_path / "milk.svg").read_text(encoding="utf-8")
