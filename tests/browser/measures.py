@@ -8,7 +8,7 @@ PLACES = """all => all.map(svg => {
     const gaps = boxes.map(box => Math.hypot(
       Math.max(box.left - right, left - box.right, 0), Math.max(box.top - bottom, top - box.bottom, 0)
     ));
-    return [token.textContent.split(' ')[0], gaps.indexOf(Math.min(...gaps))];
+    return [token.querySelector('text').textContent.split(' ')[0], gaps.indexOf(Math.min(...gaps))];
   }));
 })"""
 # The size on the screen of the smallest text that can be seen.

@@ -6,7 +6,6 @@ from dataclasses import replace
 from math import ceil, floor, inf
 
 from ..primitives.shapes import LEADING, Arrow, Rect, Shape, extent
-from ..primitives.widths import text_width
 from .column import Column, Track
 from .drawing import Drawing, Positions
 from .focus import focus_on
@@ -14,7 +13,7 @@ from .grid import Grid
 from .labels import add_labels
 from .layout import ROOM, Edge, Layout, Slot
 from .model import StateGraph
-from .space import Bounds, Space, digits, length
+from .space import Bounds, Space, length
 
 MARGIN = 1  # for the width of lines
 _MOST_LAYOUTS = 4  # nearly all graphs need only one
@@ -110,21 +109,21 @@ class Comparison:
                 shapes.append(arrows[other])
                 if spot := spots.get(other):
                     shapes.append(spot._replace(x=spot.x - 4, width=spot.width + 8))  # or 4 and 1 would be read as 41
-            area = digits(widest[track])
-            spots[track] = Space(shapes, bounds).number_spot(area, arrows[track].points)
+            spots[track] = Space(shapes, bounds).number_spot(widest[track], arrows[track].points)
         return spots
 
-    def _numbered_tracks(self) -> tuple[dict[Track, str], _TracksByTrack]:
-        """For each track on which a step number stays, return its widest one, and the tracks drawn meanwhile."""
-        widest: dict[Track, str] = defaultdict(str)
+    def _numbered_tracks(self) -> tuple[dict[Track, Rect], _TracksByTrack]:
+        """For each track on which a step number stays, return the most room for it, and the tracks drawn meanwhile."""
+        widest: dict[Track, Rect] = {}
         drawn_with: _TracksByTrack = defaultdict(set)
         for drawing in self.drawings:
             for links in drawing.links:
                 tracks = {link.track for link in links}
                 for track, style, move in links:
                     if style == "past":
-                        number = drawing.number(move).text
-                        widest[track] = max(number, widest[track], key=text_width)
+                        room = drawing.number_room(move)
+                        if track not in widest or room.width > widest[track].width:
+                            widest[track] = room
                         drawn_with[track] |= tracks
         return widest, drawn_with
 

@@ -8,17 +8,18 @@ from typing import NamedTuple
 
 from ...types.roles import gone
 from ..primitives.colours import replica_colours
-from ..primitives.shapes import LEADING, Arrow, Point, Rect, Shape, Text, moved, shortened
+from ..primitives.shapes import LEADING, Arrow, Point, Rect, Shape, Text, badge, extent, moved
 from ..primitives.widths import text_width
 from .boxes import Content
 from .column import Column, Link, Track
 from .grid import Grid
 from .layout import DOT, GAP, Slot
 from .model import Move, StateGraph
-from .space import Bounds
+from .space import Bounds, digits
+from .tokens import Token, halves, placed, token_of, tokens_width
 
 MOST_STATES, MOST_STEPS = 20, 30
-PAD = 4  # around the text of a box or a token
+PAD = 4  # around the text of a box
 HEADROOM = 8  # where labels are crowded: above the start, a missed state, the end of a purge, and a loop
 
 content_of = lru_cache(Content)  # most boxes are the same in all versions
@@ -32,13 +33,6 @@ class Positions(NamedTuple):
     lines: dict[Track, tuple[Point, ...]]
     numbers: dict[Track, Rect]
     bounds: Bounds
-
-
-class Token(NamedTuple):
-    """The marker of a replica, on the box of its state."""
-
-    rect: Rect
-    text: Text
 
 
 def why_not_drawn(graphs: Sequence[StateGraph]) -> str:
@@ -85,21 +79,18 @@ class Drawing:
         self.inside: dict[int, list[Shape]] = {}  # the contents where they are drawn
         self.shapes: list[list[Shape]] = []
 
-    def names_by_place(self, k: int) -> dict[int, dict[str, str]]:
-        """Return the replicas in each place after k steps, with the texts of their tokens."""
+    def names_by_place(self, k: int) -> dict[int, dict[str, Token]]:
+        """Return the replicas in each place after k steps, with their tokens at (0, 0)."""
         trace = self.graph.trace
         wrong = trace.wrong(k)
-        names: dict[int, dict[str, str]] = {}
+        names: dict[int, dict[str, Token]] = {}
         visible = self.column.visible(k)
         for name, state in self.graph.places[k].items():
             if state not in visible:
                 continue
-            text = shortened(name, 15)
-            if name in wrong:
-                text += " ✗"
-            elif gone(trace.worlds[k][name]):
-                text += " (gone)"
-            names.setdefault(self.places[state], {})[name] = text
+            has_left = gone(trace.worlds[k][name])
+            token = token_of(name, self.colours[name], is_wrong=name in wrong, has_left=has_left)
+            names.setdefault(self.places[state], {})[name] = token
         return names
 
     def box(self, place: int) -> Slot | None:
@@ -109,9 +100,9 @@ class Drawing:
             return None
         row = self.grid.rows[place]
         occupied = [names[place] for names in self.names if place in names]
-        together = [list(texts.values()) for texts in occupied]
+        together = [list(tokens.values()) for tokens in occupied]
         if place == self.dot:
-            widths = [tokens_width(half) for texts in together for half in halves(texts)]
+            widths = [tokens_width(half) for tokens in together for half in halves(tokens)]
             widest_half = max(widths, default=0)
             return Slot(row, 0, DOT, DOT, widest_half, HEADROOM, is_dot=True)
         pad = PAD + 2 if place in self.marked else PAD
@@ -174,44 +165,44 @@ class Drawing:
     def tokens_after(self, k: int) -> dict[str, Token]:
         """Return the token of each replica after k steps: on top of its box, or on both sides of the dot."""
         tokens = {}
-        for place, texts in self.names[k].items():
+        for place, by_name in self.names[k].items():
             room, frame = self.positions.token_rooms[place], self.positions.frames[place]
-            left_half, _ = halves(list(texts.values()))
+            together = list(by_name.values())
+            left_half, _ = halves(together)
             if place == self.dot:
                 x = frame.x - GAP - tokens_width(left_half)
             else:
-                x = room.x + (room.width - tokens_width(list(texts.values()))) / 2
-            for index, (name, text) in enumerate(texts.items()):
+                x = room.x + (room.width - tokens_width(together)) / 2
+            for index, (name, token) in enumerate(by_name.items()):
                 if place == self.dot and index == len(left_half):
                     x = frame.x + DOT + GAP
-                tokens[name] = self.token(k, name, text, (x, room.y))
-                x += tokens_width([text])
+                tokens[name] = placed(token, x, room.y)
+                x += tokens_width([token])
         return {name: tokens[name] for name in self.colours if name in tokens}
-
-    def token(self, k: int, name: str, text: str, corner: Point) -> Token:
-        """Return the token of a replica. If the replica has left, its token is only an outline."""
-        x, y = corner
-        width, colour = tokens_width([text]) - 2, self.colours[name]
-        rect = Rect(x + 1, y, width, LEADING + 1, "token", colour, radius=7)
-        if gone(self.graph.trace.worlds[k][name]):
-            return Token(rect._replace(style="departed"), Text(rect.x + PAD, y, text, "bold quiet", anchor=0.5))
-        return Token(rect, Text(rect.x + PAD, y, text, "bold light", anchor=0.5))
 
     def arrow(self, link: Link) -> Arrow:
         """Return the arrow of a link."""
         colour = self.colours[link.move.replica] if link.style in ("past", "now") else ""
         return Arrow(self.positions.lines[link.track], link.style, colour)
 
-    def number(self, move: Move) -> Text:
+    def number(self, move: Move) -> list[Shape]:
         """Return the step number of a move, at (0, 0). That of a step at fault has its sign."""
         if move.step in self.column.blamed:
-            return Text(0, 0, f"{move.step}!", "bold wrong")
-        return Text(0, 0, str(move.step), "bold own", self.colours[move.replica])
+            return marked_number("!", move.step)
+        return [Text(0, 0, str(move.step), "bold own", self.colours[move.replica], anchor=0.5)]
+
+    def number_room(self, move: Move) -> Rect:
+        """Return the room that the number of a move needs."""
+        if move.step in self.column.blamed:
+            return extent(self.number(move))
+        return digits(str(move.step))
 
     def number_in(self, spot: Rect, move: Move) -> list[Shape]:
         """Return the number of a move in the middle of a spot. On an arrow, the spot is drawn too, to hide the line."""
-        text = _in_centre(self.number(move), spot)
-        return [spot, text] if spot.style else [text]
+        dx = spot.x + (spot.width - self.number_room(move).width) / 2
+        dy = spot.y + (spot.height - LEADING) / 2
+        number = moved(self.number(move), dx, dy)
+        return [spot, *number] if spot.style else number
 
     def arrows(self, k: int) -> Iterator[Shape]:
         """Yield the arrows after k steps, with the numbers of earlier steps."""
@@ -270,18 +261,18 @@ class Drawing:
             yield from centred(frame, content, content.outlines(miss.missing_fields, "lacking"))
 
 
+def marked_number(sign: str, step: int) -> list[Shape]:
+    """Return the number of a step with a sign. That comes first, because "2!" would be read as a factorial."""
+    return badge(f"{sign}\xa0{step}")
+
+
 def _step_label(step: int, frame: Rect) -> Text:
     """Return the number of a step in the middle of a frame, with the word "step" if there is room."""
     text = f"step {step}"
     if text_width(text) + PAD > frame.width:
         text = str(step)
-    return _in_centre(Text(0, 0, text, "quiet"), frame)
-
-
-def _in_centre(text: Text, frame: Rect) -> Text:
-    """Return a text in the middle of a frame."""
-    y = frame.y + (frame.height - text.height) / 2
-    return text._replace(y=y).centred(frame.x + frame.width / 2)
+    y = frame.y + (frame.height - LEADING) / 2
+    return Text(0, y, text, "quiet").centred(frame.x + frame.width / 2)
 
 
 def centred(frame: Rect, content: Content, shapes: Iterable[Shape]) -> list[Shape]:
@@ -289,14 +280,3 @@ def centred(frame: Rect, content: Content, shapes: Iterable[Shape]) -> list[Shap
     dx = frame.x + (frame.width - content.width) / 2
     dy = frame.y + (frame.height - content.height) / 2 + 0.5
     return moved(shapes, dx, dy)
-
-
-def tokens_width(texts: list[str]) -> int:
-    """Return the room for some tokens."""
-    return sum(text_width(text, True) + 2 * PAD + 2 for text in texts)
-
-
-def halves(texts: list[str]) -> tuple[list[str], list[str]]:
-    """Return the tokens on the left of the dot, and those on its right."""
-    middle = (len(texts) + 1) // 2
-    return texts[:middle], texts[middle:]

@@ -3,13 +3,13 @@
 from collections.abc import Iterator, Sequence
 from itertools import chain, product
 
-from ..primitives.shapes import LEADING, Rect, Shape, Text, extent, moved, shortened, wrap
+from ..primitives.shapes import LEADING, Shape, Text, extent, moved, shortened, wrap
 from ..primitives.widths import text_width
 from .captions import NO_CHANGE, action, remark
 from .column import Link, Track
-from .drawing import Drawing
+from .drawing import Drawing, marked_number
 from .model import Move
-from .space import NEXT_TO_BOX, Space, along, beside, digits, is_nearest_box
+from .space import NEXT_TO_BOX, Space, along, beside, is_nearest_box
 
 WIDTHS = 140, 78, 54  # words wrap at a smaller one if that brings them nearer to what they describe
 EVIDENCE_WIDTHS = 240, 90  # the same for the lines below them
@@ -30,7 +30,7 @@ def add_labels(drawings: Sequence[Drawing]) -> None:
         for drawing in drawings:
             shapes = drawing.taken([k])
             covered = _covered_moves(drawing, k).values()
-            numbers = [drawing.number(move) for move in (*covered, *drawing.graph.moves_in(k))]
+            numbers = [tuple(drawing.number(move)) for move in (*covered, *drawing.graph.moves_in(k))]
             look = *shapes, *evidence_of(drawing, k), *covered, *numbers
             if look not in labels:
                 labels[look] = list(current_labels(drawing, k))
@@ -44,7 +44,7 @@ def add_fault(drawing: Drawing, move: Move) -> None:
     link = drawing.links[steps[0]][-1]
     line = drawing.positions.lines[link.track]
     says = remark(drawing.graph, move) or action(drawing.graph.trace, move)
-    number = badge(f"{move.step}{drawing.column.sign(move.step)}")
+    number = marked_number(drawing.column.sign(move.step), move.step)
     label = space.place_near(forms(drawing, move, says, "wrong", number), line)
     spot = None if label else space.number_spot(extent(number), line)
     directions = directions_by_step(drawing, steps, space)
@@ -112,7 +112,7 @@ def current_labels(drawing: Drawing, k: int) -> Iterator[Shape]:
             yield from arrow_label(drawing, link, space)
         for link, move in _covered_moves(drawing, k).items():
             line = drawing.positions.lines[link.track]
-            yield from space.place_near([[drawing.number(move)]], line)
+            yield from space.place_near([drawing.number(move)], line)
     elif drawing.reached(k) and not at_fault and evidence_of(drawing, k):
         yield from _box_label(drawing, drawing.graph.moves_in(k)[0])
 
@@ -145,8 +145,7 @@ def arrow_label(drawing: Drawing, link: Link, space: Space) -> Form:
 
 def _number(drawing: Drawing, move: Move, track: Track, space: Space) -> Form:
     """Return only the number of a move, beside the arrow of a track or on it."""
-    area = digits(drawing.number(move).text)
-    spot = space.number_spot(area, drawing.positions.lines[track])
+    spot = space.number_spot(drawing.number_room(move), drawing.positions.lines[track])
     return drawing.number_in(spot, move)
 
 
@@ -159,7 +158,7 @@ def _must_stay(drawing: Drawing, move: Move) -> bool:
 def _numbered_forms(drawing: Drawing, move: Move, says: str) -> list[Form]:
     """Return the ways to wrap the number of a move and its words."""
     if move.step in drawing.column.blamed:
-        return forms(drawing, move, f"{move.step}!\xa0{says}", "wrong")
+        return forms(drawing, move, says, "wrong", drawing.number(move))
     return forms(drawing, move, f"{move.step}:\xa0{says}", "own")
 
 
@@ -236,12 +235,6 @@ def evidence_lines(
             form.append(Text(x, y, line, ink, colour))
             y += LEADING
     return form
-
-
-def badge(sign: str) -> Form:
-    """Return a short text on a red ground, like the marks of the timeline."""
-    text = Text(3, 0, sign, "bold light", anchor=0.5)
-    return [Rect(0, 0, text.width + 6, LEADING, "fault", radius=3), text]
 
 
 def with_badge(number: Form, words: Form) -> Form:

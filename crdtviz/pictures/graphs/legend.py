@@ -7,11 +7,10 @@ from typing import NamedTuple
 from ...runs.diagnosis import blamed_steps
 from ...runs.trace import Trace
 from ...types.notation import Field, Notation, initials
-from ..primitives.shapes import LEADING, Arrow, Rect, Shape, extent, moved, paragraph, shortened
+from ..primitives.shapes import LEADING, Arrow, Rect, Shape, badge, extent, moved, paragraph, shortened
 from ..primitives.widths import text_width
 from .boxes import field_shapes, field_width, space_between
 from .drawing import Drawing
-from .labels import badge
 from .layout import DOT
 
 WIDTH = 24  # of a box or an arrow

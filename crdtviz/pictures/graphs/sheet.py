@@ -71,7 +71,7 @@ class GraphSheet(Sheet):
         if left > MARGIN:
             self.shapes.append(Rect(left - MARGIN, top, 1, floor - top, "divider"))
         dx = left + (width - comparison.width) / 2 - comparison.x
-        tokens = [part for token in drawing.tokens[-1].values() for part in token]
+        tokens = [part for token in drawing.tokens[-1].values() for part in token.shapes]
         shapes = [*drawing.picture(drawing.steps[-1]), *tokens]
         self.shapes += moved(shapes, dx, ceiling - comparison.y)
         remarks = f"{caption.fault} {limitation(graph)}".strip()

@@ -46,9 +46,11 @@ def frames(drawing: Drawing) -> Iterator[str]:
             outline = elements(drawing.outline())
             parts.insert(0, f"<g class=outline>{outline}</g>")
         _, at = drawing.graph.trace.parties(k)
-        for name, (rect, text) in tokens.items():
+        for name, token in tokens.items():
             look = '"replica acts"' if name == at else "replica"
+            rect = token.rect
             start = f"{before[name].rect.x - rect.x:.0f}px,{before[name].rect.y - rect.y:.0f}px"
-            parts.append(f"<g class={look} style=--from:{start}>{written(rect)}{written(text)}</g>")
+            marker = "".join(map(written, token.shapes))
+            parts.append(f"<g class={look} style=--from:{start}>{marker}</g>")
         yield "".join(parts)
         before = tokens

@@ -117,6 +117,12 @@ def extent(shapes: Iterable[Shape]) -> Rect:
     return Rect(left, top, max(xs) - left, max(ys) - top, "")
 
 
+def badge(sign: str) -> list[Shape]:
+    """Return a short text on a red ground, with its top left corner at (0, 0)."""
+    text = Text(3, 0, sign, "bold light", anchor=0.5)
+    return [Rect(0, 0, text.width + 6, LEADING, "fault", radius=3), text]
+
+
 def shortened(text: str, most: int) -> str:
     """Return a text as one line of at most `most` characters. Its end stays, because long names can start alike."""
     if len(text) > most:

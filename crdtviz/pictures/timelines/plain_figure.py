@@ -7,8 +7,7 @@ from typing import Any, NamedTuple
 from ...base.words import printable, shown
 from ...runs.trace import Trace
 from ...types.notation import Tombstone
-from ..graphs.labels import badge
-from ..primitives.shapes import LEADING, Arrow, Point, Rect, Shape, Text, extent, moved, wrap
+from ..primitives.shapes import LEADING, Arrow, Point, Rect, Shape, Text, badge, extent, moved, wrap
 from ..primitives.sheet import MARGIN, Sheet
 from ..primitives.widths import text_width
 from .content import Timeline, alt_text, neighbours

@@ -13,10 +13,10 @@ from ...runs.trace import Trace
 from ...types.notation import initials
 from ..fields.rows import GONE, Row, Table
 from ..graphs.boxes import Content, heading, words
-from ..graphs.labels import badge, evidence_lines
+from ..graphs.labels import evidence_lines
 from ..graphs.legend import BOX, LINE, MISSING_DATA, WRONG_DATA, Symbol, field_symbols, legend_shapes
 from ..primitives.colours import replica_colours
-from ..primitives.shapes import LEADING, Arrow, Point, Rect, Shape, Text, extent, moved, paragraph, shortened
+from ..primitives.shapes import LEADING, Arrow, Point, Rect, Shape, Text, badge, extent, moved, paragraph, shortened
 from ..primitives.sheet import MARGIN, Sheet
 from .states_content import EMPTY_FIELDS, Box, Card, Data, Message, StateTimeline, Step, Summary
 

@@ -20,7 +20,7 @@ def taken(graph, step):
 
 def area(shape):
     """The inside of a text or a rectangle. Shapes may touch, and digits have nothing below the line."""
-    if isinstance(shape, Text) and shape.text.removesuffix("!").isdigit():
+    if isinstance(shape, Text) and shape.text.isdigit():
         return Bbox.from_bounds(shape.x, shape.y + 2, shape.width, 10)
     return Bbox.from_bounds(shape.x, shape.y, shape.width, shape.height).padded(-0.1)
 

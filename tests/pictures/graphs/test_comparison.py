@@ -190,7 +190,7 @@ def test_a_label_has_all_its_words_or_only_its_number():
 def test_every_step_that_the_timeline_blames_has_its_sign_in_the_graph(k):
     swapped = "write mia Park; mia -> noah; write noah Beach; noah -> pia; write pia Garden; pia -> noah"
     broken, attempt, _ = all_versions("mv_register", swapped)
-    assert set(re.findall(r"(\d)!", texts(attempt, k))) == {step for step in "35" if int(step) <= k}
+    assert set(re.findall(r"! (\d)", texts(attempt, k))) == {step for step in "35" if int(step) <= k}
     assert "!" not in texts(broken, k)
 
 

@@ -34,7 +34,7 @@ def test_a_users_class_should_be_in_a_box_with_all_updates_that_it_has_received(
 
 
 def marked_steps(drawing, k):
-    return {int(step) for step in re.findall(r"(\d+)!", texts(drawing, k))}
+    return {int(step) for step in re.findall(r"! (\d+)", texts(drawing, k))}
 
 
 def test_two_faulty_purges_between_the_same_states_both_have_their_number():

@@ -17,7 +17,7 @@ from tests.pictures.graphs.examples import CROWDED, OWN_CLASSES, PlainSet, compa
 from tests.pictures.graphs.reading import area, styled, texts
 from tests.pictures.painted import picture_in, pixels_of, shapes_in
 
-NUMBER = re.compile(r"(\d+)([!✗:]|$)")
+NUMBER = re.compile(r"(?:[!✗]\xa0)?(\d+)(:|$)")
 NEXT_TO = 30  # pixels within which a number with words could seem to mean another arrow
 
 
@@ -145,7 +145,7 @@ def test_a_purge_always_says_what_it_needed_and_who_reported():
     for drawing in [*random_drawings("tombstone_gc"), *compared(Player("tombstone_gc", schedule).traces).drawings]:
         for k, (kind, *_) in enumerate(drawing.graph.trace.schedule, 1):
             if kind == "purge" and drawing.graph.evidence(k):
-                assert re.search(rf"\b{k}[:!] .*Needed.* Reported", texts(drawing, k))
+                assert re.search(rf"(\b{k}:|! {k}) .*Needed.* Reported", texts(drawing, k))
                 checked += 1
     assert checked
 

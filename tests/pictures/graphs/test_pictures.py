@@ -4,7 +4,7 @@ import re
 import subprocess
 import sys
 from dataclasses import replace
-from itertools import combinations
+from itertools import combinations, pairwise
 
 import pytest
 from matplotlib.path import Path
@@ -220,8 +220,21 @@ def test_a_page_and_a_figure_have_the_same_words(as_svg):
 
 def test_the_fault_and_the_wrong_replica_have_a_sign_and_not_only_a_colour():
     broken, fixed = (words_in(draw_merge_graph(trace)) for trace in MILK)
-    assert "ana ✗" in broken and "4!" in broken
-    assert "ana" in fixed and "4!" not in fixed
+    assert broken[broken.index("ana") + 1] == "✗" and "!\xa04" in broken
+    assert "ana" in fixed and not any(sign in "".join(fixed) for sign in "!✗")
+
+
+@each_family
+def test_a_sign_looks_as_in_the_legend_and_never_follows_a_number(family):
+    signs = 0
+    for seed in SEEDS[:8]:
+        for drawing in random_comparison(family, seed).drawings:
+            tokens = [shape for token in drawing.tokens[-1].values() for shape in token.shapes]
+            for ground, text in pairwise([*drawing.shapes[-1], *tokens]):
+                if isinstance(text, Text) and re.search("[!✗]", text.text):
+                    assert ground.style == "fault" and text.text[0] in "!✗"
+                    signs += 1
+    assert signs
 
 
 def test_a_player_that_explains_nothing_shows_no_stored_data_and_blames_no_step():
