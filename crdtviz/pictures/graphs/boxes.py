@@ -17,6 +17,8 @@ SPACE = 4  # between fields
 ZONE_PAD = 3  # around the dots of a zone
 LINE = LEADING + 2
 CELL = 12  # the minimum width of a cell
+OUTLINE = 2  # how far an outline is from its fields
+SPARE = 3  # more space between the fields of a box that has outlines
 HEADING = 13  # the height of the initials above cells
 FrozenRows = tuple[tuple[Field, ...], ...]
 Line = list[tuple[Position, Field]]  # fields, with their positions in the rows
@@ -64,9 +66,12 @@ class Content:
     """Some rows as `shapes`, with their top left corner at (0, 0), and their `width` and `height`.
 
     whole: whether to show all lines, and to keep each vector on one line, even if that takes more room.
+    has_outlines: whether to leave room around the fields, so that an outline touches no neighbour.
     """
 
-    def __init__(self, rows: FrozenRows, *, whole: bool = False):
+    def __init__(self, rows: FrozenRows, *, whole: bool = False, has_outlines: bool = False):
+        self.spare = SPARE if has_outlines else 0
+        self.margin = OUTLINE if has_outlines else 0
         self.shapes: list[Shape] = []
         self.areas: list[tuple[Position, Rect]] = []  # of the fields; one that wraps has several
         self.width, self.height = 0.0, 0.0
@@ -80,25 +85,29 @@ class Content:
             lines[MOST_LINES - 1 :] = [[((-1, -1), rest)]]
         for line in lines:
             self.add_line(line)
+        self.width += self.margin
+        self.height += self.margin
 
     def add_line(self, line: Line) -> None:
         """Add a line below the others. The dots of each zone are in a frame with its name."""
         fields = [field for _, field in line]
-        top, x = self.height, 0.0
+        top = self.height + self.spare if self.areas else self.margin
+        x: float = self.margin
+        pad = ZONE_PAD + self.spare
         headed = not self.has_headings and any(map(heading, fields))
         if headed:
-            top += HEADING
-        y = top + LINE if fields[0].zone else top + 1
+            top += HEADING + self.spare
+        y = top + LINE + self.margin if fields[0].zone else top + 1
         indent = self.indent if has_subject(fields) else 0
         for zone, group in groupby(line, key=lambda entry: entry[1].zone):
             if zone:
-                x = self.add_zone(zone, list(group), x, y) + ZONE_PAD
+                x = self.add_zone(zone, list(group), x, y) + pad
             else:
-                x = self.add_fields(list(group), x, y, indent) + ZONE_PAD
+                x = self.add_fields(list(group), x, y, indent) + pad
         if headed:
             self.add_headings(fields)
-        self.width = max(self.width, x - ZONE_PAD)
-        self.height = y + LINE + 1 if fields[0].zone else top + LINE
+        self.width = max(self.width, x - pad)
+        self.height = y + LINE + 1 + self.margin if fields[0].zone else top + LINE
 
     def add_headings(self, fields: list[Field]) -> None:
         """Add the initials above the cells of the line that was added last."""
@@ -107,16 +116,18 @@ class Content:
         for field, (_, area) in zip(fields, areas):
             if heading(field):
                 colour = field_colour(field.state)
-                text = Text(area.x, area.y - LEADING, field.text, "bold own", colour)
+                text = Text(area.x, area.y - LEADING - self.spare, field.text, "bold own", colour)
                 self.shapes.append(text.centred(area.x + area.width / 2))
 
     def add_zone(self, zone: str, dots: Line, left: float, y: float) -> float:
         """Add the dots of a zone, with its frame and its name. Return the x at which it ends."""
-        title = Text(left + ZONE_PAD, y - LINE, zone, "quiet")
+        pad = ZONE_PAD + self.margin
+        title = Text(left + pad, y - LINE - self.margin, zone, "quiet")
         first_shape = len(self.shapes)
-        right = self.add_fields(dots, left + ZONE_PAD, y, indent=0)
-        right = max(right, title.x + title.width) + ZONE_PAD
-        frame = Rect(left, title.y, right - left, LINE + LEADING + ZONE_PAD, f"zone {zone}", radius=4)
+        right = self.add_fields(dots, left + pad, y, indent=0)
+        right = max(right, title.x + title.width) + pad
+        bottom = y + LEADING + pad
+        frame = Rect(left, title.y, right - left, bottom - title.y, f"zone {zone}", radius=4)
         self.shapes[first_shape:first_shape] = [title] if zone == "gap" else [frame, title]
         return right
 
@@ -127,18 +138,23 @@ class Content:
         for position, field in fields:
             if field.has("item"):
                 if after_an_item:
-                    self.shapes.append(Text(x, y, ","))
+                    self._add_comma(x, y)
                 after_an_item = True
             if previous:
-                x += space_between(previous, field)
+                x += space_between(previous, field) + self.spare
             width = field_width(field)
             self.shapes += field_shapes(field, x, y)
-            inset = 0.5 if field.has("cell") else 0  # a frame around it must not cover the next cell
-            area = Rect(x + inset, y, width - 2 * inset, LEADING, "")
-            self.areas.append((position, area))
+            self.areas.append((position, Rect(x, y, width, LEADING, "")))
             x += width if previous else max(width, indent)
             previous = field
         return x
+
+    def _add_comma(self, x: float, y: float) -> None:
+        """Add a comma after the last field. It counts as a part of that field, or else an outline would cover it."""
+        comma = Text(x, y, ",")
+        self.shapes.append(comma)
+        position, area = self.areas[-1]
+        self.areas[-1] = position, extent([area, comma])
 
     def outlines(self, positions: Sequence[Position], style: str) -> Iterator[Rect]:
         """Yield a frame around the fields at some positions. Neighbours in a line share one."""
@@ -146,7 +162,7 @@ class Content:
             for is_marked, run in groupby(line, key=lambda entry: entry[0] in positions):
                 if is_marked:
                     x, y, width, height = extent(area for _, area in run)[:4]
-                    yield Rect(x - 2, y - 1, width + 4, height + 2, style, radius=3)
+                    yield Rect(x - OUTLINE, y - OUTLINE, width + 2 * OUTLINE, height + 2 * OUTLINE, style, radius=3)
 
 
 def heading(field: Field) -> str:

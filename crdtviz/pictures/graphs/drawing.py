@@ -66,15 +66,16 @@ class Drawing:
         self.all_links = list(dict.fromkeys(chain(*self.links)))
         self.places = {state: grid.places[self.graph, state] for state in column.states}
         self.names = [self.names_by_place(k) for k in self.steps]
-        rows = map(column.rows, column.states)
-        self.contents = dict(zip(self.places.values(), map(content_of, rows)))
+        with_wrong_data = {miss.move.end for miss in column.misses.values() if miss.wrong_fields}
+        self.contents = {
+            place: content_of(column.rows(state), has_outlines=state in with_wrong_data)
+            for state, place in self.places.items()
+        }
+        with_missing_data = {miss.right for miss in column.misses.values() if miss.missing_fields}
         self.missed: dict[int, Content] = {}  # by place
-        self.marked: set[int] = set()  # those with a dashed frame inside their own, which needs more room
         for miss in column.misses.values():
             place = grid.places[miss.right]
-            self.missed[place] = content_of(column.missed_rows(miss))
-            if miss.missing_fields:
-                self.marked.add(place)
+            self.missed[place] = content_of(column.missed_rows(miss), has_outlines=miss.right in with_missing_data)
         self.dot = next(filter(grid.is_empty_start, self.contents), None)
         self.inside: dict[int, list[Shape]] = {}  # the contents where they are drawn
         self.shapes: list[list[Shape]] = []
@@ -105,9 +106,8 @@ class Drawing:
             widths = [tokens_width(half) for tokens in together for half in halves(tokens)]
             widest_half = max(widths, default=0)
             return Slot(row, 0, DOT, DOT, widest_half, HEADROOM, is_dot=True)
-        pad = PAD + 2 if place in self.marked else PAD
-        width = max(content.width for content in contents) + 2 * pad
-        height = max(content.height for content in contents) + pad + 2
+        width = max(content.width for content in contents) + 2 * PAD
+        height = max(content.height for content in contents) + PAD + 2
         is_crowded = place in self.missed or self.is_entered_from_above(place) or self._has_enclosed_loop(place)
         headroom = HEADROOM if is_crowded else 0
         tokens = max(map(tokens_width, together), default=0)

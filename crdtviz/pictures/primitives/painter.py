@@ -54,7 +54,7 @@ RECTS = {
     "departed": Look("white", GREY, 1, DASHES),
     "fault": Look(WRONG),
     "ground": Look("white"),
-    "wrong": Look("", WRONG, 2),
+    "wrong": Look("", WRONG, 1.5),
     "lacking": Look("", WRONG, 1.5, DASHES),
     "chip": Look(INK),
     "chip absent": Look("", GREY, 1, DASHES),

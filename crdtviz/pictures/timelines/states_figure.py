@@ -165,12 +165,12 @@ def _box_parts(box: Box) -> Iterator[list[Shape]]:
         shapes += moved(badge("!"), frame.right + 2, 0)
     yield shapes
     room = max(frame.width, NOTE_WIDTH)
-    yield evidence_lines(box.evidence, room, "quiet")
+    yield evidence_lines(evidence, room, "quiet")
     if box.missing.rows:
         yield paragraph("missing:", room, "wrong")
-        content = Content(box.missing.rows, whole=True)
+        content = Content(box.missing.rows, whole=True, has_outlines=True)
         outlines = content.outlines(box.missing.outlined, "lacking")
-        yield moved([*content.shapes, *outlines], PAD, 0)
+        yield [*content.shapes, *outlines]
     if box.correction:
         yield paragraph(f"✗ shows {box.shows}", room, "bold wrong")
         yield paragraph(box.correction, room, "wrong")
@@ -185,7 +185,7 @@ def _framed(shapes: Sequence[Shape], width: float, height: float) -> list[Shape]
 
 
 def _notation_box(stored: Data) -> list[Shape]:
-    content = Content(stored.rows, whole=True)
+    content = Content(stored.rows, whole=True, has_outlines=bool(stored.outlined))
     outlines = content.outlines(stored.outlined, "wrong")
     return _framed([*content.shapes, *outlines], content.width, content.height)
 
