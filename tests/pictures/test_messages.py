@@ -1,6 +1,7 @@
 """Pictures of messages that arrive late, twice or never."""
 
 import pytest
+from matplotlib.path import Path
 
 from crdtviz import FAMILIES, Player, Trace, merge_graph
 from crdtviz.pictures.figures import timeline
@@ -11,6 +12,7 @@ from crdtviz.pictures.player.transfers import transfer
 from crdtviz.pictures.primitives.shapes import Arrow
 from crdtviz.pictures.timelines.content import Timeline
 from tests import says
+from tests.pictures.graphs.reading import area
 from tests.pictures.painted import shapes_in
 from tests.runs.random_histories import NAMES, random_history
 
@@ -36,9 +38,18 @@ def test_a_figure_slants_only_what_left_earlier_and_names_what_is_lost():
     ax = timeline(Trace("causal_context", "fixed", "add a x; add a y; delta a b 2; merge a b; deliver b a 0", NAMES))
     x = {text.text: text.x for text in shapes_in(ax)}
     arrows = [arrow.points for arrow in shapes_in(ax, Arrow) if arrow.style == "message"]
-    ends = [point[0] for points in arrows for point in (points[0], points[-1])]
-    assert ends == pytest.approx([x[step] for step in "234405"], abs=3)
+    delta, merge, late_state = [(points[0][0], points[-1][0]) for points in arrows]
+    assert x["2"] < delta[0] < x["3"] and x["0"] < late_state[0] < x["1"]
+    assert [delta[1], *merge, late_state[1]] == pytest.approx([x[step] for step in "3445"], abs=3)
     assert x["1"] < x["× lost"] < x["2"]
+
+
+def test_a_figure_shows_where_one_message_overtakes_another():
+    ax = timeline(Trace("causal_context", "broken", "ana adds pills; ana adds food; delta ana ben 2; delta ana ben 1"))
+    first, second = [Path(arrow.points) for arrow in shapes_in(ax, Arrow) if arrow.style == "message"]
+    assert first.intersects_path(second, filled=False)
+    for line in first, second:
+        assert not any(line.intersects_bbox(area(text), filled=False) for text in shapes_in(ax))
 
 
 def test_a_wire_carries_the_old_state():

@@ -1,4 +1,8 @@
-"""Lay out a timeline without states. A player draws its own, with the files in templates/."""
+"""Lay out a timeline without states. A player draws its own, with the files in templates/.
+
+No arrow crosses a text. It passes other lanes only between two columns, and a late message moves on in time only in a
+free band next to the lane of its receiver. That is where one message can be seen to overtake another.
+"""
 
 from collections.abc import Iterator, Sequence
 from itertools import accumulate, chain
@@ -15,10 +19,14 @@ from .content import Timeline, alt_text, neighbours
 GAP = 7  # between items
 SIGN = 9  # how far the signs on a lane reach above and below it
 LOSS = 20  # the room for a lost message, above or below its lane
+EXIT = 9  # after a column, for each late message that leaves there
+SLANT = 26  # the height of the band in which late messages travel, next to the lane that receives them
+APPROACH = 11  # between that band and the signs on the lane, for the heads of the arrows
 VIEW_WIDTH = 95  # for the text in a box, unless a word is longer
 LOST = "× lost"
 
-Step = dict[str, Any]  # a column of a Timeline, with its "heading" and its "signs"
+Step = dict[str, Any]  # a column of a Timeline, with the further keys that `_steps` adds
+Bands = dict[tuple[str, str], int]  # heights, by replica and by the side of its lane: "up" or "down"
 
 
 class Box(NamedTuple):
@@ -52,13 +60,14 @@ class PlainSheet(Sheet):
         self._steps = list(_steps(timeline))
         boxes = list(_boxes(traces))
         self._x = _column_starts(timeline, self._steps, boxes)
-        self._y = _lanes_and_rows(timeline, self._steps, boxes)
+        self._bands = _bands(self._steps)
+        self._y = _lanes_and_rows(timeline, self._steps, boxes, self._bands)
 
         self.shapes = [self._frame(box) for box in boxes]
         self.shapes += self._lanes(timeline)
         for k, step in enumerate(self._steps):
             self.shapes += self._message(k, step)
-        for box in boxes:  # texts and signs come after all arrows, so that these pass behind them
+        for box in boxes:
             self.shapes += self._lines(box)
         for k, step in enumerate(self._steps):
             self.shapes += self._column(k, step)
@@ -82,17 +91,11 @@ class PlainSheet(Sheet):
         return Rect(left, top, width, height, style, radius=0)
 
     def _lines(self, box: Box) -> Iterator[Shape]:
-        """Yield the text of a box. Where a late message may pass, each line has a background."""
+        """Yield the text of a box."""
         frame = self._frame(box)
-        departures = [step["sent"] for step in self._steps[box.start + 1 :]]
-        may_be_crossed = any(sent is not None and sent <= box.start for sent in departures)
-        ground = frame.style.removesuffix(" framed")
         y = frame.y + (frame.height - len(box.lines) * LEADING) / 2
         for line in box.lines:
-            text = Text(frame.x + 5, y, line, "bold wrong" if box.wrong else "")
-            if may_be_crossed:
-                yield Rect(text.x - 1, y, text.width + 2, LEADING, ground, radius=0)
-            yield text
+            yield Text(frame.x + 5, y, line, "bold wrong" if box.wrong else "")
             y += LEADING
 
     def _lanes(self, timeline: Timeline) -> Iterator[Shape]:
@@ -115,31 +118,40 @@ class PlainSheet(Sheet):
         return self._x[k] + 3, y
 
     def _message(self, k: int, step: Step) -> Iterator[Shape]:
-        """Yield the arrow of a step. That of a late one leads from the edge of one label to that of another."""
+        """Yield the arrow of a step, and the dot at which it leaves its lane."""
         if not step["source"]:
             return
-        is_late = step["sent"] is not None
-        x, y = self._point(step["sent"] if is_late else k, step["source"])
-        end_x, end_y = self._point(k, step["at"])
-        edge = SIGN + 2 if end_y > y else -SIGN - 2
-        end = end_x, end_y - edge
-        if is_late:
-            colour = step["source"]["colour"]
-            yield Rect(x - 3, y - 3, 6, 6, "token", colour)
-            yield Arrow(((x, y), (x, y + edge), end), "message", colour)
-        else:
+        x, y = self._point(k, step["source"])
+        end_x, lane = self._point(k, step["at"])
+        way = 1 if lane > y else -1
+        end_y = lane - way * (SIGN + 2)
+        if step["sent"] is None:
             yield Rect(x - 3, y - 3, 6, 6, "chip")
-            yield Arrow(((x, y), end), "message dotted" if step["tells"] else "message")
+            yield Arrow(((x, y), (end_x, end_y)), "message dotted" if step["tells"] else "message")
+            return
+        x = self._exit(step["sent"], k)
+        band_end = end_y - way * APPROACH
+        band_start = band_end - way * SLANT
+        colour = step["source"]["colour"]
+        yield Rect(x - 3, y - 3, 6, 6, "token", colour)
+        yield Arrow(((x, y), (x, band_start), (end_x, band_end), (end_x, end_y)), "message", colour)
+
+    def _exit(self, sent: int, received: int) -> float:
+        """Return the x at which a late message leaves: after all texts of the column in which it is sent."""
+        departures: list[int] = self._steps[sent]["departures"]
+        from_end = len(departures) - departures.index(received)
+        return self._x[sent + 1] - GAP - from_end * EXIT + 3
 
     def _column(self, k: int, step: Step) -> Iterator[Shape]:
         """Yield the heading of a step, its lost messages and its signs."""
         yield Text(self._x[k], GAP, step["heading"], "bold quiet")
-        for way in step["lost"]:
+        for side in step["lost"]:
             x, y = self._point(k, step["at"])
-            tip = y + SIGN + LOSS - 4 if way == "down" else y - SIGN - LOSS + 4
+            way = 1 if side == "down" else -1
+            band = self._bands.get((step["at"]["name"], side), 0)
+            tip = y + way * (SIGN + band + LOSS - 4)
             text = Text(x + 2 * GAP, tip - LEADING / 2, LOST)
-            yield Arrow(((x, y), (text.x - 2, tip)), "message dotted")
-            yield Rect(text.x, text.y, text.width, LEADING, "ground")
+            yield Arrow(((x, y + way * SIGN), (text.x - 2, tip)), "message dotted")
             yield text
         for name, signs in step["signs"].items():
             y, *_ = self._y[name]
@@ -188,9 +200,16 @@ def _label(timeline: Timeline, k: int) -> str:
 
 
 def _steps(timeline: Timeline) -> Iterator[Step]:
-    """Yield each column with its "heading", which has its number and any time, and its "signs" by replica."""
-    for k in range(len(timeline.schedule) + 1):
-        step: Step = timeline.column(k) | {"heading": str(k), "signs": {}}
+    """Yield each column with these further keys.
+
+    heading: its number, and any time.
+    signs: the shapes on each lane, by replica.
+    departures: the steps in which the late messages arrive that leave after it.
+    """
+    columns = [timeline.column(k) for k in range(len(timeline.schedule) + 1)]
+    for k, column in enumerate(columns):
+        departures = [later for later, other in enumerate(columns) if other["sent"] == k]
+        step: Step = column | {"heading": str(k), "signs": {}, "departures": departures}
         label = ""
         if k:
             label = _label(timeline, k)
@@ -255,16 +274,29 @@ def _column_starts(
     for box in boxes:
         widest = max((text_width(line, box.wrong) for line in box.lines), default=0)
         room[box.start] = max(room[box.start], widest + GAP)
+    for k, step in enumerate(steps):
+        room[k] += EXIT * len(step["departures"])
     names = map(printable, [*timeline.lanes, *timeline.names])
     longest = max(text_width(name, True) for name in names)
     left = MARGIN + longest + 2 * GAP
     return list(accumulate((width + 2 * GAP for width in room), initial=left))
 
 
+def _bands(steps: list[Step]) -> Bands:
+    """Return the room for late messages on those sides of the lanes from which any arrive."""
+    bands = {}
+    for step in steps:
+        if step["sent"] is not None:
+            side = "up" if step["source"]["row"] < step["at"]["row"] else "down"
+            bands[step["at"]["name"], side] = SLANT + APPROACH
+    return bands
+
+
 def _lanes_and_rows(
     timeline: Timeline,
     steps: list[Step],
     boxes: list[Box],
+    bands: Bands,
 ) -> dict[str, list[float]]:
     """Return for each replica the y of its lane, of the row of each version, and of the end of the last row."""
     heights = {name: [0.0] * len(timeline.names) for name in timeline.lanes}
@@ -279,7 +311,8 @@ def _lanes_and_rows(
         lost = {way for step in steps if step["at"] is lane for way in step["lost"]}
         if "up" in lost:
             y += LOSS
-        top = y + 2 * GAP
+        y += bands.get((name, "up"), 0)
+        top = y + 2 * GAP + bands.get((name, "down"), 0)
         if "down" in lost:
             top += LOSS
         lanes[name] = [y, *accumulate(heights[name], initial=top)]

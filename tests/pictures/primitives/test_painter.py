@@ -128,18 +128,6 @@ def test_what_a_user_adds_is_in_front(figure):
     assert (pixels_of(ax, text) == (255, 0, 0)).all()
 
 
-@pytest.mark.everyday
-def test_no_arrow_of_a_timeline_changes_the_pixels_of_a_text():
-    steps = "add b milk; add b eggs; add a tea; delta b a 2; add c jam; delta b c 2; a -> b; c -> a; deliver a c 3"
-    ax = timeline(Trace("causal_context", "broken", steps, ["a", "b", "c"]), versions=["broken", "fixed"])
-    picture = picture_in(ax)
-    insides = [Rect(text.x + 1, text.y + 2, text.width - 2, text.height - 4, "") for text in shapes_in(ax)]
-    with_arrows = [pixels_of(ax, inside) for inside in insides]
-    picture.shapes = [shape for shape in picture.shapes if not isinstance(shape, Arrow)]
-    for inside, pixels in zip(insides, with_arrows):
-        assert np.array_equal(pixels_of(ax, inside), pixels)
-
-
 def test_a_pdf_has_each_line_as_text(tmp_path):
     ax = timeline(MILK)
     save(ax, tmp_path / "milk.pdf")
