@@ -65,6 +65,18 @@ class Card(NamedTuple):
     remark: str
     boxes: dict[Box, list[str]]  # each with the names of its versions, or with none if all versions share it
 
+    @property
+    def shared_evidence(self) -> list[str]:
+        """The notes that all of several boxes have. They are said once, before the boxes."""
+        if len(self.boxes) < 2:
+            return []
+        first, *others = self.boxes
+        return [note for note in first.evidence if all(note in other.evidence for other in others)]
+
+    def own_evidence(self, box: Box) -> list[str]:
+        """Return the other notes of a box."""
+        return [note for note in box.evidence if note not in self.shared_evidence]
+
 
 class Message(NamedTuple):
     """A state, a delta or an acknowledgement that leaves after the step `sent`, and arrives in the step `received`."""
@@ -407,6 +419,7 @@ def _described(card: Card) -> Iterator[str]:
     """Yield sentences that say what is on a card."""
     if card.remark:
         yield f"{capitalized(card.remark)}."
+    yield from map(_note_as_sentence, card.shared_evidence)
     for box, names in card.boxes.items():
         version = f"{series(names)}: " if names else ""
         verdict = f", but {box.correction}" if box.correction else ""
@@ -414,5 +427,8 @@ def _described(card: Card) -> Iterator[str]:
         if box.stored_text:
             heading = "Fields that differ" if box.only_differences else "State"
             yield f"{heading}: {box.stored_text}."
-        for note in box.evidence:
-            yield note.replace("\n", " ") + "."
+        yield from map(_note_as_sentence, card.own_evidence(box))
+
+
+def _note_as_sentence(note: str) -> str:
+    return note.replace("\n", " ") + "."

@@ -25,6 +25,7 @@ MOST_WRAPPINGS = 24  # how many are tried to fit an Axes; a long story has hundr
 NARROWEST = 480  # for the text below the bands
 BESIDE_WIDTH = 340  # for that text, if it is beside them
 NOTE_WIDTH = 120  # for the text on a card, unless its box is wider
+TALLEST_STACK = 150  # the boxes of a card are side by side if they would be taller together
 VALUE_WIDTH = 240  # for the value of a field
 PAD = 5  # around the content of a box
 GAP = 22  # before a column, where its message arrives
@@ -147,17 +148,38 @@ def _stacked(parts: Iterable[Sequence[Shape]], space: float) -> list[Shape]:
 def _card_shapes(card: Card, colour: str) -> list[Shape]:
     title = Text(PAD, 1, card.title, "bold light", anchor=0.5)
     token = Rect(0, 0, title.width + 2 * PAD, TITLE_HEIGHT, "token", colour, radius=8)
-    parts: list[list[Shape]] = [[token, title]]
-    for box, names in card.boxes.items():
-        label = paragraph(", ".join(names), NOTE_WIDTH, "bold quiet")
-        if box.only_differences:
-            label = paragraph(f"{', '.join(names)} (fields that differ)", VALUE_WIDTH, "bold quiet")
-        parts.append(_stacked([label, *_box_parts(box)], 2))
-    parts.append(paragraph(card.remark, NOTE_WIDTH, "quiet"))
-    return _stacked(parts, 4)
+    boxes = _arranged([_labelled_box(card, box) for box in card.boxes])
+    room = max(extent(boxes).right, NOTE_WIDTH) if boxes else NOTE_WIDTH
+    evidence = evidence_lines(card.shared_evidence, room, "quiet")
+    remark = paragraph(card.remark, NOTE_WIDTH, "quiet")
+    return _stacked([[token, title], evidence, boxes, remark], 4)
 
 
-def _box_parts(box: Box) -> Iterator[list[Shape]]:
+def _arranged(boxes: Sequence[list[Shape]]) -> list[Shape]:
+    """Return the boxes of a card one below the other or, if that would leave much of the band empty, side by side."""
+    areas = [extent(box) for box in boxes]
+    is_tall = sum(area.height for area in areas) > TALLEST_STACK
+    is_narrow = sum(area.right + 2 * PAD for area in areas) < BAND_WIDTH / 2
+    if not (is_tall and is_narrow):
+        return _stacked(boxes, 4)
+    shapes: list[Shape] = []
+    x = 0.0
+    for box, area in zip(boxes, areas):
+        shapes += moved(box, x, 0)
+        x += area.right + 2 * PAD
+    return shapes
+
+
+def _labelled_box(card: Card, box: Box) -> list[Shape]:
+    """Return a box below the names of its versions, with its notes."""
+    names = ", ".join(card.boxes[box])
+    label = paragraph(names, NOTE_WIDTH, "bold quiet")
+    if box.only_differences:
+        label = paragraph(f"{names} (fields that differ)", VALUE_WIDTH, "bold quiet")
+    return _stacked([label, *_box_parts(box, card.own_evidence(box))], 2)
+
+
+def _box_parts(box: Box, evidence: Sequence[str]) -> Iterator[list[Shape]]:
     """Yield a box, and then the notes below it."""
     shapes = _notation_box(box.stored) if box.fields is None else _fields_box(box.fields)
     frame = extent(shapes[:1])

@@ -120,3 +120,26 @@ def test_a_timeline_stays_true_in_a_room_of_any_shape(family, aspect):
     usual = TimelineSheet([trace])
     needed = max(picture.sheet.width, picture.sheet.height * aspect)
     assert needed <= max(usual.width, usual.height * aspect)
+
+
+class PurgesForMajority(FAMILIES["tombstone_gc"].fixed):
+    def stable(self, tombstones, acks):
+        return tombstones if 2 * len(acks) > len(self.members) else set()
+
+
+@pytest.mark.parametrize("versions", [[PurgesForMajority, "fixed"], VERSIONS])
+def test_what_a_purge_needed_in_all_versions_is_said_once(versions):
+    schedule = "add a x; a -> b; a -> c; rem a x; a -> b; ack b a; purge a; c -> a"
+    traces = [Trace("tombstone_gc", version, schedule) for version in versions]
+    picture = Picture(traces)
+    nothing_is_crossed_or_overlapped(picture)
+    assert len(set(map(tuple, picture.card("a", 7).boxes.values()))) == 2
+    for said in " ".join(text.text for text in picture.texts), picture.sheet.alt:
+        assert said.count("Needed") == said.count("Reported") == 1
+
+
+def test_what_only_one_version_waits_for_stays_with_its_box():
+    schedule = "add a x; a -> b; ack b a; rem a x; depart b; purge a"
+    picture = Picture([Trace("tombstone_gc", version, schedule) for version in ("attempt", "fixed")])
+    said = [text.text for text in picture.texts]
+    assert said.index("Needed:") < said.index("attempt") < said.index("Waits for:") < said.index("fixed")
