@@ -48,3 +48,9 @@ WAIT_UNTIL_AT_REST = """async element => {
     if (element.getBoundingClientRect().top != before) frames = 0;
   }
 }"""
+# Whether there are stored figures, and each has most of its usual width and can be scrolled to its right edge.
+FIGURES_CAN_BE_READ = """(figures => figures.length > 0 && figures.every(figure => {
+  figure.scrollIntoView({inline: 'end'});
+  const {width, right} = figure.getBoundingClientRect();
+  return width > 0.75 * figure.getAttribute('width') && right <= innerWidth + 1 && scrollX === 0;
+}))([...document.querySelectorAll('img[width]')])"""

@@ -8,6 +8,7 @@ from pathlib import Path
 import pytest
 
 from tests.browser.lab import play
+from tests.browser.measures import FIGURES_CAN_BE_READ
 from tests.cases import everyday, slow
 from tests.notebooks.execute import EVERY, NOTEBOOKS
 from tests.tools import run_tool
@@ -99,3 +100,11 @@ def test_plain_nbconvert_steps_too(chromium, tmp_path):
         assert len(players) >= 3
         play(players[0])  # the handouts' test steps through all of them
         play(players[-1])
+
+
+@pytest.mark.everyday
+def test_on_a_phone_a_figure_scrolls_instead_of_shrinking(chromium, site):
+    with chromium.new_context(viewport={"width": 390, "height": 768}) as profile:
+        page = profile.new_page()
+        page.goto((site / f"{LESSONS[1]}.html").as_uri())
+        assert page.evaluate(FIGURES_CAN_BE_READ)

@@ -16,7 +16,7 @@ from playwright.sync_api import expect
 from crdtviz import Trace, timeline
 from tests import says
 from tests.browser.lab import go_to
-from tests.browser.measures import IS_AT_TOP
+from tests.browser.measures import FIGURES_CAN_BE_READ, IS_AT_TOP
 from tests.browser.servers import Quiet, python_server
 from tests.browser.site import EXERCISE, READY, RENDERED, build
 from tests.browser.visitors import Chromium, Visitor
@@ -415,6 +415,12 @@ def test_the_page_says_which_file_could_not_be_loaded(phone, site, file):
         Visitor(phone).see(file)
         text = phone.run("document.body.innerText")
     assert says(text, "could not be loaded … reload") and "is loading" not in text
+
+
+def test_on_a_phone_a_stored_figure_scrolls_instead_of_shrinking(phone, without_python):
+    phone.goto(f"{without_python}live/notebooks/index.html?path=01_lww_element_set.ipynb")
+    Visitor(phone).see("The figure shows step 6")
+    Visitor(phone).wait(FIGURES_CAN_BE_READ)
 
 
 def test_no_single_key_deletes_a_cell(phone, without_python):
