@@ -108,8 +108,8 @@ def draw_merge_graph(
 
     Equal states have the same place in every graph. A step has no arrow if it changes nothing, or if earlier arrows
     already lead from its old state to its new one. A step at fault always has an arrow, and so does the last step if
-    it changes a state. The number of a step is beside its arrow or, if another arrow would be as near, on it. Where
-    arrows are crowded, the words of a label are left out, except for what a purge needed and who reported.
+    it changes a state. Each arrow has the number of its step and, where they fit, its words. In a crowded graph, a
+    number can be on its arrow. The captions list all steps or, with `step`, those that have an arrow.
     The box in which a faulty step should have ended has a green outline, which is dashed if no replica has been there.
     A step "goes sideways" if neither the old nor the new state includes the other, and brings "nothing new" if each
     includes the other.

@@ -112,10 +112,11 @@ def _faults(graph: StateGraph, diagnosis: Diagnosis) -> str:
 
 def captions(graph: StateGraph, faults: bool = True) -> list[Caption]:
     """Return the caption after 0, 1, … steps. Without `faults`, no step is blamed."""
-    return [_caption(graph, k, faults) for k in range(len(graph.places))]
+    return [caption_after(graph, k, faults) for k in range(len(graph.places))]
 
 
-def _caption(graph: StateGraph, k: int, faults: bool) -> Caption:
+def caption_after(graph: StateGraph, k: int, faults: bool) -> Caption:
+    """Return one of the `captions`."""
     diagnosis = diagnose(graph.trace, k, faults)
     status = diagnosis.status
     if status == "good":
@@ -160,7 +161,7 @@ def step_caption(graph: StateGraph, k: int) -> Caption:
     The figure stands for the whole run, so the caption also says what goes wrong later.
     """
     trace = graph.trace
-    caption = _caption(graph, k, True)._replace(result=_next_symptom(trace, k))
+    caption = caption_after(graph, k, True)._replace(result=_next_symptom(trace, k))
     if caption.step == k:
         return caption
     said, status = course(graph, k), caption.status

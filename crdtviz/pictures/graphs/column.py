@@ -7,7 +7,7 @@ from ...runs.diagnosis import blamed_steps
 from ...types.notation import ZONES, Position, Rows, detail, differing
 from ..primitives.shapes import shortened
 from .boxes import FrozenRows, plain_rows, shown_rows, stored_rows
-from .captions import Caption, captions, step_caption
+from .captions import Caption, caption_after, captions, step_caption
 from .focus import Focus
 from .grid import Grid, Node, alike, comparable
 from .model import Move, StateGraph
@@ -50,7 +50,8 @@ class Column:
 
     fixed: the graph of the fixed version.
     explain: whether to mark the step at fault, and to show what is stored.
-    focus: the only step to show. After all other steps, the graph is empty.
+    is_figure: whether to show only the picture after the last step. After all other steps, the graph is empty.
+    focus: for a figure, the step to show instead, with only the states that it involves.
     """
 
     def __init__(
@@ -59,13 +60,18 @@ class Column:
         fixed: StateGraph,
         explain: bool,
         focus: Focus | None = None,
+        *,
+        is_figure: bool = False,
     ):
         self.graph, self.explain, self.focus = graph, explain, focus
-        if focus:
-            self.states = focus.states(graph)  # all that are ever drawn
-            self.captions = [Caption("good", "")] * focus.step + [step_caption(graph, focus.step)]
+        self.is_figure = is_figure
+        self.states = focus.states(graph) if focus else list(graph.numbers)  # all that are ever drawn
+        last = focus.step if focus else len(graph.trace)
+        self.steps = range(last if is_figure else 0, last + 1)  # after which it is drawn
+        if is_figure:
+            caption = step_caption(graph, last) if focus else caption_after(graph, last, explain)
+            self.captions = [Caption("good", "")] * last + [caption]
         else:
-            self.states = list(graph.numbers)
             self.captions = captions(graph, explain)
         self.blamed = blamed_steps(graph.trace) if explain and not focus else set()  # as on the timeline
         self.blamed_moves = [marked_move(graph, step) for step in sorted(self.blamed)]
@@ -81,7 +87,7 @@ class Column:
 
     def visible(self, k: int) -> list[int]:
         """Return the states that are drawn after k steps."""
-        if self.focus and k != self.focus.step:
+        if k not in self.steps:
             return []
         return [state for state in self.states if self.graph.states[state].step <= k]
 
@@ -126,6 +132,8 @@ class Column:
 
     def links(self, k: int, grid: Grid) -> list[Link]:
         """Return the arrows after k steps, from back to front."""
+        if k not in self.steps:
+            return []
         fault = self.fault(k)
         moves = [move for move in self.lasting if move.step < k]
         moves += self.graph.changes_in(k)

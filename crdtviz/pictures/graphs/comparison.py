@@ -16,6 +16,8 @@ from .model import StateGraph
 from .space import Bounds, Space, length
 
 MARGIN = 1  # for the width of lines
+_WIDEST = ROOM + 6  # of a graph with its labels
+_FOR_WORDS = 8  # how much longer the arrows of a figure are
 _MOST_LAYOUTS = 4  # nearly all graphs need only one
 _TracksByTrack = dict[Track, set[Track]]
 
@@ -26,7 +28,8 @@ class Comparison:
     Each drawing is inside the same rectangle, which has the corner (`x`, `y`), a `width` and a `height`.
 
     explain: whether to mark the step at fault, and to show what is stored.
-    step: the only step to draw, with the states that it involves. It is then the last step of each drawing.
+    is_figure: whether to draw only the last step. Each of its arrows then gets words, if there is room for them.
+    step: for a figure, the step to draw, with the states that it involves. It is then the last step of each drawing.
     """
 
     def __init__(
@@ -34,20 +37,21 @@ class Comparison:
         graphs: Sequence[StateGraph],
         explain: bool = True,
         *,
+        is_figure: bool = False,
         step: int | None = None,
     ):
         focus = focus_on(graphs, step) if step else None
         by_version = {graph.trace.version: graph for graph in graphs}
         first = graphs[0].trace
         fixed = by_version.get(first.family.fixed) or StateGraph(first.twin)
-        columns = [Column(graph, fixed, explain, focus) for graph in graphs]
+        columns = [Column(graph, fixed, explain, focus, is_figure=is_figure) for graph in graphs]
         drawn, missed = {}, {}
         for column in sorted(columns, key=lambda column: column.graph is not fixed):
             graph = column.graph
             drawn[graph] = column.states
             missed[graph] = [miss.right for miss in column.misses.values()]
         self.grid = Grid(drawn, missed)
-        self._spare = [0] * len(self.grid.rows)  # by place
+        self._spare = [_FOR_WORDS if is_figure else 0] * len(self.grid.rows)  # by place
         for _ in range(_MOST_LAYOUTS):
             positions = self._draw(columns)
             if not positions.bounds.too_short:
@@ -89,7 +93,7 @@ class Comparison:
         token_rooms = [layout.token_room(place) for place in range(len(boxes))]
         shapes: list[Shape] = [*layout.frames, *token_rooms]
         arrows = {track: Arrow(line, "") for track, line in lines.items()}
-        bounds = Bounds(extent([*shapes, *arrows.values()]), ROOM)
+        bounds = Bounds(extent([*shapes, *arrows.values()]), _WIDEST)
         numbers = self._number_spots(shapes, arrows, bounds)
         return Positions(layout.frames, token_rooms, lines, numbers, bounds)
 

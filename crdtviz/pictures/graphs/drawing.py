@@ -212,6 +212,12 @@ class Drawing:
             if link.style == "past":
                 yield from self.number_in(self.positions.numbers[link.track], link.move)
 
+    def numbered_steps(self, k: int) -> set[int]:
+        """Return the steps whose numbers can be in the picture after k steps. Parallel moves share an arrow."""
+        drawn = [link.move for link in self.links[k] if link.style != "dotted"]
+        earlier = [move for move in self.column.lasting if move.step < k and any(map(move.is_parallel_to, drawn))]
+        return {move.step for move in drawn + earlier}
+
     def reached(self, k: int) -> list[int]:
         """Return the places of the states that are drawn after k steps."""
         return [self.places[state] for state in self.column.visible(k)]

@@ -1,4 +1,7 @@
-"""Place words in a merge graph: at the current arrow, at the faulty one, and at the state that a replica missed."""
+"""Place words in a merge graph: at its arrows, and at the state that a replica missed.
+
+In a player, only the current arrow and the faulty one get words, because the timeline has those of the other steps.
+"""
 
 from collections.abc import Iterator, Sequence
 from itertools import chain, product
@@ -35,6 +38,22 @@ def add_labels(drawings: Sequence[Drawing]) -> None:
             if look not in labels:
                 labels[look] = list(current_labels(drawing, k))
             drawing.shapes[k] += labels[look]
+    for drawing in drawings:
+        if drawing.column.is_figure:
+            _add_earlier_words(drawing)
+
+
+def _add_earlier_words(drawing: Drawing) -> None:
+    """Replace the numbers of earlier steps in the last picture by labels with words, wherever these fit."""
+    k = drawing.steps[-1]
+    for link in drawing.links[k]:
+        if link.style != "past":
+            continue
+        number = drawing.number_in(drawing.positions.numbers[link.track], link.move)
+        drawing.shapes[k] = [shape for shape in drawing.shapes[k] if shape not in number]
+        words = _numbered_forms(drawing, link.move, action(drawing.graph.trace, link.move), evidence=[])
+        label = free_space(drawing, [k]).place_near(words, drawing.positions.lines[link.track])
+        drawing.shapes[k] += label or number
 
 
 def add_fault(drawing: Drawing, move: Move) -> None:
@@ -44,16 +63,17 @@ def add_fault(drawing: Drawing, move: Move) -> None:
     link = drawing.links[steps[0]][-1]
     line = drawing.positions.lines[link.track]
     says = remark(drawing.graph, move) or action(drawing.graph.trace, move)
+    evidence = evidence_of(drawing, move.step)
     number = marked_number(drawing.column.sign(move.step), move.step)
-    label = space.place_near(forms(drawing, move, says, "wrong", number), line)
+    label = space.place_near(forms(says, evidence, "wrong", number=number), line)
     spot = None if label else space.number_spot(extent(number), line)
     directions = directions_by_step(drawing, steps, space)
     if spot:
         ends = [line[0], line[-1]]
         anchors = beside(spot) + along(line) + ends  # the words need not be next to the number
-        words = space.place_near(forms(drawing, move, says, "wrong"), line, anchors, NEXT_TO_BOX)
+        words = space.place_near(forms(says, evidence, "wrong"), line, anchors, NEXT_TO_BOX)
         if not words and _must_stay(drawing, move):
-            numbered = forms(drawing, move, f"{move.step}:\xa0{says}", "wrong")
+            numbered = forms(f"{move.step}:\xa0{says}", evidence, "wrong")
             anchors += beside(drawing.frame(move.end))
             words = space.place(numbered, line, anchors)
         label = moved(number, spot.x, spot.y) + words
@@ -91,7 +111,9 @@ def directions_by_step(drawing: Drawing, steps: list[int], space: Space) -> Form
 def _add_to_shared_arrow(drawing: Drawing, move: Move) -> None:
     """Add the number of a blamed move to a parallel arrow, in the steps in which it has no arrow of its own."""
     steps_by_track: dict[Track, list[int]] = {}
-    for k in drawing.steps[move.step :]:
+    for k in drawing.column.steps:
+        if k < move.step:
+            continue
         solid = [link for link in drawing.links[k] if link.style in ("past", "now", "fault")]
         parallel = [link for link in solid if link.move.is_parallel_to(move)]
         if all(link.move != move for link in parallel):
@@ -123,7 +145,7 @@ def _box_label(drawing: Drawing, move: Move) -> Form:
     top = [(frame.x, frame.y), (frame.right, frame.y)]
     bottom = [(frame.right, frame.bottom), (frame.x, frame.bottom)]
     outline = top + bottom + top[:1]
-    words = _numbered_forms(drawing, move, NO_CHANGE)
+    words = _numbered_forms(drawing, move, NO_CHANGE, evidence_of(drawing, move.step))
     label = space.place_near(words, outline, beside(frame))
     if not label and _must_stay(drawing, move):
         return space.place(words, outline, beside(frame))
@@ -134,7 +156,7 @@ def arrow_label(drawing: Drawing, link: Link, space: Space) -> Form:
     """Return the label of a current arrow. Where it is crowded, that is its number: the step's heading has the rest."""
     move, line = link.move, drawing.positions.lines[link.track]
     says = NO_CHANGE if move.start == move.end else action(drawing.graph.trace, move)
-    words = _numbered_forms(drawing, move, says)
+    words = _numbered_forms(drawing, move, says, evidence_of(drawing, move.step))
     if label := space.place_near(words, line):
         return label
     label = _number(drawing, move, link.track, space)
@@ -155,11 +177,11 @@ def _must_stay(drawing: Drawing, move: Move) -> bool:
     return kind == "purge" and bool(evidence_of(drawing, move.step))
 
 
-def _numbered_forms(drawing: Drawing, move: Move, says: str) -> list[Form]:
-    """Return the ways to wrap the number of a move and its words."""
+def _numbered_forms(drawing: Drawing, move: Move, says: str, evidence: Sequence[str]) -> list[Form]:
+    """Return the ways to wrap the number of a move, its words and some evidence."""
     if move.step in drawing.column.blamed:
-        return forms(drawing, move, says, "wrong", drawing.number(move))
-    return forms(drawing, move, f"{move.step}:\xa0{says}", "own")
+        return forms(says, evidence, "wrong", number=drawing.number(move))
+    return forms(f"{move.step}:\xa0{says}", evidence, "own", drawing.colours[move.replica])
 
 
 def _covered_moves(drawing: Drawing, k: int) -> dict[Link, Move]:
@@ -188,15 +210,14 @@ def evidence_of(drawing: Drawing, k: int) -> list[str]:
 
 
 def forms(
-    drawing: Drawing,
-    move: Move,
     says: str,
+    evidence: Sequence[str],
     ink: str,
+    colour: str = "",
+    *,
     number: Form | None = None,
 ) -> list[Form]:
     """Return the ways to wrap the words of a move. They follow its `number` if given, and its evidence is below."""
-    colour = drawing.colours[move.replica] if ink == "own" else ""
-    evidence = evidence_of(drawing, move.step)
     found: list[Form] = []
     for evidence_width, width in product(EVIDENCE_WIDTHS, WIDTHS):
         form: Form = []

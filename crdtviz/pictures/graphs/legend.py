@@ -43,17 +43,17 @@ def legend(drawings: Sequence[Drawing], steps: Sequence[int]) -> list[Symbol]:
     return [*_boxes_and_arrows(drawings, steps), *_marks(drawings, steps), *_notation(drawings)]
 
 
-def legend_shapes(symbols: Sequence[Symbol], room: float) -> list[Shape]:
+def legend_shapes(symbols: Sequence[Symbol], room: float, ink: str = "quiet") -> list[Shape]:
     """Return symbols with their meanings, as many in a line as fit. They begin at (0, 0)."""
     shapes: list[Shape] = []
     x, y = 0.0, 0.0
     for symbol in symbols:
-        indent = symbol.width + 5
+        indent = symbol.width + 5 if symbol.shapes else 0
         width = indent + text_width(symbol.meaning)
         if x and x + width > room:
             x, y = 0, extent(shapes).bottom + 4
         shapes += moved(symbol.shapes, x, y)
-        meaning = paragraph(symbol.meaning, room - indent, "quiet")
+        meaning = paragraph(symbol.meaning, room - indent, ink)
         shapes += moved(meaning, x + indent, y)
         x += width + SPACING
     return shapes

@@ -3,14 +3,15 @@
 from collections.abc import Sequence
 
 from ...base.words import amount
-from ...schedules.writing import plot, sentence
-from ..primitives.shapes import LEADING, PARAGRAPH_LEADING, Rect, Text, extent, moved, paragraph
+from ...schedules.writing import plot
+from ..primitives.shapes import LEADING, PARAGRAPH_LEADING, Rect, Shape, Text, extent, moved, paragraph
 from ..primitives.sheet import MARGIN, Sheet
 from ..primitives.widths import text_width
+from ..timelines.content import Timeline
 from .captions import limitation
 from .comparison import Comparison
 from .drawing import Drawing
-from .legend import legend, legend_shapes
+from .legend import Symbol, legend, legend_shapes
 from .model import StateGraph
 
 NARROWEST = 260  # wide enough for the longest piece of a word
@@ -22,7 +23,7 @@ class GraphSheet(Sheet):
     """A column for each graph.
 
     step: the only step to draw, below a title. By default, the graphs have all steps.
-    captions: whether to draw the captions and the legend.
+    captions: whether to draw the captions, the list of steps and the legend.
     """
 
     def __init__(
@@ -34,8 +35,9 @@ class GraphSheet(Sheet):
     ):
         schedule = graphs[0].trace.schedule
         self._has_captions = captions
+        self._timeline = Timeline([graph.trace for graph in graphs])
         self.shapes = []
-        self.comparison = Comparison(graphs, step=step)
+        self.comparison = Comparison(graphs, is_figure=True, step=step)
         self.said = [f"Merge graph of this schedule: {plot(schedule)}."]
         titles = [text_width(f"{graph.trace.name} ✗", True) for graph in graphs]
         width = max(self.comparison.width, NARROWEST, *titles)
@@ -44,7 +46,7 @@ class GraphSheet(Sheet):
         top = MARGIN
         if step:
             self.zoom = STEP_ZOOM
-            title = f"Step {step}: {sentence(schedule[step - 1])}"
+            title = f"Step {step}: {self._timeline.title(step)}"
             self.said.append(f"It shows only one step. {title}.")
             top = self.add_title(title, room)
         left, bottom = MARGIN, 0
@@ -52,7 +54,11 @@ class GraphSheet(Sheet):
             bottom = max(bottom, self.add_column(drawing, left, top, width))
             left += width + 2 * MARGIN
         if captions:
-            bottom = self._add_legend(bottom + MARGIN, room)
+            if steps := self._steps(step):
+                bottom = self._add_section(legend_shapes(steps, room, ink=""), bottom, room)
+            drawings = self.comparison.drawings
+            symbols = legend(drawings, drawings[0].steps[-1:])
+            bottom = self._add_section(legend_shapes(symbols, room), bottom, room)
         self.height = bottom + MARGIN
         self.alt = "\n".join(self.said)
 
@@ -83,13 +89,27 @@ class GraphSheet(Sheet):
         y = self.write(caption.result, left, floor + MARGIN, width, ink)
         return self.write(remarks, left, y, width)
 
-    def _add_legend(self, top: int, room: int) -> int:
-        """Add the symbols with their meanings, as many in a line as fit. Return the y below them."""
+    def _steps(self, step: int | None) -> list[Symbol]:
+        """Return the number and the sentence of each step or, if only one is drawn, of those that the graphs show."""
         drawings = self.comparison.drawings
-        symbols = legend(drawings, drawings[0].steps[-1:])
-        shapes = moved(legend_shapes(symbols, room), MARGIN, top)
-        self.shapes += shapes
-        return int(extent(shapes).bottom) + 1
+        numbers = {*range(1, len(self._timeline.schedule) + 1)}
+        if step:
+            numbers = {step} | {k for drawing in drawings for k in drawing.numbered_steps(step)}
+            if len(numbers) == 1:  # the title has it
+                return []
+        entries = []
+        for k in sorted(numbers):
+            _, at = self._timeline.speaker.parties(k)
+            number = Text(0, 0, f"{k}.", "bold own", drawings[0].colours[at])
+            entries.append(Symbol([number], self._timeline.title(k)))
+        return entries
+
+    def _add_section(self, shapes: Sequence[Shape], top: int, room: int) -> int:
+        """Add a line across the figure, and some shapes below it. Return the y below them."""
+        self.shapes.append(Rect(MARGIN, top + 4, room, 1, "divider", radius=0))
+        placed = moved(shapes, MARGIN, top + MARGIN + 2)
+        self.shapes += placed
+        return int(extent(placed).bottom) + 3
 
     def write(self, text: str, x: int, y: int, width: int, style: str = "") -> int:
         """Add a paragraph, and return the y below it."""

@@ -8,14 +8,13 @@ import numpy as np
 import pytest
 from matplotlib.path import Path
 
-from crdtviz import FAMILIES, Player, draw_merge_graph
+from crdtviz import FAMILIES, Player
 from crdtviz.pictures.primitives.shapes import Arrow, Rect, Text, extent
 from tests.cases import slow_except
 from tests.notebooks.lessons import LESSONS, WITH_VERSIONS
 from tests.notebooks.pictures import player_of
-from tests.pictures.graphs.examples import CROWDED, OWN_CLASSES, PlainSet, compared, random_drawings
+from tests.pictures.graphs.examples import CROWDED, OWN_CLASSES, compared, random_drawings
 from tests.pictures.graphs.reading import area, styled, texts
-from tests.pictures.painted import picture_in, pixels_of, shapes_in
 
 NUMBER = re.compile(r"(?:[!✗]\xa0)?(\d+)(:|$)")
 NEXT_TO = 30  # pixels within which a number with words could seem to mean another arrow
@@ -170,13 +169,3 @@ def test_the_comparison_of_a_lesson_has_the_words_that_explain_its_faults(number
     (drawing,) = [drawing for drawing in drawings if drawing.graph.trace.name == version]
     for k in drawing.steps[drawing.captions[-1].step :]:
         assert words in texts(drawing, k)
-
-
-def test_matplotlib_hides_the_line_behind_a_number_on_it():
-    ax = draw_merge_graph(Player("lww_element_set", "add a x 1; add b y 2; add c z 3", versions=[PlainSet]))
-    (line,) = [arrow for arrow in shapes_in(ax, Arrow) if len({round(x) for x, _ in arrow.points}) == 1]
-    (number,) = [text for text in shapes_in(ax) if text.text == "2"]
-    middle = Rect(line.points[0][0] - 1, number.y + 5, 2, 4, "")
-    assert area(number).contains(middle.x, middle.y) and extent([line]).y < middle.y < extent([line]).bottom
-    picture_in(ax).shapes.remove(number)
-    assert pixels_of(ax, middle).min() == 255

@@ -215,7 +215,8 @@ def test_a_page_and_a_figure_have_the_same_words(as_svg):
     printed, without = words_in(ax), as_svg(draw_merge_graph, MILK)
     assert written(without["text/html"]) == printed and without["text/plain"] == ax.get_label()
     page = Player("lww_element_set", STORY, ["ana", "ben"], ["broken", "fixed"], graph=True).html()
-    assert set() < set(written(page.split('name="step"')[-1])) < set(printed)
+    in_player = " ".join(written(page.split('name="step"')[-1]))
+    assert set() < set(re.findall(r"\w+", in_player)) < set(re.findall(r"\w+", " ".join(printed)))
 
 
 def test_the_fault_and_the_wrong_replica_have_a_sign_and_not_only_a_colour():

@@ -105,6 +105,12 @@ def test_a_thin_line_leaves_ink_wherever_it_is(style, dpi):
         assert pixels_in(pixels, ax, around).min() < 240
 
 
+def test_the_ground_of_a_number_hides_the_line_behind_it():
+    arrow, ground = Arrow(((30, 50), (30, 5)), "past"), Rect(24, 24, 12, 12, "ground")
+    inside = Rect(26, 26, 8, 8, "")
+    assert ink(drawn(arrow), inside) > ink(drawn(arrow, ground), inside) == 0
+
+
 def test_lines_and_texts_grow_with_their_figure():
     shapes = Text(20, 20, "milk and eggs", "bold"), Arrow(((20, 50), (300, 50)), "now")
     ax = drawn(*shapes, ax=Figure((10, 2)).subplots())
