@@ -15,6 +15,7 @@ from .graphs.focus import figure_graphs
 from .graphs.sheet import GraphSheet
 from .player.figure import SvgFigure
 from .primitives.sheet import Sheet
+from .timelines.content import Timeline
 from .timelines.plain_figure import PlainSheet
 from .timelines.states_figure import TimelineSheet
 
@@ -125,7 +126,7 @@ def draw_merge_graph(
     if message := why_not_drawn(graphs):
         letters = states(traces[0]) if len(graphs) == 1 and graphs[0].exact else []
         return _draw(PlainSheet(traces, letters, note=message, captions=captions), ax)
-    return _draw(GraphSheet(graphs, step=step, captions=captions), ax)
+    return _draw(GraphSheet(graphs, Timeline(traces).titles(), step=step, captions=captions), ax)
 
 
 def _draw(sheet: Sheet, ax: Axes | None) -> Axes:

@@ -3,14 +3,13 @@
 import pytest
 
 from crdtviz import Player, Trace
-from crdtviz.pictures.graphs.focus import figure_graphs
-from crdtviz.pictures.graphs.sheet import GraphSheet
 from crdtviz.pictures.player.transfers import transfer
 from crdtviz.pictures.primitives.shapes import Text
 from crdtviz.pictures.timelines.states_content import StateTimeline
 from crdtviz.runs.verdicts import verdict
 from tests import says
 from tests.notebooks.designs import OnePair
+from tests.pictures.graphs.examples import graph_sheet
 from tests.runs.random_schedules import at_random
 from tests.runs.subclasses import EIGHT, KeepsFirst
 
@@ -34,7 +33,7 @@ def test_a_figure_says_when_a_screen_was_wrong(family, version, steps, when):
     trace = Trace(family, version, steps)
     assert not trace.wrong(-1)
     for step in None, len(trace):
-        text = drawn_text(GraphSheet(figure_graphs([trace], step), step=step))
+        text = drawn_text(graph_sheet([trace], step=step))
         assert says(text, when) and "✓" not in text
     assert says(StateTimeline([trace]).alt_text(), when)
 
@@ -48,7 +47,7 @@ def test_a_player_says_when_a_screen_was_wrong(family, version, steps, when, exp
 
 
 def test_the_legend_has_no_step_at_fault_if_none_is_known():
-    sheet = GraphSheet(figure_graphs([Trace("lww_element_set", OnePair, TIE)], None))
+    sheet = graph_sheet([Trace("lww_element_set", OnePair, TIE)])
     assert "fault" not in drawn_text(sheet)
 
 

@@ -10,14 +10,13 @@ from matplotlib.figure import Figure
 from matplotlib.path import Path
 
 from crdtviz import FAMILIES, Trace, draw_merge_graph, timeline
-from crdtviz.pictures.graphs.model import StateGraph
-from crdtviz.pictures.graphs.sheet import GraphSheet
 from crdtviz.pictures.primitives.shapes import Arrow, Rect, Text, extent
 from crdtviz.pictures.timelines.plain_figure import PlainSheet
 from crdtviz.pictures.timelines.states_figure import TimelineSheet
 from crdtviz.schedules.writing import sentence
 from tests.cases import slow_except
 from tests.pictures.examples import MILK, NAMES, renamed
+from tests.pictures.graphs.examples import graph_sheet
 from tests.pictures.graphs.reading import area, styled
 from tests.pictures.painted import all_pixels, font_sizes, picture_in, pixels_in, words_in
 from tests.runs.random_histories import NAMES as REPLICAS
@@ -69,11 +68,10 @@ def steps_with_words(sheet, trace):
 def test_a_merge_graph_lists_all_steps_and_that_of_one_step_all_that_have_a_number(family):
     for seed in SEEDS:
         traces = story(family, seed)
-        graphs = [StateGraph(trace) for trace in traces]
         steps = range(1, len(traces[0]) + 1)
-        assert steps_with_words(GraphSheet(graphs), traces[0]) == set(steps), seed
+        assert steps_with_words(graph_sheet(traces), traces[0]) == set(steps), seed
         for k in steps:
-            sheet = GraphSheet(graphs, step=k)
+            sheet = graph_sheet(traces, step=k)
             with_arrow = {link.move.step for drawing in sheet.comparison.drawings for link in drawing.links[k]}
             listed = steps_with_words(sheet, traces[0])
             assert numbers_on_arrows(sheet) | {k} <= listed, (seed, k)
@@ -124,7 +122,7 @@ def test_an_outline_touches_no_neighbour(family):
     outlines = 0
     for seed in range(3 * len(SEEDS)):
         traces = story(family, seed)
-        graph = GraphSheet([StateGraph(trace) for trace in traces], captions=False)
+        graph = graph_sheet(traces, captions=False)
         outlines += check_outlines(graph.shapes) + check_outlines(TimelineSheet(traces, captions=False).shapes)
     assert outlines
 

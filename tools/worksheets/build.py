@@ -133,7 +133,7 @@ def scene(piece: Piece) -> Part:
     """Return a run of several versions: its steps, and what each version shows at the end."""
     player = run(piece.code)
     ends = [steps(player, trace, 0)[-1]["screens"] for trace in player.traces]
-    events = [player.timeline.title(k) for k in range(1, len(player.schedule) + 1)]
+    events = player.timeline.titles()
     names = player.traces[0].replicas
     return {
         "kind": "scene",

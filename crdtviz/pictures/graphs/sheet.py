@@ -7,7 +7,6 @@ from ...schedules.writing import plot
 from ..primitives.shapes import LEADING, PARAGRAPH_LEADING, Rect, Shape, Text, extent, moved, paragraph
 from ..primitives.sheet import MARGIN, Sheet
 from ..primitives.widths import text_width
-from ..timelines.content import Timeline
 from .captions import limitation
 from .comparison import Comparison
 from .drawing import Drawing
@@ -22,6 +21,7 @@ SIGNS = {"good": "✓", "soon": "!", "bad": "✗"}
 class GraphSheet(Sheet):
     """A column for each graph.
 
+    sentences: what happens in each step.
     step: the only step to draw, below a title. By default, the graphs have all steps.
     captions: whether to draw the captions, the list of steps and the legend.
     """
@@ -29,13 +29,13 @@ class GraphSheet(Sheet):
     def __init__(
         self,
         graphs: Sequence[StateGraph],
+        sentences: Sequence[str],
         *,
         step: int | None = None,
         captions: bool = True,
     ):
         schedule = graphs[0].trace.schedule
         self._has_captions = captions
-        self._timeline = Timeline([graph.trace for graph in graphs])
         self.shapes = []
         self.comparison = Comparison(graphs, is_figure=True, step=step)
         self.said = [f"Merge graph of this schedule: {plot(schedule)}."]
@@ -46,7 +46,7 @@ class GraphSheet(Sheet):
         top = MARGIN
         if step:
             self.zoom = STEP_ZOOM
-            title = f"Step {step}: {self._timeline.title(step)}"
+            title = f"Step {step}: {sentences[step - 1]}"
             self.said.append(f"It shows only one step. {title}.")
             top = self.add_title(title, room)
         left, bottom = MARGIN, 0
@@ -54,7 +54,7 @@ class GraphSheet(Sheet):
             bottom = max(bottom, self.add_column(drawing, left, top, width))
             left += width + 2 * MARGIN
         if captions:
-            if steps := self._steps(step):
+            if steps := self._steps(sentences, step):
                 bottom = self._add_section(legend_shapes(steps, room, ink=""), bottom, room)
             drawings = self.comparison.drawings
             symbols = legend(drawings, drawings[0].steps[-1:])
@@ -89,19 +89,19 @@ class GraphSheet(Sheet):
         y = self.write(caption.result, left, floor + MARGIN, width, ink)
         return self.write(remarks, left, y, width)
 
-    def _steps(self, step: int | None) -> list[Symbol]:
+    def _steps(self, sentences: Sequence[str], step: int | None) -> list[Symbol]:
         """Return the number and the sentence of each step or, if only one is drawn, of those that the graphs show."""
         drawings = self.comparison.drawings
-        numbers = {*range(1, len(self._timeline.schedule) + 1)}
+        numbers = {*range(1, len(sentences) + 1)}
         if step:
             numbers = {step} | {k for drawing in drawings for k in drawing.numbered_steps(step)}
             if len(numbers) == 1:  # the title has it
                 return []
         entries = []
         for k in sorted(numbers):
-            _, at = self._timeline.speaker.parties(k)
+            _, at = drawings[0].graph.trace.parties(k)
             number = Text(0, 0, f"{k}.", "bold own", drawings[0].colours[at])
-            entries.append(Symbol([number], self._timeline.title(k)))
+            entries.append(Symbol([number], sentences[k - 1]))
         return entries
 
     def _add_section(self, shapes: Sequence[Shape], top: int, room: int) -> int:

@@ -220,6 +220,10 @@ class Timeline:
         change = " ".join(self.change(source, number))
         return f"{sentence(event)} ({change}){but}"
 
+    def titles(self) -> list[str]:
+        """Return all events as sentences."""
+        return [self.title(k) for k in range(1, len(self.schedule) + 1)]
+
     def change(self, source: str, number: int) -> tuple[str, str]:
         """Return the short form of the change with this number, counted among those that `source` made."""
         return self.short(self.traces[0].update_steps[source, number])

@@ -8,6 +8,8 @@ import pytest
 from crdtviz import FAMILIES, Player
 from crdtviz.pictures.graphs.comparison import Comparison
 from crdtviz.pictures.graphs.model import StateGraph
+from crdtviz.pictures.graphs.sheet import GraphSheet
+from crdtviz.pictures.timelines.content import Timeline
 from tests.cases import slow_except
 from tests.pictures.examples import NAMES, renamed
 from tests.runs.random_schedules import at_random
@@ -102,6 +104,10 @@ def random_traces(family, seed):
 
 def compared(traces):
     return Comparison([StateGraph(trace) for trace in traces])
+
+
+def graph_sheet(traces, **options):
+    return GraphSheet([StateGraph(trace) for trace in traces], Timeline(traces).titles(), **options)
 
 
 @cache

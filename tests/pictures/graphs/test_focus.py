@@ -3,11 +3,9 @@
 import pytest
 
 from crdtviz import FAMILIES, ScheduleError, Trace, draw_merge_graph
-from crdtviz.pictures.graphs.model import StateGraph
-from crdtviz.pictures.graphs.sheet import GraphSheet
 from crdtviz.pictures.primitives.shapes import extent
 from tests.cases import slow_except
-from tests.pictures.graphs.examples import random_traces
+from tests.pictures.graphs.examples import graph_sheet, random_traces
 from tests.pictures.painted import words_in
 
 DIAMOND = "add a x 1; add a y 2; a -> b; rem b x 4; rem a y 5; b -> a; add b z 6"
@@ -18,7 +16,7 @@ def traces(family, schedule, replicas=("a", "b")):
 
 
 def sheet_of(runs, step):
-    return GraphSheet([StateGraph(run) for run in runs], step=step)
+    return graph_sheet(runs, step=step)
 
 
 def first_steps(drawing):
@@ -70,9 +68,9 @@ def test_a_step_that_does_not_exist_is_rejected(step):
 @pytest.mark.parametrize("family", FAMILIES)
 @pytest.mark.parametrize("seed", slow_except(range(3), 0))
 def test_any_step_can_be_drawn_with_a_caption_for_each_version(family, seed):
-    graphs = [StateGraph(run) for run in random_traces(family, seed)]
-    for k in range(1, len(graphs[0].trace) + 1):
-        sheet = GraphSheet(graphs, step=k)
+    runs = random_traces(family, seed)
+    for k in range(1, len(runs[0]) + 1):
+        sheet = graph_sheet(runs, step=k)
         whole = extent(sheet.shapes)
         assert whole.x >= 0 and whole.right <= sheet.width and whole.bottom <= sheet.height
         for drawing in sheet.comparison.drawings:

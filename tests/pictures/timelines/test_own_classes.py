@@ -7,13 +7,12 @@ import sys
 import pytest
 
 from crdtviz import Player, Trace
-from crdtviz.pictures.graphs.focus import figure_graphs
-from crdtviz.pictures.graphs.sheet import GraphSheet
 from crdtviz.pictures.primitives.shapes import Text
 from crdtviz.pictures.timelines.states_content import NOT_ISOLATED, StateTimeline
 from tests import says
 from tests.cases import everyday_except
 from tests.notebooks import designs
+from tests.pictures.graphs.examples import graph_sheet
 from tests.pictures.timelines.own_classes import CLASSES, DESIGNS, run_of
 from tests.pictures.timelines.reading import Picture, nothing_is_crossed_or_overlapped
 from tests.project.repository import REPOSITORY
@@ -75,7 +74,7 @@ def test_a_subclass_has_the_notation_of_the_lessons_unless_that_hides_data(famil
 @pytest.mark.parametrize("step", [None, 4, 5])
 def test_a_merge_graph_blames_no_step_without_a_known_cause(step):
     trace = Trace("or_set", KeepsOnlyOwnPairs, LOST_TOMBSTONE)
-    sheet = GraphSheet(figure_graphs([trace], step), step=step)
+    sheet = graph_sheet([trace], step=step)
     text = " ".join(shape.text for shape in sheet.shapes if isinstance(shape, Text))
     assert "should show nothing" in text and "step 5" in text.lower()
     assert not any(mark in text for mark in ["!", "✓", "fault is in"])
@@ -83,7 +82,7 @@ def test_a_merge_graph_blames_no_step_without_a_known_cause(step):
 
 def test_the_legend_of_a_merge_graph_takes_no_view_for_a_tag():
     trace = Trace("or_set", designs.OwnTombstones, LOST_TOMBSTONE)
-    sheet = GraphSheet(figure_graphs([trace, trace.twin], None))
+    sheet = graph_sheet([trace, trace.twin])
     assert "(a, 1) the tag" in " ".join(shape.text for shape in sheet.shapes if isinstance(shape, Text))
 
 
