@@ -12,8 +12,9 @@ from .drawing import Drawing
 
 
 def element(shape: Shape) -> str:
-    """Return a shape as SVG. Numbers have no quotes, because a notebook stores each shape once for every step."""
-    look = f' class="{shape.style}"' if shape.style else ""
+    """Return a shape as SVG. It has few quotes, because a notebook stores each shape once for every step."""
+    classes = f'"{shape.style}"' if " " in shape.style else shape.style
+    look = f" class={classes}" if classes else ""
     if shape.colour:
         look += f" style=--c:{shape.colour}"
     if isinstance(shape, Text):
