@@ -194,12 +194,14 @@ class _Pen:
         size: float,
     ) -> None:
         """Fill outlines, which is much faster than drawing text. At whole pixels, equal letters compress well."""
-        placed = []
+        path = Path.make_compound_path(*[piece.path for piece in pieces]).transformed(Affine2D().scale(size))
+        corners: Any = path.vertices
+        start = 0
         for letters, width in pieces:
-            place = Affine2D.from_values(size, 0, 0, size, round(x), round(y))
-            placed.append(letters.transformed(place))
+            end = start + len(letters)
+            corners[start:end] += round(x), round(y)
+            start = end
             x += width * size
-        path = Path.make_compound_path(*placed)
         self._context.set_snap(False)  # it would distort letters that have only straight lines
         self._renderer.draw_path(self._context, path, Affine2D(), self._context.get_rgb())
         self._context.set_snap(None)
