@@ -183,7 +183,10 @@ class Drawing:
     def arrow(self, link: Link) -> Arrow:
         """Return the arrow of a link."""
         colour = self.colours[link.move.replica] if link.style in ("past", "now") else ""
-        return Arrow(self.positions.lines[link.track], link.style, colour)
+        style = link.style
+        if style == "now" and self.column.is_figure and not self.column.focus:  # no step of a whole run stands out
+            style = "past"
+        return Arrow(self.positions.lines[link.track], style, colour)
 
     def number(self, move: Move) -> list[Shape]:
         """Return the step number of a move, at (0, 0). That of a step at fault has its sign."""

@@ -62,6 +62,8 @@ def legend_shapes(symbols: Sequence[Symbol], room: float, ink: str = "quiet") ->
 def _boxes_and_arrows(drawings: Sequence[Drawing], steps: Sequence[int]) -> Iterator[Symbol]:
     styles = {link.style for drawing in drawings for k in steps for link in drawing.links[k]}
     yield Symbol([BOX._replace(style="state")], "a state, above the states it includes")
+    if drawings[0].column.is_figure:  # in a player, the replicas can be seen to move
+        yield Symbol([BOX._replace(style="state held")], "the state of the replicas named on it")
     if any(drawing.dot is not None for drawing in drawings):
         yield Symbol([Rect(0, 2, DOT, DOT, "state")], "the empty state")
     if styles:
