@@ -26,7 +26,10 @@ class Lettering:
         self._placeholders: dict[str, str] = {}
         isolated = {text: isolate(text) for text in dict.fromkeys(texts)}
         characters = dict.fromkeys("".join(isolated.values()))
-        self._drawable = set(filter(self._find_font, characters))
+        self._drawable = set(_covered(self._families[0], characters))
+        for character in characters:
+            if character not in self._drawable and self._find_font(character):
+                self._drawable.add(character)
         self._drawn = {text: self._replaced(isolated[text]) for text in isolated}
         self.font = FontProperties(family=self._families, size=1, weight="normal")
         self.bold_font = FontProperties(family=self._families, size=1, weight="bold")
@@ -63,11 +66,11 @@ class Lettering:
         """Return whether a character can be drawn. If that takes another installed font, use that one from now on."""
         if unicodedata.category(character) == "Cf":  # these only control the layout
             return True
-        if any(_has(family, character) for family in self._families):
+        if any(_covered(family, character) for family in self._families):
             return True
         logging.getLogger("matplotlib.font_manager").addFilter(_is_not_about_weight)
         for family in _installed_families():
-            if _has(family, character):
+            if _covered(family, character):
                 self._families.append(family)
                 return True
         return False
@@ -79,14 +82,15 @@ def _installed_families() -> list[str]:
     return sorted(usable, key=lambda name: ("Sans" not in name, name))
 
 
-def _has(family: str, character: str) -> bool:
-    """Return whether a font has a character in both of the weights that pictures use."""
+def _covered(family: str, characters: Iterable[str]) -> list[str]:
+    """Return the characters that a font has in both of the weights that pictures use."""
+    found = list(characters)
     weights: Any = "normal", "bold"
     for weight in weights:
-        file = findfont(FontProperties(family=[family], weight=weight))
-        if not get_font(file).get_char_index(ord(character)):
-            return False
-    return True
+        if found:
+            font = get_font(findfont(FontProperties(family=[family], weight=weight)))
+            found = [character for character in found if font.get_char_index(ord(character))]
+    return found
 
 
 def _is_not_about_weight(record: logging.LogRecord) -> bool:
