@@ -1,7 +1,7 @@
 """Write shapes as SVG inside a page. Their styles are classes of templates/plot.css."""
 
 from collections.abc import Iterable, Iterator
-from functools import cache
+from functools import lru_cache
 from html import escape
 
 from markupsafe import Markup
@@ -11,6 +11,7 @@ from ..primitives.shapes import Arrow, Point, Shape, Text
 from .drawing import Drawing
 
 
+@lru_cache(maxsize=2000)  # most shapes are the same in all steps, and in all versions
 def element(shape: Shape) -> str:
     """Return a shape as SVG. It has few quotes, because a notebook stores each shape once for every step."""
     classes = f'"{shape.style}"' if " " in shape.style else shape.style
@@ -39,10 +40,9 @@ def listed(points: list[Point]) -> str:
 
 def frames(drawing: Drawing) -> Iterator[str]:
     """Yield the content of the picture after 0, 1, … steps. Each token says where it comes from, to move from there."""
-    written = cache(element)  # most shapes are the same in all steps
     before = drawing.tokens[0]
     for k, tokens in enumerate(drawing.tokens):
-        parts = [*map(written, drawing.picture(k))]
+        parts = [*map(element, drawing.picture(k))]
         if k == 0:
             outline = elements(drawing.outline())
             parts.insert(0, f"<g class=outline>{outline}</g>")
@@ -51,7 +51,7 @@ def frames(drawing: Drawing) -> Iterator[str]:
             look = '"replica acts"' if name == at else "replica"
             rect = token.rect
             start = f"{before[name].rect.x - rect.x:.0f}px,{before[name].rect.y - rect.y:.0f}px"
-            marker = "".join(map(written, token.shapes))
+            marker = "".join(map(element, token.shapes))
             parts.append(f"<g class={look} style=--from:{start}>{marker}</g>")
         yield "".join(parts)
         before = tokens
