@@ -218,17 +218,18 @@ def forms(
     number: Form | None = None,
 ) -> list[Form]:
     """Return the ways to wrap the words of a move. They follow its `number` if given, and its evidence is below."""
+    wrapped_words: list[Form] = []
+    for width in WIDTHS:
+        lines = enumerate(wrap(shortened(says, 45), width))
+        form: Form = [Text(0, row * LEADING, line, f"bold {ink}", colour) for row, line in lines]
+        wrapped_words.append(with_badge(number, form) if number else form)
     found: list[Form] = []
-    for evidence_width, width in product(EVIDENCE_WIDTHS, WIDTHS):
-        form: Form = []
-        for line in wrap(shortened(says, 45), width):
-            form.append(Text(0, len(form) * LEADING, line, f"bold {ink}", colour))
-        if number:
-            form = with_badge(number, form)
-        below = evidence_lines(evidence, evidence_width, ink, colour)
-        form += moved(below, 0, extent(form).bottom)
-        if form not in found:
-            found.append(form)
+    for width in EVIDENCE_WIDTHS:
+        below = evidence_lines(evidence, width, ink, colour)
+        for form in wrapped_words:
+            whole = form + moved(below, 0, extent(form).bottom) if below else form
+            if whole not in found:
+                found.append(whole)
     return found
 
 
