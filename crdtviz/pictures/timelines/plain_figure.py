@@ -1,7 +1,7 @@
 """Lay out a timeline without states. A player draws its own, with the files in templates/.
 
 No arrow crosses a text. It passes other lanes only between two columns, and a late message moves on in time only in a
-free band next to the lane of its receiver. That is where one message can be seen to overtake another.
+free band above its receiver's lane, or below its boxes. That is where one message can be seen to overtake another.
 """
 
 from collections.abc import Iterator, Sequence
@@ -20,13 +20,12 @@ GAP = 7  # between items
 SIGN = 9  # how far the signs on a lane reach above and below it
 LOSS = 20  # the room for a lost message, above or below its lane
 EXIT = 9  # after a column, for each late message that leaves there
-SLANT = 26  # the height of the band in which late messages travel, next to the lane that receives them
-APPROACH = 11  # between that band and the signs on the lane, for the heads of the arrows
+SLANT = 26  # the height of the band in which late messages travel
+APPROACH = 11  # between such a band and the signs on the lane below it, for the heads of the arrows
 VIEW_WIDTH = 95  # for the text in a box, unless a word is longer
 LOST = "× lost"
 
 Step = dict[str, Any]  # a column of a Timeline, with the further keys that `_steps` adds
-Bands = dict[tuple[str, str], int]  # heights, by replica and by the side of its lane: "up" or "down"
 
 
 class Box(NamedTuple):
@@ -60,8 +59,7 @@ class PlainSheet(Sheet):
         self._steps = list(_steps(timeline))
         boxes = list(_boxes(traces))
         self._x = _column_starts(timeline, self._steps, boxes)
-        self._bands = _bands(self._steps)
-        self._y = _lanes_and_rows(timeline, self._steps, boxes, self._bands)
+        self._y = _lanes_and_rows(timeline, self._steps, boxes)
 
         self.shapes = [self._frame(box) for box in boxes]
         self.shapes += self._lanes(timeline)
@@ -130,7 +128,8 @@ class PlainSheet(Sheet):
             yield Arrow(((x, y), (end_x, end_y)), "message dotted" if step["tells"] else "message")
             return
         x = self._exit(step["sent"], k)
-        band_end = end_y - way * APPROACH
+        *_, boxes_end = self._y[step["at"]["name"]]
+        band_end = end_y - APPROACH if way > 0 else boxes_end + GAP
         band_start = band_end - way * SLANT
         colour = step["source"]["colour"]
         yield Rect(x - 3, y - 3, 6, 6, "token", colour)
@@ -148,8 +147,9 @@ class PlainSheet(Sheet):
         for side in step["lost"]:
             x, y = self._point(k, step["at"])
             way = 1 if side == "down" else -1
-            band = self._bands.get((step["at"]["name"], side), 0)
-            tip = y + way * (SIGN + band + LOSS - 4)
+            tip = y + way * (SIGN + LOSS - 4)
+            if side == "up" and "up" in _bands(self._steps, step["at"]):  # its text has to be beyond the band
+                tip -= APPROACH + SLANT
             text = Text(x + 2 * GAP, tip - LEADING / 2, LOST)
             yield Arrow(((x, y + way * SIGN), (text.x - 2, tip)), "message dotted")
             yield text
@@ -282,21 +282,16 @@ def _column_starts(
     return list(accumulate((width + 2 * GAP for width in room), initial=left))
 
 
-def _bands(steps: list[Step]) -> Bands:
-    """Return the room for late messages on those sides of the lanes from which any arrive."""
-    bands = {}
-    for step in steps:
-        if step["sent"] is not None:
-            side = "up" if step["source"]["row"] < step["at"]["row"] else "down"
-            bands[step["at"]["name"], side] = SLANT + APPROACH
-    return bands
+def _bands(steps: list[Step], lane: dict) -> set[str]:
+    """Return the sides from which late messages reach a lane: "up" and "down"."""
+    senders = [step["source"] for step in steps if step["at"] is lane and step["sent"] is not None]
+    return {"up" if sender["row"] < lane["row"] else "down" for sender in senders}
 
 
 def _lanes_and_rows(
     timeline: Timeline,
     steps: list[Step],
     boxes: list[Box],
-    bands: Bands,
 ) -> dict[str, list[float]]:
     """Return for each replica the y of its lane, of the row of each version, and of the end of the last row."""
     heights = {name: [0.0] * len(timeline.names) for name in timeline.lanes}
@@ -311,12 +306,16 @@ def _lanes_and_rows(
         lost = {way for step in steps if step["at"] is lane for way in step["lost"]}
         if "up" in lost:
             y += LOSS
-        y += bands.get((name, "up"), 0)
-        top = y + 2 * GAP + bands.get((name, "down"), 0)
+        bands = _bands(steps, lane)
+        if "up" in bands:
+            y += APPROACH + SLANT
+        top = y + 2 * GAP
         if "down" in lost:
             top += LOSS
         lanes[name] = [y, *accumulate(heights[name], initial=top)]
         y = lanes[name][-1] + 3 * GAP
+        if "down" in bands:
+            y += GAP + SLANT
     return lanes
 
 
