@@ -20,7 +20,7 @@ from ..primitives.shapes import LEADING, Arrow, Point, Rect, Shape, Text, badge,
 from ..primitives.sheet import MARGIN, Sheet
 from .states_content import EMPTY_FIELDS, Box, Card, Data, Message, StateTimeline, Step, Summary
 
-BAND_WIDTH = 760  # for the columns of a band, unless the figure has to fit an Axes
+BAND_WIDTH = 800  # for the columns of a band, unless the figure has to fit an Axes
 MOST_WRAPPINGS = 24  # how many are tried to fit an Axes; a long story has hundreds
 NARROWEST = 480  # for the text below the bands
 BESIDE_WIDTH = 340  # for that text, if it is beside them
