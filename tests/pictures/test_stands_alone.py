@@ -85,6 +85,12 @@ def test_where_there_is_room_each_arrow_has_its_words_even_without_captions():
         assert squeezed(label) in said
 
 
+def test_two_steps_that_share_an_arrow_both_have_their_words():
+    trace = Trace("mv_register", "fixed", "write a Park; a -> b; write a Beach; a -> b")
+    said = squeezed("".join(words_in(draw_merge_graph(trace, captions=False))))
+    assert squeezed("3: writes Beach") in said and squeezed("4: merges a") in said
+
+
 def messages_in(sheet):
     """The arrows of a timeline, apart from lanes and the samples in its legend."""
     return [shape for shape in sheet.shapes if isinstance(shape, Arrow) and extent([shape]).height]

@@ -12,7 +12,7 @@ from .captions import NO_CHANGE, action, remark
 from .column import Link, Track
 from .drawing import Drawing, marked_number
 from .model import Move
-from .space import NEXT_TO_BOX, Space, along, beside, is_nearest_box
+from .space import NEAR, NEXT_TO_BOX, TEXT_GAP, Space, along, beside, is_nearest_box
 
 WIDTHS = 140, 78, 54  # words wrap at a smaller one if that brings them nearer to what they describe
 EVIDENCE_WIDTHS = 240, 90  # the same for the lines below them
@@ -51,9 +51,19 @@ def _add_earlier_words(drawing: Drawing) -> None:
             continue
         number = drawing.number_in(drawing.positions.numbers[link.track], link.move)
         drawing.shapes[k] = [shape for shape in drawing.shapes[k] if shape not in number]
-        words = _numbered_forms(drawing, link.move, action(drawing.graph.trace, link.move), evidence=[])
-        label = free_space(drawing, [k]).place_near(words, drawing.positions.lines[link.track])
+        line = drawing.positions.lines[link.track]
+        label = free_space(drawing, [k]).place_near(_earlier_forms(drawing, link.move), line)
         drawing.shapes[k] += label or number
+    for link, move in _covered_moves(drawing, k).items():
+        line = drawing.positions.lines[link.track]
+        space = free_space(drawing, [k])
+        distances = *NEAR, TEXT_GAP  # the last step's label can be on the other side
+        label = space.place_near(_earlier_forms(drawing, move), line, distances=distances)
+        drawing.shapes[k] += label or space.place_near([drawing.number(move)], line, distances=distances)
+
+
+def _earlier_forms(drawing: Drawing, move: Move) -> list[Form]:
+    return _numbered_forms(drawing, move, action(drawing.graph.trace, move), evidence=[])
 
 
 def add_fault(drawing: Drawing, move: Move) -> None:
@@ -132,9 +142,9 @@ def current_labels(drawing: Drawing, k: int) -> Iterator[Shape]:
         space = free_space(drawing, [k])
         for link in links:
             yield from arrow_label(drawing, link, space)
-        for link, move in _covered_moves(drawing, k).items():
-            line = drawing.positions.lines[link.track]
-            yield from space.place_near([drawing.number(move)], line)
+        if not drawing.column.is_figure:  # there, these get words later
+            for link, move in _covered_moves(drawing, k).items():
+                yield from space.place_near([drawing.number(move)], drawing.positions.lines[link.track])
     elif drawing.reached(k) and not at_fault and evidence_of(drawing, k):
         yield from _box_label(drawing, drawing.graph.moves_in(k)[0])
 

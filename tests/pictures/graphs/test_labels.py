@@ -13,7 +13,15 @@ from crdtviz.pictures.primitives.shapes import Arrow, Rect, Text, extent
 from tests.cases import slow_except
 from tests.notebooks.lessons import LESSONS, WITH_VERSIONS
 from tests.notebooks.pictures import player_of
-from tests.pictures.graphs.examples import CROWDED, OWN_CLASSES, compared, random_drawings
+from tests.pictures.graphs.examples import (
+    CROWDED,
+    OWN_CLASSES,
+    SEEDS,
+    compared,
+    graph_sheet,
+    random_drawings,
+    random_traces,
+)
 from tests.pictures.graphs.reading import area, styled, texts
 
 NUMBER = re.compile(r"(?:[!✗]\xa0)?(\d+)(:|$)")
@@ -112,6 +120,14 @@ def test_in_random_stories_each_number_is_at_its_own_arrow_and_hides_no_head(fam
     drawings = random_drawings(family)
     assert sum(map(check_labels, drawings))
     assert any(not drawing.graph.exact for drawing in drawings) == (family in OWN_CLASSES)
+
+
+@pytest.mark.everyday
+@pytest.mark.parametrize("family", slow_except(FAMILIES, "or_set", "tombstone_gc"))
+def test_the_same_holds_in_figures_where_earlier_arrows_have_words(family):
+    for seed in SEEDS:
+        drawings = graph_sheet(random_traces(family, seed)).comparison.drawings
+        assert sum(map(check_labels, drawings)) or not any(drawing.all_links for drawing in drawings)
 
 
 @pytest.mark.parametrize("lesson", slow_except(WITH_VERSIONS, LESSONS[3]), ids=lambda path: path.stem)

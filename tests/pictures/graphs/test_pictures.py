@@ -25,6 +25,7 @@ from tests.pictures.graphs.examples import (
     Union,
     compared,
     each_family,
+    graph_sheet,
     random_comparison,
     random_traces,
 )
@@ -78,6 +79,15 @@ def test_no_text_overlaps_and_no_arrow_crosses_a_box_or_a_label(family):
             last = drawing.steps[-1]
             for k in (seed % last, last):
                 check_step(comparison, drawing, k)
+
+
+@pytest.mark.everyday
+@each_family
+def test_the_same_holds_in_figures_where_earlier_arrows_have_words(family):
+    for seed in SEEDS:
+        comparison = graph_sheet(random_traces(family, seed)).comparison
+        for drawing in comparison.drawings:
+            check_step(comparison, drawing, drawing.steps[-1])
 
 
 @pytest.mark.parametrize("lesson", slow_except(LESSONS, LESSONS[0]), ids=lambda path: path.stem)
