@@ -64,8 +64,8 @@ def test_00_only_the_upper_box_has_the_milk_struck_through():
     (trace,) = player_of(NOTEBOOKS / "00_start_here.ipynb").traces
     graph = StateGraph(trace)
     column = Column(graph, graph, explain=False)
-    assert column.rows(graph.places[2]["ben"]) == ((item("eggs"),),)
-    assert column.rows(graph.places[5]["ana"]) == ((item("eggs"), item("milk", removed=True)),)
+    assert column.rows[graph.places[2]["ben"]] == ((item("eggs"),),)
+    assert column.rows[graph.places[5]["ana"]] == ((item("eggs"), item("milk", removed=True)),)
 
 
 def test_01_on_a_shared_grid_a_higher_box_need_not_include_a_lower_one():

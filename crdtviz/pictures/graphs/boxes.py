@@ -1,6 +1,7 @@
 """What is in the box of a state: its rows of fields, and their shapes."""
 
 from collections.abc import Iterator, Sequence
+from functools import lru_cache
 from itertools import groupby
 
 from ...base.words import shown
@@ -199,6 +200,7 @@ def space_between(left: Field, right: Field) -> int:
     return SPACE
 
 
+@lru_cache(maxsize=1000)  # most fields are in several boxes
 def field_width(field: Field) -> float:
     """Return the width of a field, without the ends of a line that strikes it through."""
     shapes = field_shapes(field, 0, 0)

@@ -1,6 +1,7 @@
 """What the graph of one version shows after each step: its boxes, its arrows and its fault, but not where they are."""
 
 from collections.abc import Iterator, Sequence
+from functools import cached_property
 from typing import NamedTuple
 
 from ...runs.diagnosis import blamed_steps
@@ -103,10 +104,11 @@ class Column:
         """Return the sign of a marked step: "!" if it is at fault, or "✗" if a screen only turns wrong in it."""
         return "!" if step in blamed_steps(self.graph.trace) else "✗"
 
-    def rows(self, state: int) -> FrozenRows:
-        """Return the rows in the box of a state."""
+    @cached_property
+    def rows(self) -> dict[int, FrozenRows]:
+        """The rows in the box of each state."""
         rows = stored_rows if self.explain else plain_rows
-        return tuple(map(tuple, rows(self.graph, state)))
+        return {state: tuple(map(tuple, rows(self.graph, state))) for state in self.states}
 
     def missed_rows(self, miss: Miss) -> FrozenRows:
         """Return the rows of a state that a replica missed, without data that this version could not have stored."""

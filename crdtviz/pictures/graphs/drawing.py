@@ -68,7 +68,7 @@ class Drawing:
         self.names = [self.names_by_place(k) for k in self.steps]
         with_wrong_data = {miss.move.end for miss in column.misses.values() if miss.wrong_fields}
         self.contents = {
-            place: content_of(column.rows(state), has_outlines=state in with_wrong_data)
+            place: content_of(column.rows[state], has_outlines=state in with_wrong_data)
             for state, place in self.places.items()
         }
         with_missing_data = {miss.right for miss in column.misses.values() if miss.missing_fields}

@@ -115,7 +115,7 @@ def _notation(drawings: Sequence[Drawing]) -> Iterator[Symbol]:
     columns = [drawing.column for drawing in drawings]
     with_notation = [column for column in columns if column.explain and column.graph.notation]
     columns = with_notation or columns  # if some boxes use a notation, take samples only from those
-    rows = [row for column in columns for state in column.states for row in column.rows(state)]
+    rows = [row for column in columns for box in column.rows.values() for row in box]
     graph = columns[0].graph
     return field_symbols(rows, graph.notation if with_notation else None, graph.trace)
 
