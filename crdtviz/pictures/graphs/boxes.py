@@ -19,9 +19,10 @@ ZONE_PAD = 3  # around the dots of a zone
 LINE = LEADING + 2
 CELL = 12  # the minimum width of a cell
 OUTLINE = 2  # how far an outline is from its fields
-SPARE = 3  # more space between the fields of a box that has outlines
+SPARE = 3  # more space between an outlined field and its neighbours
 HEADING = 13  # the height of the initials above cells
 FrozenRows = tuple[tuple[Field, ...], ...]
+Outlined = tuple[tuple[Position, ...], ...]
 Line = list[tuple[Position, Field]]  # fields, with their positions in the rows
 
 
@@ -67,12 +68,13 @@ class Content:
     """Some rows as `shapes`, with their top left corner at (0, 0), and their `width` and `height`.
 
     whole: whether to show all lines, and to keep each vector on one line, even if that takes more room.
-    has_outlines: whether to leave room around the fields, so that an outline touches no neighbour.
+    outlined: the fields of each outline that it can get. They have more room, so that it touches no neighbour.
     """
 
-    def __init__(self, rows: FrozenRows, *, whole: bool = False, has_outlines: bool = False):
-        self.spare = SPARE if has_outlines else 0
-        self.margin = OUTLINE if has_outlines else 0
+    def __init__(self, rows: FrozenRows, *, whole: bool = False, outlined: Outlined = ()):
+        self._ends = _ends_of(outlined)
+        self.spare = SPARE if self._ends else 0
+        self.margin = OUTLINE if self._ends else 0
         self.shapes: list[Shape] = []
         self.areas: list[tuple[Position, Rect]] = []  # of the fields; one that wraps has several
         self.width, self.height = 0.0, 0.0
@@ -86,14 +88,13 @@ class Content:
             lines[MOST_LINES - 1 :] = [[((-1, -1), rest)]]
         for line in lines:
             self.add_line(line)
-        self.width += self.margin
         self.height += self.margin
 
     def add_line(self, line: Line) -> None:
         """Add a line below the others. The dots of each zone are in a frame with its name."""
         fields = [field for _, field in line]
         top = self.height + self.spare if self.areas else self.margin
-        x: float = self.margin
+        x: float = self.margin if 0 in self._ends else 0
         pad = ZONE_PAD + self.spare
         headed = not self.has_headings and any(map(heading, fields))
         if headed:
@@ -107,6 +108,9 @@ class Content:
                 x = self.add_fields(list(group), x, y, indent) + pad
         if headed:
             self.add_headings(fields)
+        (_, last), _ = line[-1]
+        if last + 1 in self._ends:
+            x += self.margin
         self.width = max(self.width, x - pad)
         self.height = y + LINE + 1 + self.margin if fields[0].zone else top + LINE
 
@@ -141,8 +145,9 @@ class Content:
                 if after_an_item:
                     self._add_comma(x, y)
                 after_an_item = True
+            _, index = position
             if previous:
-                x += space_between(previous, field) + self.spare
+                x += space_between(previous, field, for_outline=index in self._ends)
             width = field_width(field)
             self.shapes += field_shapes(field, x, y)
             self.areas.append((position, Rect(x, y, width, LEADING, "")))
@@ -164,6 +169,18 @@ class Content:
                 if is_marked:
                     x, y, width, height = extent(area for _, area in run)[:4]
                     yield Rect(x - OUTLINE, y - OUTLINE, width + 2 * OUTLINE, height + 2 * OUTLINE, style, radius=3)
+
+
+def _ends_of(outlined: Outlined) -> set[int]:
+    """Return the numbers of the fields before which an outline begins or ends. They hold for all rows, like columns."""
+    ends = set()
+    for positions in outlined:
+        for row, index in positions:
+            if (row, index - 1) not in positions:
+                ends.add(index)
+            if (row, index + 1) not in positions:
+                ends.add(index + 1)
+    return ends
 
 
 def heading(field: Field) -> str:
@@ -189,8 +206,10 @@ def flowed(number: int, row: Sequence[Field], whole_vectors: bool) -> list[Line]
     return lines
 
 
-def space_between(left: Field, right: Field) -> int:
+def space_between(left: Field, right: Field, *, for_outline: bool = False) -> int:
     """Return the space between two fields: cells almost touch, and a comma fits before an item."""
+    if for_outline:  # vectors make wide boxes, so they get no more than the outline needs
+        return 2 * OUTLINE if right.has("cell") else space_between(left, right) + SPARE
     if right.has("cell"):
         return 2 if left.has("cell") else 3
     if right.has("item") or right.has("dot"):

@@ -66,16 +66,15 @@ class Drawing:
         self.all_links = list(dict.fromkeys(chain(*self.links)))
         self.places = {state: grid.places[self.graph, state] for state in column.states}
         self.names = [self.names_by_place(k) for k in self.steps]
-        with_wrong_data = {miss.move.end for miss in column.misses.values() if miss.wrong_fields}
-        self.contents = {
-            place: content_of(column.rows[state], has_outlines=state in with_wrong_data)
-            for state, place in self.places.items()
-        }
-        with_missing_data = {miss.right for miss in column.misses.values() if miss.missing_fields}
+        misses = column.misses.values()
+        self.contents: dict[int, Content] = {}  # by place
+        for state, place in self.places.items():
+            wrong = tuple(tuple(miss.wrong_fields) for miss in misses if miss.move.end == state)
+            self.contents[place] = content_of(column.rows[state], outlined=wrong)
         self.missed: dict[int, Content] = {}  # by place
-        for miss in column.misses.values():
-            place = grid.places[miss.right]
-            self.missed[place] = content_of(column.missed_rows(miss), has_outlines=miss.right in with_missing_data)
+        for miss in misses:
+            missing = tuple(tuple(other.missing_fields) for other in misses if other.right == miss.right)
+            self.missed[grid.places[miss.right]] = content_of(column.missed_rows(miss), outlined=missing)
         self.dot = next(filter(grid.is_empty_start, self.contents), None)
         self.inside: dict[int, list[Shape]] = {}  # the contents where they are drawn
         self.shapes: list[list[Shape]] = []
@@ -272,7 +271,7 @@ class Drawing:
 
 def marked_number(sign: str, step: int) -> list[Shape]:
     """Return the number of a step with a sign. That comes first, because "2!" would be read as a factorial."""
-    return badge(f"{sign}\xa0{step}")
+    return badge(f"{sign}\xa0{step}", pad=1.5)  # with more, it would not fit between two boxes
 
 
 def _step_label(step: int, frame: Rect) -> Text:

@@ -6,7 +6,7 @@ from typing import NamedTuple
 
 from ..primitives.shapes import LEADING, Rect, Shape, Text, badge, moved, shortened
 
-_PAD = 4  # on both sides of the name
+_PAD = 3.5  # on both sides of the name
 _MARGIN = 1  # on both sides of a token
 _HEIGHT = LEADING + 1
 

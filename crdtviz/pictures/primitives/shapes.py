@@ -117,10 +117,10 @@ def extent(shapes: Iterable[Shape]) -> Rect:
     return Rect(left, top, max(xs) - left, max(ys) - top, "")
 
 
-def badge(sign: str) -> list[Shape]:
+def badge(sign: str, pad: float = 3) -> list[Shape]:
     """Return a short text on a red ground, with its top left corner at (0, 0)."""
-    text = Text(3, 0, sign, "bold light", anchor=0.5)
-    return [Rect(0, 0, text.width + 6, LEADING, "fault", radius=3), text]
+    text = Text(pad, 0, sign, "bold light", anchor=0.5)
+    return [Rect(0, 0, text.width + 2 * pad, LEADING, "fault", radius=3), text]
 
 
 def shortened(text: str, most: int) -> str:

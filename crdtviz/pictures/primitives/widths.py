@@ -2,7 +2,6 @@
 
 import unicodedata
 from functools import cache, lru_cache
-from math import ceil
 
 FONT_SIZE = 10.44  # at this size, the font is about as wide as Arial at 12, which pages stretch to the same widths
 
@@ -116,4 +115,4 @@ def _character_width(character: str, bold: bool) -> int:
 def text_width(text: str, bold: bool = False) -> int:
     """Return the width of a line of text."""
     hundredths = sum(_character_width(character, bold) for character in text)
-    return ceil(hundredths * FONT_SIZE / 100)
+    return round(hundredths * FONT_SIZE / 100)

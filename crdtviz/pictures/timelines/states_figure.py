@@ -190,7 +190,7 @@ def _box_parts(box: Box, evidence: Sequence[str]) -> Iterator[list[Shape]]:
     yield evidence_lines(evidence, room, "quiet")
     if box.missing.rows:
         yield paragraph("missing:", room, "wrong")
-        content = Content(box.missing.rows, whole=True, has_outlines=True)
+        content = Content(box.missing.rows, whole=True, outlined=(box.missing.outlined,))
         outlines = content.outlines(box.missing.outlined, "lacking")
         yield [*content.shapes, *outlines]
     if box.correction:
@@ -207,7 +207,7 @@ def _framed(shapes: Sequence[Shape], width: float, height: float) -> list[Shape]
 
 
 def _notation_box(stored: Data) -> list[Shape]:
-    content = Content(stored.rows, whole=True, has_outlines=bool(stored.outlined))
+    content = Content(stored.rows, whole=True, outlined=(stored.outlined,))
     outlines = content.outlines(stored.outlined, "wrong")
     return _framed([*content.shapes, *outlines], content.width, content.height)
 
