@@ -93,7 +93,7 @@ class Content:
     def add_line(self, line: Line) -> None:
         """Add a line below the others. The dots of each zone are in a frame with its name."""
         fields = [field for _, field in line]
-        top = self.height + self.spare if self.areas else self.margin
+        top = self.height + self.margin
         x: float = self.margin if 0 in self._ends else 0
         pad = ZONE_PAD + self.spare
         headed = not self.has_headings and any(map(heading, fields))

@@ -16,8 +16,7 @@ from .model import StateGraph
 from .space import Bounds, Space, length
 
 MARGIN = 1  # for the width of lines
-_WIDEST = ROOM + 6  # of a graph with its labels
-_FOR_WORDS = 8  # how much longer the arrows of a figure are
+_FOR_WORDS = 8  # how much longer the arrows of a figure are, and how much wider its labels may make it
 _MOST_LAYOUTS = 4  # nearly all graphs need only one
 _TracksByTrack = dict[Track, set[Track]]
 
@@ -51,16 +50,19 @@ class Comparison:
             drawn[graph] = column.states
             missed[graph] = [miss.right for miss in column.misses.values()]
         self.grid = Grid(drawn, missed)
-        self._spare = [_FOR_WORDS if is_figure else 0] * len(self.grid.rows)  # by place
+        self._for_words = _FOR_WORDS if is_figure else 0
+        self._spare = [self._for_words] * len(self.grid.rows)  # by place
         for _ in range(_MOST_LAYOUTS):
             positions = self._draw(columns)
             if not positions.bounds.too_short:
                 break
             self._lengthen_arrows(positions)
         whole = extent(shape for drawing in self.drawings for shape in drawing.taken(drawing.steps))
-        self.x, self.y = floor(whole.x) - MARGIN, floor(whole.y) - MARGIN
-        self.width = ceil(whole.right) + MARGIN - self.x
-        self.height = ceil(whole.bottom) + MARGIN - self.y
+        edges = whole.x, whole.y, whole.right, whole.bottom
+        left, top, right, bottom = (round(edge, 3) for edge in edges)  # a rounding error must not add a pixel
+        self.x, self.y = floor(left) - MARGIN, floor(top) - MARGIN
+        self.width = ceil(right) + MARGIN - self.x
+        self.height = ceil(bottom) + MARGIN - self.y
 
     def _draw(self, columns: Sequence[Column]) -> Positions:
         """Make the `drawings`, with their labels."""
@@ -93,7 +95,7 @@ class Comparison:
         token_rooms = [layout.token_room(place) for place in range(len(boxes))]
         shapes: list[Shape] = [*layout.frames, *token_rooms]
         arrows = {track: Arrow(line, "") for track, line in lines.items()}
-        bounds = Bounds(extent([*shapes, *arrows.values()]), _WIDEST)
+        bounds = Bounds(extent([*shapes, *arrows.values()]), ROOM + self._for_words)
         numbers = self._number_spots(shapes, arrows, bounds)
         return Positions(layout.frames, token_rooms, lines, numbers, bounds)
 

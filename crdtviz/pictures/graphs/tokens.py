@@ -43,7 +43,7 @@ def token_of(name: str, colour: str, *, is_wrong: bool, has_left: bool) -> Token
     rect = Rect(_MARGIN, 0, text.width + 2 * _PAD, _HEIGHT, style, colour, radius=7)
     if not is_wrong:
         return Token(rect, text)
-    ground, sign = moved(badge("✗"), rect.right - 1, 0)
+    ground, sign = moved(badge("✗", pad=2), rect.right - 1, 0)
     assert isinstance(ground, Rect)
     return Token(rect._replace(width=ground.right - rect.x), text, (ground._replace(height=_HEIGHT), sign))
 
