@@ -126,7 +126,8 @@ def draw_merge_graph(
     if message := why_not_drawn(graphs):
         letters = states(traces[0]) if len(graphs) == 1 and graphs[0].exact else []
         return _draw(PlainSheet(traces, letters, note=message, captions=captions), ax)
-    return _draw(GraphSheet(graphs, Timeline(traces).titles(), step=step, captions=captions), ax)
+    sentences = Timeline(traces).titles()
+    return _draw(GraphSheet(graphs, sentences, step=step, captions=captions), ax)
 
 
 def _draw(sheet: Sheet, ax: Axes | None) -> Axes:

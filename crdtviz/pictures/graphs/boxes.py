@@ -68,7 +68,7 @@ class Content:
     """Some rows as `shapes`, with their top left corner at (0, 0), and their `width` and `height`.
 
     whole: whether to show all lines, and to keep each vector on one line, even if that takes more room.
-    outlined: the fields of each outline that it can get. They have more room, so that it touches no neighbour.
+    outlined: the groups of fields that may get an outline. Each group has room for it.
     """
 
     def __init__(self, rows: FrozenRows, *, whole: bool = False, outlined: Outlined = ()):
@@ -131,8 +131,8 @@ class Content:
         first_shape = len(self.shapes)
         right = self.add_fields(dots, left + pad, y, indent=0)
         right = max(right, title.x + title.width) + pad
-        bottom = y + LEADING + pad
-        frame = Rect(left, title.y, right - left, bottom - title.y, f"zone {zone}", radius=4)
+        height = y + LEADING + pad - title.y
+        frame = Rect(left, title.y, right - left, height, f"zone {zone}", radius=4)
         self.shapes[first_shape:first_shape] = [title] if zone == "gap" else [frame, title]
         return right
 
@@ -168,11 +168,13 @@ class Content:
             for is_marked, run in groupby(line, key=lambda entry: entry[0] in positions):
                 if is_marked:
                     x, y, width, height = extent(area for _, area in run)[:4]
-                    yield Rect(x - OUTLINE, y - OUTLINE, width + 2 * OUTLINE, height + 2 * OUTLINE, style, radius=3)
+                    width += 2 * OUTLINE
+                    height += 2 * OUTLINE
+                    yield Rect(x - OUTLINE, y - OUTLINE, width, height, style, radius=3)
 
 
 def _ends_of(outlined: Outlined) -> set[int]:
-    """Return the numbers of the fields before which an outline begins or ends. They hold for all rows, like columns."""
+    """Return the index of each field before which an outline begins or ends, in any row. The rows thus stay aligned."""
     ends = set()
     for positions in outlined:
         for row, index in positions:

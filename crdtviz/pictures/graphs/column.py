@@ -107,8 +107,12 @@ class Column:
     @cached_property
     def rows(self) -> dict[int, FrozenRows]:
         """The rows in the box of each state."""
-        rows = stored_rows if self.explain else plain_rows
-        return {state: tuple(map(tuple, rows(self.graph, state))) for state in self.states}
+        rows_of = stored_rows if self.explain else plain_rows
+        boxes = {}
+        for state in self.states:
+            rows = rows_of(self.graph, state)
+            boxes[state] = tuple(map(tuple, rows))
+        return boxes
 
     def missed_rows(self, miss: Miss) -> FrozenRows:
         """Return the rows of a state that a replica missed, without data that this version could not have stored."""

@@ -16,7 +16,7 @@ from .model import StateGraph
 from .space import Bounds, Space, length
 
 MARGIN = 1  # for the width of lines
-_FOR_WORDS = 8  # how much longer the arrows of a figure are, and how much wider its labels may make it
+_FOR_WORDS = 8  # in a figure, arrows are longer by this much, and a graph may be wider by this much
 _MOST_LAYOUTS = 4  # nearly all graphs need only one
 _TracksByTrack = dict[Track, set[Track]]
 
@@ -115,7 +115,8 @@ class Comparison:
                 shapes.append(arrows[other])
                 if spot := spots.get(other):
                     shapes.append(spot._replace(x=spot.x - 4, width=spot.width + 8))  # or 4 and 1 would be read as 41
-            spots[track] = Space(shapes, bounds).number_spot(widest[track], arrows[track].points)
+            space = Space(shapes, bounds)
+            spots[track] = space.number_spot(widest[track], arrows[track].points)
         return spots
 
     def _numbered_tracks(self) -> tuple[dict[Track, Rect], _TracksByTrack]:

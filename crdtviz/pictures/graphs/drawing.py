@@ -74,7 +74,8 @@ class Drawing:
         self.missed: dict[int, Content] = {}  # by place
         for miss in misses:
             missing = tuple(tuple(other.missing_fields) for other in misses if other.right == miss.right)
-            self.missed[grid.places[miss.right]] = content_of(column.missed_rows(miss), outlined=missing)
+            place = grid.places[miss.right]
+            self.missed[place] = content_of(column.missed_rows(miss), outlined=missing)
         self.dot = next(filter(grid.is_empty_start, self.contents), None)
         self.inside: dict[int, list[Shape]] = {}  # the contents where they are drawn
         self.shapes: list[list[Shape]] = []
@@ -191,7 +192,8 @@ class Drawing:
         """Return the step number of a move, at (0, 0). That of a step at fault has its sign."""
         if move.step in self.column.blamed:
             return marked_number("!", move.step)
-        return [Text(0, 0, str(move.step), "bold own", self.colours[move.replica], anchor=0.5)]
+        colour = self.colours[move.replica]
+        return [Text(0, 0, str(move.step), "bold own", colour, anchor=0.5)]
 
     def number_room(self, move: Move) -> Rect:
         """Return the room that the number of a move needs."""
@@ -217,8 +219,11 @@ class Drawing:
     def numbered_steps(self, k: int) -> set[int]:
         """Return the steps whose numbers can be in the picture after k steps. Parallel moves share an arrow."""
         drawn = [link.move for link in self.links[k] if link.style != "dotted"]
-        earlier = [move for move in self.column.lasting if move.step < k and any(map(move.is_parallel_to, drawn))]
-        return {move.step for move in drawn + earlier}
+        steps = {move.step for move in drawn}
+        for move in self.column.lasting:
+            if move.step < k and any(map(move.is_parallel_to, drawn)):
+                steps.add(move.step)
+        return steps
 
     def reached(self, k: int) -> list[int]:
         """Return the places of the states that are drawn after k steps."""
@@ -271,7 +276,7 @@ class Drawing:
 
 def marked_number(sign: str, step: int) -> list[Shape]:
     """Return the number of a step with a sign. That comes first, because "2!" would be read as a factorial."""
-    return badge(f"{sign}\xa0{step}", pad=1.5)  # with more, it would not fit between two boxes
+    return badge(f"{sign}\xa0{step}", pad=1.5)  # a wider one would not fit between two boxes
 
 
 def _step_label(step: int, frame: Rect) -> Text:

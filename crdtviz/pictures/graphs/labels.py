@@ -33,7 +33,8 @@ def add_labels(drawings: Sequence[Drawing]) -> None:
         for drawing in drawings:
             shapes = drawing.taken([k])
             covered = _covered_moves(drawing, k).values()
-            numbers = [tuple(drawing.number(move)) for move in (*covered, *drawing.graph.moves_in(k))]
+            moves = *covered, *drawing.graph.moves_in(k)
+            numbers = [tuple(drawing.number(move)) for move in moves]
             look = *shapes, *evidence_of(drawing, k), *covered, *numbers
             if look not in labels:
                 labels[look] = list(current_labels(drawing, k))
@@ -59,7 +60,9 @@ def _add_earlier_words(drawing: Drawing) -> None:
         space = free_space(drawing, [k])
         distances = *NEAR, TEXT_GAP  # the last step's label can be on the other side
         label = space.place_near(_earlier_forms(drawing, move), line, distances=distances)
-        drawing.shapes[k] += label or space.place_near([drawing.number(move)], line, distances=distances)
+        if not label:
+            label = space.place_near([drawing.number(move)], line, distances=distances)
+        drawing.shapes[k] += label
 
 
 def _earlier_forms(drawing: Drawing, move: Move) -> list[Form]:
@@ -142,9 +145,10 @@ def current_labels(drawing: Drawing, k: int) -> Iterator[Shape]:
         space = free_space(drawing, [k])
         for link in links:
             yield from arrow_label(drawing, link, space)
-        if not drawing.column.is_figure:  # there, these get words later
+        if not drawing.column.is_figure:  # a figure leaves these to `_add_earlier_words`
             for link, move in _covered_moves(drawing, k).items():
-                yield from space.place_near([drawing.number(move)], drawing.positions.lines[link.track])
+                line = drawing.positions.lines[link.track]
+                yield from space.place_near([drawing.number(move)], line)
     elif drawing.reached(k) and not at_fault and evidence_of(drawing, k):
         yield from _box_label(drawing, drawing.graph.moves_in(k)[0])
 
@@ -187,7 +191,12 @@ def _must_stay(drawing: Drawing, move: Move) -> bool:
     return kind == "purge" and bool(evidence_of(drawing, move.step))
 
 
-def _numbered_forms(drawing: Drawing, move: Move, says: str, evidence: Sequence[str]) -> list[Form]:
+def _numbered_forms(
+    drawing: Drawing,
+    move: Move,
+    says: str,
+    evidence: Sequence[str],
+) -> list[Form]:
     """Return the ways to wrap the number of a move, its words and some evidence."""
     if move.step in drawing.column.blamed:
         return forms(says, evidence, "wrong", number=drawing.number(move))
@@ -230,8 +239,9 @@ def forms(
     """Return the ways to wrap the words of a move. They follow its `number` if given, and its evidence is below."""
     wrapped_words: list[Form] = []
     for width in WIDTHS:
-        lines = enumerate(wrap(shortened(says, 45), width))
-        form: Form = [Text(0, row * LEADING, line, f"bold {ink}", colour) for row, line in lines]
+        form: Form = []
+        for line in wrap(shortened(says, 45), width):
+            form.append(Text(0, len(form) * LEADING, line, f"bold {ink}", colour))
         wrapped_words.append(with_badge(number, form) if number else form)
     found: list[Form] = []
     for width in EVIDENCE_WIDTHS:

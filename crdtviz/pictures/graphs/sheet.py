@@ -97,7 +97,11 @@ class GraphSheet(Sheet):
             numbers = {step} | {k for drawing in drawings for k in drawing.numbered_steps(step)}
             if len(numbers) == 1:  # the title has it
                 return []
-        return [Symbol([Text(0, 0, f"{k}.", "bold")], sentences[k - 1]) for k in sorted(numbers)]
+        entries = []
+        for k in sorted(numbers):
+            number = Text(0, 0, f"{k}.", "bold")
+            entries.append(Symbol([number], sentences[k - 1]))
+        return entries
 
     def _add_section(self, shapes: Sequence[Shape], top: int, room: int) -> int:
         """Add a line across the figure, and some shapes below it. Return the y below them."""

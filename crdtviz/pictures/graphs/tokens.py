@@ -26,7 +26,7 @@ class Token(NamedTuple):
 
 @lru_cache(maxsize=1000)  # a replica stays on its box for most steps
 def placed(token: Token, x: float, y: float) -> Token:
-    """Return a token that was at (0, 0) at another place."""
+    """Return a token moved from (0, 0) to (x, y)."""
     rect = token.rect._replace(x=token.rect.x + x, y=y)
     text = token.text._replace(x=token.text.x + x, y=y)
     return Token(rect, text, tuple(moved(token.cross, x, y)))
@@ -40,12 +40,15 @@ def token_of(name: str, colour: str, *, is_wrong: bool, has_left: bool) -> Token
         label += " (gone)"
     style, ink = ("departed", "bold quiet") if has_left else ("token", "bold light")
     text = Text(_MARGIN + _PAD, 0, label, ink, anchor=0.5)
-    rect = Rect(_MARGIN, 0, text.width + 2 * _PAD, _HEIGHT, style, colour, radius=7)
+    width = text.width + 2 * _PAD
+    rect = Rect(_MARGIN, 0, width, _HEIGHT, style, colour, radius=7)
     if not is_wrong:
         return Token(rect, text)
     ground, sign = moved(badge("✗", pad=2), rect.right - 1, 0)
     assert isinstance(ground, Rect)
-    return Token(rect._replace(width=ground.right - rect.x), text, (ground._replace(height=_HEIGHT), sign))
+    rect = rect._replace(width=ground.right - rect.x)
+    ground = ground._replace(height=_HEIGHT)
+    return Token(rect, text, (ground, sign))
 
 
 def tokens_width(tokens: Sequence[Token]) -> float:

@@ -27,7 +27,13 @@ def _artists(ax: Axes) -> list[Artist]:
     return [*ax.figure.get_children(), *ax.get_children()]
 
 
-def _output(ax: Axes, picture: Picture, width: int, ours: list[Artist], **_: object) -> tuple[dict, dict]:
+def _output(
+    ax: Axes,
+    picture: Picture,
+    width: int,
+    ours: list[Artist],
+    **_: object,
+) -> tuple[dict, dict]:
     """Return the data and the metadata of a cell's output. Artists other than `ours` can have any colours."""
     figure: Any = ax.figure
     colours = picture.colours() if _artists(ax) == ours else None

@@ -62,10 +62,10 @@ RECTS = {
     "zone cloud": Look("", "#8a8a8a", 1),
     "changed": Look("#dde9f6"),
     "view": Look("#f1f1f1"),
-    "view mistaken": Look(PINK),
-    "view mistaken framed": Look(PINK, WRONG, 1),
+    "view mistaken": Look(PINK, WRONG, 1),
 }
-RULES = {"strike": Look("", INK, 0.6), "divider": Look("", "#d9dce0", 1)}  # filled, they could miss all pixels
+# A rectangle with one of these styles is painted as a line. If it were filled, it could fall between the pixels.
+RULES = {"strike": Look("", INK, 0.6), "divider": Look("", "#d9dce0", 1)}
 ARROWS = {  # a replica's colour takes the place of that of the line
     "past": Look("", GREY, 1.5),
     "now": Look("", GREY, 2.5),
@@ -194,7 +194,9 @@ class _Pen:
         size: float,
     ) -> None:
         """Fill outlines, which is much faster than drawing text. At whole pixels, equal letters compress well."""
-        path = Path.make_compound_path(*[piece.path for piece in pieces]).transformed(Affine2D().scale(size))
+        outlines = [piece.path for piece in pieces]
+        to_size = Affine2D().scale(size)
+        path = Path.make_compound_path(*outlines).transformed(to_size)
         corners: Any = path.vertices
         start = 0
         for letters, width in pieces:

@@ -41,7 +41,7 @@ class Text(NamedTuple):
     """A line of text, by its top left corner.
 
     `style` can have "bold", and a colour: "light", "quiet", "wrong", "right", or "own" for the `colour` of a replica.
-    `anchor` says where it is in its room if its font is narrower: 0 on the left, 0.5 in the middle, 1 on the right.
+    `anchor` aligns it if its font is narrower than expected: 0 on the left, 0.5 in the middle, 1 on the right.
     """
 
     x: float
@@ -120,7 +120,8 @@ def extent(shapes: Iterable[Shape]) -> Rect:
 def badge(sign: str, pad: float = 3) -> list[Shape]:
     """Return a short text on a red ground, with its top left corner at (0, 0)."""
     text = Text(pad, 0, sign, "bold light", anchor=0.5)
-    return [Rect(0, 0, text.width + 2 * pad, LEADING, "fault", radius=3), text]
+    ground = Rect(0, 0, text.width + 2 * pad, LEADING, "fault", radius=3)
+    return [ground, text]
 
 
 def shortened(text: str, most: int) -> str:

@@ -1,7 +1,7 @@
 """Lay out a timeline without states. A player draws its own, with the files in templates/.
 
-No arrow crosses a text. It passes other lanes only between two columns, and a late message moves on in time only in a
-free band above its receiver's lane, or below its boxes. That is where one message can be seen to overtake another.
+No arrow crosses a text. Arrows run vertically between the columns, and a late message slants only in a free band:
+above its receiver's lane, or below that replica's boxes. There, a reader can see one message overtake another.
 """
 
 from collections.abc import Iterator, Sequence
@@ -11,7 +11,18 @@ from typing import Any, NamedTuple
 from ...base.words import printable, shown
 from ...runs.trace import Trace
 from ...types.notation import Tombstone
-from ..primitives.shapes import LEADING, Arrow, Point, Rect, Shape, Text, badge, extent, moved, wrap
+from ..primitives.shapes import (
+    LEADING,
+    Arrow,
+    Point,
+    Rect,
+    Shape,
+    Text,
+    badge,
+    extent,
+    moved,
+    wrap,
+)
 from ..primitives.sheet import MARGIN, Sheet
 from ..primitives.widths import text_width
 from .content import Timeline, alt_text, neighbours
@@ -85,7 +96,7 @@ class PlainSheet(Sheet):
         top = rows[box.top] + 1
         width = self._x[box.end] - 1 - left
         height = rows[box.bottom] - 1 - top
-        style = "view mistaken framed" if box.wrong else "view"
+        style = "view mistaken" if box.wrong else "view"
         return Rect(left, top, width, height, style, radius=0)
 
     def _lines(self, box: Box) -> Iterator[Shape]:
@@ -133,7 +144,9 @@ class PlainSheet(Sheet):
         band_start = band_end - way * SLANT
         colour = step["source"]["colour"]
         yield Rect(x - 3, y - 3, 6, 6, "token", colour)
-        yield Arrow(((x, y), (x, band_start), (end_x, band_end), (end_x, end_y)), "message", colour)
+        departure = (x, y), (x, band_start)
+        arrival = (end_x, band_end), (end_x, end_y)
+        yield Arrow(departure + arrival, "message", colour)
 
     def _exit(self, sent: int, received: int) -> float:
         """Return the x at which a late message leaves: after all texts of the column in which it is sent."""
@@ -151,7 +164,8 @@ class PlainSheet(Sheet):
             if side == "up" and "up" in _bands(self._steps, step["at"]):  # its text has to be beyond the band
                 tip -= APPROACH + SLANT
             text = Text(x + 2 * GAP, tip - LEADING / 2, LOST)
-            yield Arrow(((x, y + way * SIGN), (text.x - 2, tip)), "message dotted")
+            start = x, y + way * SIGN
+            yield Arrow((start, (text.x - 2, tip)), "message dotted")
             yield text
         for name, signs in step["signs"].items():
             y, *_ = self._y[name]

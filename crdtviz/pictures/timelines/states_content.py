@@ -67,14 +67,14 @@ class Card(NamedTuple):
 
     @property
     def shared_evidence(self) -> list[str]:
-        """The notes that all of several boxes have. They are said once, before the boxes."""
+        """The notes that its boxes have in common, if it has several. They are written once, above the boxes."""
         if len(self.boxes) < 2:
             return []
         first, *others = self.boxes
         return [note for note in first.evidence if all(note in other.evidence for other in others)]
 
     def own_evidence(self, box: Box) -> list[str]:
-        """Return the other notes of a box."""
+        """Return the notes of a box that are not shared."""
         return [note for note in box.evidence if note not in self.shared_evidence]
 
 

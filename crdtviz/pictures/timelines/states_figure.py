@@ -16,7 +16,19 @@ from ..graphs.boxes import Content, heading, words
 from ..graphs.labels import evidence_lines
 from ..graphs.legend import BOX, LINE, MISSING_DATA, WRONG_DATA, Symbol, field_symbols, legend_shapes
 from ..primitives.colours import replica_colours
-from ..primitives.shapes import LEADING, Arrow, Point, Rect, Shape, Text, badge, extent, moved, paragraph, shortened
+from ..primitives.shapes import (
+    LEADING,
+    Arrow,
+    Point,
+    Rect,
+    Shape,
+    Text,
+    badge,
+    extent,
+    moved,
+    paragraph,
+    shortened,
+)
 from ..primitives.sheet import MARGIN, Sheet
 from .states_content import EMPTY_FIELDS, Box, Card, Data, Message, StateTimeline, Step, Summary
 
@@ -397,7 +409,8 @@ class Band:
 
 def _before_lanes(text: Text, y: float) -> Text:
     """Return a text that ends just before the lanes begin, with its middle at y."""
-    return text._replace(x=-text.width - PAD, y=y - LEADING / 2, anchor=1)
+    top = y - LEADING / 2
+    return text._replace(x=-text.width - PAD, y=top, anchor=1)
 
 
 # Below the bands
